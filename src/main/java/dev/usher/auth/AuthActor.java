@@ -4,6 +4,7 @@ import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.environment.Environment;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
@@ -43,7 +44,9 @@ public final class AuthActor extends AbstractBehavior<AuthActor.Command> {
   private final AccountService accounts;
   private final SessionService sessions;
   private final int maxInFlight;
-  private int inFlight;
+
+  /** The count outlives a restart, since the requests in flight are still answered after it. */
+  private final AtomicInteger inFlight;
 
   sealed interface Command {}
 
@@ -55,11 +58,13 @@ public final class AuthActor extends AbstractBehavior<AuthActor.Command> {
       ActorContext<Command> context,
       AccountService accounts,
       SessionService sessions,
-      int maxInFlight) {
+      int maxInFlight,
+      AtomicInteger inFlight) {
     super(context);
     this.accounts = accounts;
     this.sessions = sessions;
     this.maxInFlight = maxInFlight;
+    this.inFlight = inFlight;
   }
 
   public static Behavior<AuthActorMessages.Request> create(
@@ -71,10 +76,12 @@ public final class AuthActor extends AbstractBehavior<AuthActor.Command> {
     var sessions = new SessionService(directory, check, environment, settings);
     var contacts = new ContactService(sessions, hasher, check, environment.random(), environment);
     var accounts = new AccountService(directory, hasher, check, environment, contacts);
+    var inFlight = new AtomicInteger();
     return Behaviors.transformMessages(
         AuthActorMessages.Request.class,
         Behaviors.<Command>setup(
-            context -> new AuthActor(context, accounts, sessions, settings.maxInFlight())),
+            context ->
+                new AuthActor(context, accounts, sessions, settings.maxInFlight(), inFlight)),
         match -> match.match(AuthActorMessages.Request.class, ReceivedRequest::new));
   }
 
@@ -87,7 +94,7 @@ public final class AuthActor extends AbstractBehavior<AuthActor.Command> {
   }
 
   private Behavior<Command> onRequest(AuthActorMessages.Request request) {
-    if (inFlight >= maxInFlight) {
+    if (inFlight.get() >= maxInFlight) {
       refuse(request);
       return this;
     }
@@ -118,7 +125,7 @@ public final class AuthActor extends AbstractBehavior<AuthActor.Command> {
   }
 
   private <R> void reply(ActorRef<? super R> replyTo, CompletionStage<R> stage) {
-    inFlight++;
+    inFlight.incrementAndGet();
     getContext()
         .pipeToSelf(
             stage,
@@ -133,7 +140,7 @@ public final class AuthActor extends AbstractBehavior<AuthActor.Command> {
   }
 
   private Behavior<Command> onCompleted(Completed completed) {
-    inFlight--;
+    inFlight.decrementAndGet();
     completed.sendReply().run();
     return this;
   }

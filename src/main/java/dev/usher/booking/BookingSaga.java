@@ -201,13 +201,17 @@ public final class BookingSaga {
             });
   }
 
-  /** Creates a state that calls {@code onEnd} when the actor stops, even after a failure. */
+  /**
+   * Creates a state that calls {@code onEnd} and answers the waiting callers when the actor stops,
+   * even after a failure.
+   */
   private Behavior<Command> state(Function<Command, Behavior<Command>> onCommand) {
     return Behaviors.receive(
         (ignored, command) -> onCommand.apply(command),
         (ignored, signal) -> {
           if (signal instanceof PostStop) {
             onEnd.accept(context.getSelf());
+            callers.keySet().forEach(caller -> caller.tell(SagaFlow.OUTCOME_UNKNOWN));
           }
           return Behaviors.same();
         });

@@ -1,5 +1,6 @@
 package dev.usher.booking;
 
+import dev.usher.environment.Supervision;
 import dev.usher.sharding.CborSerializable;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.ActorRef;
@@ -33,11 +34,12 @@ public final class PaymentChangeRelay {
    */
   public static PaymentChangeRelay init(ActorSystem<?> clusterSystem, Consumer<String> listener) {
     clusterSystem.systemActorOf(
-        Behaviors.receiveMessage(
-            (PaymentChanged changed) -> {
-              listener.accept(changed.bookingId());
-              return Behaviors.same();
-            }),
+        Supervision.restarting(
+            Behaviors.receiveMessage(
+                (PaymentChanged changed) -> {
+                  listener.accept(changed.bookingId());
+                  return Behaviors.same();
+                })),
         ACTOR_NAME,
         Props.empty());
     return new PaymentChangeRelay(clusterSystem);

@@ -36,6 +36,7 @@ import dev.usher.chat.ShardedChatClient;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.environment.Backoff;
 import dev.usher.environment.Environment;
+import dev.usher.environment.Supervision;
 import dev.usher.environment.trace.CallTracer;
 import dev.usher.grpc.CallAudit;
 import dev.usher.grpc.admission.Admission;
@@ -111,16 +112,24 @@ public final class ApplicationActors implements AutoCloseable {
   private final WebhookDispatcher webhooks;
   private final WaitingRooms rooms;
   private final RoomKeeper roomKeeper;
+  private final Consumer<Throwable> onFatal;
+  private volatile boolean isClosed;
   private volatile Supplier<Duration> lineWait = () -> Duration.ZERO;
 
-  /** Starts the local actors and registers the sharded ones. */
+  /**
+   * Starts the local actors and registers the sharded ones, each with its {@link Supervision}.
+   *
+   * @param onFatal called when an actor has failed too often; the process should halt
+   */
   public ApplicationActors(
       ActorSystem<?> system,
       NodeSettings settings,
       NodeGroups replication,
       ActorPlacement placement,
       Surroundings surroundings,
-      MeterRegistry metrics) {
+      MeterRegistry metrics,
+      Consumer<Throwable> onFatal) {
+    this.onFatal = onFatal;
     this.system = system;
     this.settings = settings;
     this.outside = surroundings.silencedBy(replication.closure());
@@ -188,7 +197,7 @@ public final class ApplicationActors implements AutoCloseable {
             environment::millis);
     this.bookings =
         new SagaBookingCoordinator(
-            saga -> spawn(saga, "booking-saga-" + sagaCount.incrementAndGet()),
+            this::spawnSaga,
             system.scheduler(),
             flow,
             seats,
@@ -258,6 +267,7 @@ public final class ApplicationActors implements AutoCloseable {
 
   @Override
   public void close() {
+    isClosed = true;
     replication.closure().close();
     roomKeeper.close();
     webhooks.close();
@@ -398,7 +408,9 @@ public final class ApplicationActors implements AutoCloseable {
     return placement.entities(
         PersistentSaga.KEY,
         new PersistentSaga.Stop(),
-        (id, shard) -> PersistentSaga.create(shard, ShardedEntities.localId(id), settings.self()));
+        (id, shard) ->
+            Supervision.stoppingAlone(
+                PersistentSaga.create(shard, ShardedEntities.localId(id), settings.self())));
   }
 
   private ChatClient chats(ActorPlacement placement, Predicate<NodeId> isMember) {
@@ -419,7 +431,7 @@ public final class ApplicationActors implements AutoCloseable {
         placement.<ChatbotActor.Command>entities(
             ChatbotActor.KEY,
             new ChatbotActor.Stop(),
-            (id, shard) -> ChatbotActor.create(id, shard, dependencies));
+            (id, shard) -> Supervision.stoppingAlone(ChatbotActor.create(id, shard, dependencies)));
     return new ShardedChatClient(environment, conversations, isMember, languages);
   }
 
@@ -432,7 +444,20 @@ public final class ApplicationActors implements AutoCloseable {
         providerRate == 0 ? 32 : Math.clamp(providerRate / 2, 4, 32));
   }
 
+  /** Starts a long-lived actor. None of the application's has state that a restart would lose. */
   private <T> ActorRef<T> spawn(Behavior<T> behavior, String name) {
-    return system.systemActorOf(behavior, name, Props.empty());
+    return Supervision.spawnWatched(system, Supervision.restarting(behavior), name, this::endNode);
+  }
+
+  private ActorRef<BookingSaga.Command> spawnSaga(Behavior<BookingSaga.Command> saga) {
+    var name = "booking-saga-" + sagaCount.incrementAndGet();
+    return system.systemActorOf(Supervision.stoppingAlone(saga), name, Props.empty());
+  }
+
+  /** A stopping node closes what the actors use before it stops them, which may make them fail. */
+  private void endNode(Throwable cause) {
+    if (!isClosed) {
+      onFatal.accept(cause);
+    }
   }
 }

@@ -60,7 +60,7 @@ public final class Node {
   /** Start failed: the configuration, a port or the disk. */
   public static final int EXIT_FAILED = 1;
 
-  /** Halted after a fatal failure: the disk, or an invariant. The process may be restarted. */
+  /** Halted after a fatal failure: the disk, or an actor. The process may be restarted. */
   public static final int EXIT_HALTED = 70;
 
   private static final Logger log = LoggerFactory.getLogger(Node.class);
@@ -198,7 +198,8 @@ public final class Node {
             replication,
             ActorPlacement.in(clustered, settings.self()),
             outside,
-            metrics.registry());
+            metrics.registry(),
+            onFatal);
     stops.push(services::close);
     services.createOperatorAccount(operatorPassword);
     if (host.isEmpty()) {

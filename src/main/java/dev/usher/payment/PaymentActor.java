@@ -30,6 +30,7 @@ import java.util.function.Supplier;
 import org.apache.pekko.actor.Cancellable;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PreRestart;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -236,9 +237,16 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
     }
   }
 
+  /** These counts outlive a restart, since responses and timers of earlier calls still arrive. */
+  private static final class CallCounts {
+    long lastId;
+    int inFlight;
+  }
+
   private record PendingCall(Call<?> call, Cancellable timer, long arrivalNanos) {}
 
   private static final String OVERLOADED = "too many payment requests are queued";
+  private static final String RESTARTED = "the payment request was interrupted";
   private static final String TIMED_OUT = "the payment provider did not answer in time";
   private static final Duration NOT_SENT_PAUSE = Duration.ofSeconds(1);
   private static final String NO_SPARE_SLOT = "other payment requests go first";
@@ -262,9 +270,8 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
   private final Map<Long, PendingCall> pending = new HashMap<>();
 
   private final Map<Endpoint, Lane> lanes = new EnumMap<>(Endpoint.class);
-  private long lastCallId;
+  private final CallCounts calls;
   private long turns;
-  private int inFlight;
   private int urgentInARow;
   private OptionalLong timerDueNanos = OptionalLong.empty();
 
@@ -273,8 +280,10 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
       PaymentProvider provider,
       Limits limits,
       RequestBudget budget,
-      Environment environment) {
+      Environment environment,
+      CallCounts calls) {
     super(context);
+    this.calls = calls;
     this.provider = provider;
     this.limits = limits;
     this.budget = budget;
@@ -308,8 +317,9 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
    */
   public static Behavior<Request> create(
       PaymentProvider provider, Limits limits, RequestBudget budget, Environment environment) {
+    var calls = new CallCounts();
     return Behaviors.<Command>setup(
-            context -> new PaymentActor(context, provider, limits, budget, environment))
+            context -> new PaymentActor(context, provider, limits, budget, environment, calls))
         .narrow();
   }
 
@@ -321,7 +331,16 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
         .onMessage(CallTimedOut.class, this::onCallTimedOut)
         .onMessage(PollWaitEnded.class, this::onPollWaitEnded)
         .onMessage(RateAllowsNext.class, this::onRateAllowsNext)
+        .onSignal(PreRestart.class, restart -> onRestart())
         .build();
+  }
+
+  /** Tells all callers that their outcome is unknown, so that they need not wait to try again. */
+  private Behavior<Command> onRestart() {
+    pending.values().forEach(each -> each.call().fail(RESTARTED));
+    lanes.values().forEach(lane -> lane.waiting.clear());
+    reportAuthorizationWait();
+    return this;
   }
 
   private Behavior<Command> onCall(Call<?> call) {
@@ -330,7 +349,7 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
       call.failNotSent(OVERLOADED);
       return this;
     }
-    long id = ++lastCallId;
+    long id = ++calls.lastId;
     var self = getContext().getSelf();
     var timer = getContext().scheduleOnce(call.timeout(), self, new CallTimedOut(id));
     pending.put(id, new PendingCall(call, timer, environment.nanoTime()));
@@ -371,7 +390,7 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
    */
   private boolean hasConnection(Lane lane) {
     int max = limits.maxInFlight();
-    return inFlight < (lane.priority == Priority.SPARE ? Math.ceilDiv(max, 2) : max);
+    return calls.inFlight < (lane.priority == Priority.SPARE ? Math.ceilDiv(max, 2) : max);
   }
 
   private long waitNanos(Lane lane) {
@@ -464,10 +483,11 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
 
   private void send(long id) {
     var call = requireNonNull(pending.get(id)).call();
-    inFlight++;
+    var response = call.start();
+    calls.inFlight++;
     getContext()
         .pipeToSelf(
-            call.start(),
+            response,
             (reply, failure) -> {
               if (failure == null) {
                 return new ProviderResponded(id, reply);
@@ -478,7 +498,7 @@ public final class PaymentActor extends AbstractBehavior<PaymentActor.Command> {
   }
 
   private Behavior<Command> onProviderResponded(ProviderResponded response) {
-    inFlight--;
+    calls.inFlight--;
     var answered = pending.remove(response.callId());
     if (answered != null) {
       answered.timer().cancel();

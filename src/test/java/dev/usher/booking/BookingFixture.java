@@ -182,7 +182,7 @@ public final class BookingFixture implements AutoCloseable {
     return paying(name, requestId, "pm-" + name, "", seatIds);
   }
 
-  static BookingRequest paying(
+  public static BookingRequest paying(
       String name, String requestId, String paymentMethodId, String holdId, String... seatIds) {
     return new BookingRequest(
         new BookingOrder(

@@ -33,6 +33,11 @@ public final class BookingTestData {
   private BookingTestData() {}
 
   public static void openSale(SeatGroups seats, String eventId) {
+    openSale(seats, eventId, LocalReplica.START_MS);
+  }
+
+  /** Opens the sale of an event that starts 30 days after the log time {@code nowMs}. */
+  public static void openSale(SeatGroups seats, String eventId, long nowMs) {
     var plan = Plan.newBuilder().addCategories("A").addCategories("Free");
     for (var id : List.of("a-1", "a-2", "a-3", "a-4", "a-5")) {
       plan.addSeats(PlanSeat.newBuilder().setSeatId(id).setRow("a").setCategory("A"));
@@ -44,7 +49,7 @@ public final class BookingTestData {
             .setDisplayName("Show")
             .setVenueId("hall")
             .setVenueDisplayName("Hall")
-            .setStartTimeMillis(LocalReplica.START_MS + 30L * 86_400_000)
+            .setStartTimeMillis(nowMs + 30L * 86_400_000)
             .setCurrency("EUR")
             .addPrices(PriceRecord.newBuilder().setCategory("A").setPriceMinor(PRICE))
             .addPrices(PriceRecord.newBuilder().setCategory("Free").setPriceMinor(0))
@@ -63,7 +68,7 @@ public final class BookingTestData {
     assertThat(await(seats.propose(key, command, TIMEOUT))).isInstanceOf(SeatOutcome.Applied.class);
   }
 
-  static void user(AccountDirectoryClient directory, String name) {
+  public static void user(AccountDirectoryClient directory, String name) {
     enter(
         directory,
         DirectoryCommand.newBuilder()
@@ -77,7 +82,7 @@ public final class BookingTestData {
             .build());
   }
 
-  static void card(AccountDirectoryClient directory, String name, String paymentMethodId) {
+  public static void card(AccountDirectoryClient directory, String name, String paymentMethodId) {
     enter(
         directory,
         DirectoryCommand.newBuilder()

@@ -2,6 +2,7 @@ package dev.usher.node.cluster;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.usher.environment.Supervision;
 import dev.usher.raft.NodeId;
 import dev.usher.sharding.ShardedEntities;
 import java.time.Duration;
@@ -26,7 +27,6 @@ import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.actor.setup.Setup;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.Props;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.AskPattern;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -190,10 +190,11 @@ public final class ClusteredSystem {
     local = localSystem;
     var first = startInstance();
     membershipActor =
-        localSystem.systemActorOf(
+        Supervision.spawnWatched(
+            localSystem,
             PekkoClusterJoinActor.create(new Control(), first),
             "cluster-membership-" + actorCount.incrementAndGet(),
-            Props.empty());
+            cause -> onFatal.run());
   }
 
   /** Set while this node is up or forms a cluster. */

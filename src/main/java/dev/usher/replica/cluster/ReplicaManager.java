@@ -95,8 +95,7 @@ final class ReplicaManager {
                 clock,
                 random,
                 callbacks,
-                context.getSystem().dispatchers().lookup(DispatcherSelector.blocking()),
-                onFatal),
+                context.getSystem().dispatchers().lookup(DispatcherSelector.blocking())),
             specs.stream().map(GroupSpec::id).min(Comparator.naturalOrder()).orElseThrow());
     knownNodes.historyKnown(storage.history().id());
     for (GroupSpec<?> spec : specs) {

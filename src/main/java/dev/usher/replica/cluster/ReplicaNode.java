@@ -1,5 +1,6 @@
 package dev.usher.replica.cluster;
 
+import dev.usher.environment.Supervision;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.HistoryId;
 import dev.usher.raft.NodeId;
@@ -85,8 +86,7 @@ public final class ReplicaNode implements ClusterControl {
    * Opens the log, starts the groups and listens for peers. Blocks while the log is read.
    *
    * @param processStatus called for each status request, on any thread
-   * @param onFatal called on any thread when the process must end: the disk or a state machine has
-   *     failed, or an invariant of the Raft algorithm does not hold
+   * @param onFatal called on any thread when the process must end: the disk or an actor has failed
    * @return fails with the exceptions of the log ({@code Disk.DirectoryInUseException}, {@code
    *     WriteAheadLog.CorruptLogException}, {@code WriteAheadLog.DiskFullException}) or when the
    *     peer port cannot be opened; nothing is left running then
@@ -145,7 +145,8 @@ public final class ReplicaNode implements ClusterControl {
                   return replicas;
                 },
                 started,
-                stopped),
+                stopped,
+                onFatal),
             "usher-replica-" + NODES_STARTED.incrementAndGet(),
             Props.empty());
     return started
@@ -334,7 +335,7 @@ public final class ReplicaNode implements ClusterControl {
     return stopped;
   }
 
-  /** Parent of the node's replica actors. */
+  /** Parent of the node's replica actors. Each has state to lose, so its failure ends the node. */
   static final class ReplicaGuardian {
     enum Command {
       STOP
@@ -351,7 +352,8 @@ public final class ReplicaNode implements ClusterControl {
     static <T> Behavior<Command> create(
         Function<ActorContext<Command>, T> start,
         CompletableFuture<T> started,
-        CompletableFuture<Done> stopped) {
+        CompletableFuture<Done> stopped,
+        Consumer<Throwable> onFatal) {
       return Behaviors.setup(
           context -> {
             try {
@@ -360,7 +362,7 @@ public final class ReplicaNode implements ClusterControl {
               started.completeExceptionally(e);
               return Behaviors.stopped(() -> stopped.complete(Done.getInstance()));
             }
-            return Behaviors.receive(Command.class)
+            return Supervision.watchChildren(context, onFatal)
                 .onMessageEquals(Command.STOP, Behaviors::stopped)
                 .onSignal(
                     PostStop.class,

@@ -52,11 +52,7 @@ public record HostedGroup<V>(
     ActorRef<StateMachineActor.Command> stateMachine =
         context.spawn(
             StateMachineActor.create(
-                spec,
-                recovered.host(),
-                progress,
-                settings.maxInFlightProposals(),
-                environment.onFatal()),
+                spec, recovered.host(), progress, settings.maxInFlightProposals()),
             "state-machine-" + spec.id());
     GroupReplica<V> replica =
         new GroupReplica<>(

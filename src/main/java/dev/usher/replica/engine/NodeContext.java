@@ -13,7 +13,6 @@ import dev.usher.replica.peer.PeerTransport;
 import dev.usher.replica.peer.ProposalForwarder;
 import java.io.IOException;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -62,12 +61,10 @@ public record NodeContext(
    *
    * @param callbacks completes callers' futures, so that their continuations never hold up a group
    * @param blocking runs long operations on the disk
-   * @param onFatal called on any thread when the process must end
    */
   public record Environment(
       TimeSource clock,
       RandomGenerator.SplittableGenerator random,
       Executor callbacks,
-      Executor blocking,
-      Consumer<Throwable> onFatal) {}
+      Executor blocking) {}
 }

@@ -67,13 +67,4 @@ final class PendingRequests {
     transfers.forEach(reply -> reply.accept(result));
     transfers.clear();
   }
-
-  /** The group has stopped. */
-  void failAll() {
-    reads.values().forEach(read -> read.rejected().run());
-    reads.clear();
-    changes.values().forEach(reply -> reply.accept(MembershipChange.Outcome.UNKNOWN));
-    changes.clear();
-    completeTransfers(TransferResult.ABORTED);
-  }
 }

@@ -11,7 +11,6 @@ import dev.usher.raft.NodeId;
 import dev.usher.raft.Output;
 import dev.usher.raft.RaftStatus;
 import dev.usher.raft.RecoveredState;
-import dev.usher.raft.core.Invariant;
 import dev.usher.raft.core.RaftCore;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.NodeStatus;
@@ -218,6 +217,8 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
                     environment.blocking())),
             "snapshots",
             DispatcherSelector.blocking());
+    // This actor does not handle Terminated, so it fails when its child does.
+    context.watch(snapshots);
     recovered.snapshot().ifPresent(current -> snapshots.tell(new SnapshotActor.RemoveOld(current)));
     // Includes entries that are committed and not yet applied, so the limit is above the core's.
     this.pendingProposals =
@@ -258,17 +259,8 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
   }
 
   private Behavior<Command> on(Command command) {
-    try {
-      handle(command);
-      return this;
-    } catch (Invariant.ViolationException e) {
-      LOG.error("group stopped: group={}", group, e);
-      pendingProposals.failAll();
-      pendingRequests.failAll();
-      onLeaderChanged.accept(GroupReplica.KnownLeader.UNKNOWN);
-      node.environment().onFatal().accept(e);
-      return Behaviors.stopped();
-    }
+    handle(command);
+    return this;
   }
 
   private Behavior<Command> stopped() {

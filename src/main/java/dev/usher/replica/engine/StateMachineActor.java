@@ -33,8 +33,8 @@ import org.apache.pekko.actor.typed.javadsl.Receive;
  * Applies the committed entries of one group in log order and runs reads between two entries. A
  * read of an index that is not applied yet waits for it.
  *
- * <p>If the state machine throws, its state is undefined: the actor stops and reports a fatal
- * error. A subclass adds what a node does after an entry, see {@link #applyEntry}.
+ * <p>If the state machine throws, its state is undefined: the actor fails, which ends the node. A
+ * subclass adds what a node does after an entry, see {@link #applyEntry}.
  *
  * @param <V> the state machine's view
  */
@@ -89,8 +89,7 @@ public class StateMachineActor<V> extends AbstractBehavior<StateMachineActor.Com
       GroupId group,
       StateMachineHost<V> host,
       AtomicReference<AppliedProgress> progress,
-      int maxPendingReads,
-      Consumer<Throwable> onFatal) {}
+      int maxPendingReads) {}
 
   private static final int MAX_PENDING_DIGESTS = 16;
 
@@ -98,7 +97,6 @@ public class StateMachineActor<V> extends AbstractBehavior<StateMachineActor.Com
   private final StateMachineHost<V> host;
   private final AtomicReference<AppliedProgress> progress;
   private final int maxPendingReads;
-  private final Consumer<Throwable> onFatal;
   private final PriorityQueue<Read> pendingReads =
       new PriorityQueue<>(Comparator.comparingLong(Read::minIndex));
   private final List<Digest> pendingDigests = new ArrayList<>();
@@ -109,20 +107,18 @@ public class StateMachineActor<V> extends AbstractBehavior<StateMachineActor.Com
     this.host = setup.host();
     this.progress = setup.progress();
     this.maxPendingReads = setup.maxPendingReads();
-    this.onFatal = setup.onFatal();
   }
 
   static <V> Behavior<Command> create(
       GroupSpec<V> spec,
       StateMachineHost<V> host,
       AtomicReference<AppliedProgress> progress,
-      int maxPendingReads,
-      Consumer<Throwable> onFatal) {
+      int maxPendingReads) {
     return Behaviors.setup(
         context -> {
           context.setLoggerName(StateMachineActor.class);
           return spec.actor()
-              .apply(new Setup<>(context, spec.id(), host, progress, maxPendingReads, onFatal));
+              .apply(new Setup<>(context, spec.id(), host, progress, maxPendingReads));
         });
   }
 
@@ -144,7 +140,7 @@ public class StateMachineActor<V> extends AbstractBehavior<StateMachineActor.Com
     return newReceiveBuilder().onAnyMessage(this::on).build();
   }
 
-  private Behavior<Command> on(Command command) {
+  private Behavior<Command> on(Command command) throws IOException {
     return switch (command) {
       case Apply apply -> apply(apply);
       case Read read -> read(read);
@@ -164,19 +160,11 @@ public class StateMachineActor<V> extends AbstractBehavior<StateMachineActor.Com
         completeDigests();
       }
     } catch (RuntimeException e) {
-      return fail(e);
+      throw new IllegalStateException("at applied index " + host.appliedIndex() + ": " + e, e);
     }
     progress.set(AppliedProgress.of(host));
     apply.reply().accept(outcomes);
     return this;
-  }
-
-  private Behavior<Command> fail(Exception cause) {
-    getContext()
-        .getLog()
-        .error("state machine failed: group={} index={}", group, host.appliedIndex(), cause);
-    onFatal.accept(cause);
-    return Behaviors.stopped();
   }
 
   private Behavior<Command> read(Read read) {
@@ -221,12 +209,11 @@ public class StateMachineActor<V> extends AbstractBehavior<StateMachineActor.Com
 
   private Behavior<Command> takeSnapshot(TakeSnapshot take) {
     if (host.appliedIndex() != take.start().lastIndex()) {
-      return fail(
-          new IllegalStateException(
-              "snapshot of index "
-                  + take.start().lastIndex()
-                  + " requested at applied index "
-                  + host.appliedIndex()));
+      throw new IllegalStateException(
+          "snapshot of index "
+              + take.start().lastIndex()
+              + " requested at applied index "
+              + host.appliedIndex());
     }
     take.writer().tell(new SnapshotActor.Take(take.start(), host.snapshot()));
     return this;
@@ -246,11 +233,9 @@ public class StateMachineActor<V> extends AbstractBehavior<StateMachineActor.Com
   }
 
   /** The snapshot's checksums were verified before, so a failure here is a bug, not a bad disk. */
-  private Behavior<Command> install(Install install) {
+  private Behavior<Command> install(Install install) throws IOException {
     try (SnapshotReader reader = install.reader()) {
       restore(SnapshotContent.readPieces(reader.content()));
-    } catch (IOException | RuntimeException e) {
-      return fail(e);
     }
     runPendingReads();
     pendingDigests.forEach(digest -> digest.reply().accept(Optional.empty()));

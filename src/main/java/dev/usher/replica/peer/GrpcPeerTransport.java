@@ -74,6 +74,7 @@ public final class GrpcPeerTransport implements PeerTransport, PeerLinkActor.Lis
         (peer, link) -> {
           if (!link.address().equals(addresses.get(peer))) {
             links.remove(peer);
+            context.unwatch(link.actor());
             context.stop(link.actor());
           }
         });
@@ -92,6 +93,8 @@ public final class GrpcPeerTransport implements PeerTransport, PeerLinkActor.Lis
             peer, address, identity, eventLoop, timing, activeStream, this);
     String name = "link-" + peer + "-" + ++linkCount;
     var actor = context.spawn(PeerLinkActor.create(dependencies), name, eventLoop.dispatcher());
+    // The parent does not handle Terminated, so it fails when a link does.
+    context.watch(actor);
     return new Link(address, actor, activeStream);
   }
 

@@ -113,7 +113,8 @@ public final class HouseNode implements NodeGroups, ActorPlacement {
             this,
             this,
             cluster.surroundingsOf(process),
-            new CompositeMeterRegistry());
+            new CompositeMeterRegistry(),
+            cluster.loop()::fail);
     application.start();
     application.createOperatorAccount(new Secret(SimulatedSettings.OPERATOR_PASSWORD));
     var dependencies =

@@ -2,6 +2,7 @@ package dev.usher.replica.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.raft.Bytes;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.NodeId;
 import dev.usher.raft.RaftSettings;
@@ -86,7 +87,7 @@ public final class ReplicaTestCluster implements AutoCloseable {
       ActorRef<ReplicaNode.ReplicaGuardian.Command> guardian,
       CompletableFuture<Done> stopped) {}
 
-  final TestPeerNetwork network = new TestPeerNetwork();
+  public final TestPeerNetwork network = new TestPeerNetwork();
 
   /** Nodes that cannot allocate log segments. */
   final Set<NodeId> fullDisks = ConcurrentHashMap.newKeySet();
@@ -112,6 +113,10 @@ public final class ReplicaTestCluster implements AutoCloseable {
 
   ReplicaTestCluster(ActorTestKit kit, Path directory, RaftSettings.SnapshotSettings snapshots) {
     this(kit, directory, snapshots, List.of(GROUP), ClusterVersion.NEWEST);
+  }
+
+  public ReplicaTestCluster(ActorTestKit kit, Path directory, List<GroupSpec<?>> groups) {
+    this(kit, directory, RaftSettings.SnapshotSettings.ON_REQUEST, groups, ClusterVersion.NEWEST);
   }
 
   /** Nodes that support this cluster version, as those of an older release. */
@@ -187,7 +192,8 @@ public final class ReplicaTestCluster implements AutoCloseable {
                         () -> new NodeStatus.ProcessStatus("", "Up", 1, 0),
                         fatal::add),
                 started,
-                stopped),
+                stopped,
+                fatal::add),
             node + "-" + NODES_STARTED.incrementAndGet());
     ReplicaManager replicas = get(started);
     running.put(node, new Running(replicas, guardian, stopped));
@@ -284,6 +290,21 @@ public final class ReplicaTestCluster implements AutoCloseable {
     return node(node).replica(GROUP);
   }
 
+  public <V> Replica<V> replica(NodeId node, GroupSpec<V> group) {
+    return node(node).replica(group);
+  }
+
+  /** Returns the digests of all nodes' states at one index of the group's log. */
+  public List<Bytes> digests(GroupSpec<?> group) {
+    // A node that has applied a later entry by then gives no digest, so all are asked again.
+    return probe.awaitAssert(
+        TIMEOUT,
+        () ->
+            get(node(ONE).digests(group.id(), TIMEOUT)).digests().values().stream()
+                .map(Optional::orElseThrow)
+                .toList());
+  }
+
   NodeStatus.GroupStatus status(NodeId node) {
     return get(node(node).status()).groups().getFirst();
   }
@@ -322,11 +343,11 @@ public final class ReplicaTestCluster implements AutoCloseable {
     return awaitLeader(ALL.toArray(NodeId[]::new));
   }
 
-  static NodeId[] without(NodeId node) {
+  public static NodeId[] without(NodeId node) {
     return ALL.stream().filter(other -> !other.equals(node)).toArray(NodeId[]::new);
   }
 
-  void await(BooleanSupplier condition) {
+  public void await(BooleanSupplier condition) {
     probe.awaitAssert(
         TIMEOUT,
         () -> {

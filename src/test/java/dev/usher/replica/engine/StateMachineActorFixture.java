@@ -29,10 +29,7 @@ public final class StateMachineActorFixture<V> {
                 new StateMachineHost<>(spec.stateMachine().get()),
                 new AtomicReference<>(
                     new StateMachineActor.AppliedProgress(0, 1, OptionalLong.empty())),
-                16,
-                cause -> {
-                  throw new AssertionError(cause);
-                }));
+                16));
   }
 
   /** Applies a command as the next entry. */

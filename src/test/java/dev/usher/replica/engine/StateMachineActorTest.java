@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Test;
 class StateMachineActorTest {
   private static final GroupId GROUP = new GroupId("system");
 
-  private final List<Throwable> fatal = new ArrayList<>();
   private final List<List<ProposalOutcome>> answers = new ArrayList<>();
   private final AtomicReference<StateMachineActor.AppliedProgress> progress =
       new AtomicReference<>(new StateMachineActor.AppliedProgress(0, 1, OptionalLong.empty()));
@@ -134,7 +133,7 @@ class StateMachineActorTest {
   }
 
   @Test
-  void aStateMachineThatThrowsStopsTheNode() {
+  void aStateMachineThatThrowsFailsItsActorAndAnswersNobody() {
     BehaviorTestKit<StateMachineActor.Command> actor =
         actor(
             new ListStateMachine() {
@@ -144,10 +143,10 @@ class StateMachineActorTest {
               }
             });
 
-    actor.run(apply(1, "a"));
+    Assertions.assertThatThrownBy(() -> actor.run(apply(1, "a")))
+        .hasMessageContaining("applied index")
+        .hasRootCauseMessage("broken");
 
-    assertThat(fatal).hasSize(1);
-    assertThat(actor.isAlive()).isFalse();
     assertThat(answers).isEmpty();
   }
 
@@ -158,8 +157,7 @@ class StateMachineActorTest {
             new GroupSpec<>(GROUP, () -> stateMachine),
             new StateMachineHost<>(stateMachine),
             progress,
-            2,
-            fatal::add));
+            2));
   }
 
   private StateMachineActor.Apply apply(long from, String... lines) {

@@ -1,0 +1,87 @@
+package dev.usher.environment;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.ChildFailed;
+import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.Terminated;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+import org.apache.pekko.actor.typed.javadsl.BehaviorBuilder;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/**
+ * Decides what happens when an actor throws. A long-lived actor has a {@linkplain #watchChildren
+ * watching parent}, which ends the node so that the other nodes take over. An actor without state
+ * to lose {@linkplain #restarting restarts} first. An actor of one booking or conversation
+ * {@linkplain #stoppingAlone stops alone}. docs/internals/architecture.md lists the actors.
+ */
+public final class Supervision {
+  /** The most restarts of one actor within {@link #RESTART_WINDOW}. */
+  public static final int MAX_RESTARTS = 10;
+
+  private static final Duration RESTART_WINDOW = Duration.ofMinutes(1);
+
+  private Supervision() {}
+
+  /**
+   * Restarts the actor, and passes a failure beyond the limit on to its parent. The actor keeps its
+   * mailbox, so it must expect results of work that it began before the restart.
+   */
+  public static <T> Behavior<T> restarting(Behavior<T> behavior) {
+    return Behaviors.supervise(behavior)
+        .onFailure(SupervisorStrategy.restart().withLimit(MAX_RESTARTS, RESTART_WINDOW));
+  }
+
+  /**
+   * Logs the failure and stops only this actor. Use it if the next request starts a new actor from
+   * stored state. Unlike a restarted actor, the new one gets no late results of the failed work.
+   */
+  public static <T> Behavior<T> stoppingAlone(Behavior<T> behavior) {
+    return Behaviors.supervise(behavior).onFailure(SupervisorStrategy.stop());
+  }
+
+  /**
+   * Watches the children that the parent has now, and reports each failure to {@code onFatal}. A
+   * child that stops by itself, with its parent or with the actor system has not failed.
+   *
+   * @return the parent's behavior, to which the caller may add handlers
+   */
+  public static <T> BehaviorBuilder<T> watchChildren(
+      ActorContext<T> parent, Consumer<Throwable> onFatal) {
+    parent.getChildren().forEach(parent::watch);
+    return BehaviorBuilder.<T>create()
+        .onSignal(
+            ChildFailed.class,
+            failed -> {
+              var name = failed.getRef().path().name();
+              var cause = failed.getCause();
+              onFatal.accept(
+                  new IllegalStateException("actor " + name + " failed: " + cause, cause));
+              return Behaviors.same();
+            })
+        .onSignal(Terminated.class, stopped -> Behaviors.same());
+  }
+
+  /** Starts an actor below a watching parent of its own. It blocks, so no actor may call it. */
+  public static <T> ActorRef<T> spawnWatched(
+      ActorSystem<?> system, Behavior<T> behavior, String name, Consumer<Throwable> onFatal) {
+    var child = new CompletableFuture<ActorRef<T>>();
+    Behavior<Void> parent =
+        Behaviors.setup(
+            context -> {
+              try {
+                child.complete(context.spawn(behavior, name));
+              } catch (RuntimeException e) {
+                child.completeExceptionally(e);
+              }
+              return watchChildren(context, onFatal).build();
+            });
+    system.systemActorOf(parent, name + "-parent", Props.empty());
+    return child.join();
+  }
+}
