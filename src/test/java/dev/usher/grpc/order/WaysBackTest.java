@@ -423,9 +423,6 @@ class WaysBackTest {
     var entries = invoiceEntries();
     for (var entry : entries) {
       assertThat(entry.getBooking().getReceiptsList()).isNotEmpty();
-      if (!entry.getCustomerDisplayName().isEmpty()) {
-        assertThat(entry.getBuyerDisplayName()).isNotEmpty();
-      }
     }
     return entries.stream()
         .map(each -> cents(each.getBooking().getCounter().getPaymentDue()))
@@ -736,6 +733,20 @@ class WaysBackTest {
     act("clerk", "RecordPayout", "name: '$it' $cash");
     assertThat(refusal("clerk", "CorrectKind", once(second + "kind_id: 'full'")).toString())
         .contains("take the difference");
+  }
+
+  @Test
+  void aSaleWhosePaymentIsTakenBackIsListedWithItsReceiptAndItsCustomer() {
+    var request = "parent: '$event' choice { seats: '$event/seats/A-1' } $cash";
+    var sold = scene.call(Booking.class, "clerk", "SellTickets", once(request + " customer { display_name: 'Ida' }"));
+    scene.put("$it", sold.getName());
+    scene.call("clerk", "CloseShift", "name: '$shift' counted_cash { $euros }");
+
+    act("FINANCE", "CorrectMethod", "name: '$it' not_paid: true expected_total " + eur(3210) + WHY);
+
+    var listed = invoiceEntries().getFirst();
+    assertThat(listed.getBuyerDisplayName()).isEqualTo("Ida");
+    assertThat(listed.getBooking().getReceiptsList()).containsExactly(sold.getReceipts(0));
   }
 
   @Test
