@@ -94,6 +94,11 @@ final class ReleaseCluster {
             .formatted(directory, ports.getLast(), ports.getFirst()));
   }
 
+  /** Returns the setting that writes mail to files. Guests and corrected addresses need mail. */
+  String mailSetting() {
+    return "usher.mail.directory = \"" + directory.resolve("mail") + "\"\n";
+  }
+
   private String member(int node) {
     int first = node * PORTS_PER_NODE;
     return ("{ id = node-%d, host = \"127.0.0.1\", client-port = %d, peer-port = %d,"

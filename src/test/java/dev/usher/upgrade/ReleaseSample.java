@@ -3,6 +3,8 @@ package dev.usher.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import dev.usher.raft.Bytes;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.LogEntry;
@@ -21,6 +23,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -39,6 +43,34 @@ public record ReleaseSample(String release) {
           .map(directory -> new ReleaseSample(directory.getFileName().toString()))
           .toList();
     }
+  }
+
+  /** Finds the sample by the commit in the name that {@code bin/release-jar} gives a jar. */
+  static ReleaseSample ofJar(Path jar) throws IOException {
+    return all().stream()
+        .filter(sample -> jar.toFile().getName().contains(sample.release))
+        .findAny()
+        .orElseThrow(() -> new IllegalArgumentException(jar + " is named after no release."));
+  }
+
+  static Config commands() {
+    return ConfigFactory.parseFile(DIRECTORY.resolve("commands.conf").toFile());
+  }
+
+  /** Tests whether a command line's value at a path says nothing about the house's data. */
+  static BiPredicate<String, String> varies() {
+    return rules("varying");
+  }
+
+  /** Tests whether a command line's value at a path varies, or was corrected since this release. */
+  BiPredicate<String, String> mayDiffer() {
+    var key = "corrected-since.\"" + release + "\"";
+    return commands().hasPath(key) ? varies().or(rules(key)) : varies();
+  }
+
+  private static BiPredicate<String, String> rules(String key) {
+    var rules = Pattern.compile(String.join("|", commands().getStringList(key)));
+    return (line, path) -> rules.matcher(line + " -> " + path.replace("[]", "")).matches();
   }
 
   static List<ReleaseSample> withCopy() throws IOException {

@@ -17,8 +17,8 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -48,44 +48,33 @@ class ReleaseSampleMaker {
     var cli = new ReleaseCli(jar, cluster.layout());
     ObjectNode report = SampleSale.JSON.createObjectNode();
     String commands = cli.run("--help");
-    boolean hasOrders = commands.contains("\n  order ");
-    // Customers and the continuous copy came with the same release.
     boolean hasCopy = commands.contains("\n  backup ");
+    String mail = commands.contains("\n  mail ") ? cluster.mailSetting() : "";
+    var autumn = new SampleSeason("autumn", report);
 
-    cluster.configure(FREQUENT_SNAPSHOTS);
+    cluster.configure(mail + FREQUENT_SNAPSHOTS);
     try (LocalCluster running = cluster.start(javaWithClockBehind(), jar);
         var sale = new SampleSale(running.layout())) {
-      sale.open(Instant.now().minus(LONG_AGO).plus(Duration.ofDays(1)));
+      SampleSeason.openHouse(sale, LONG_AGO);
+      autumn.begin(sale, LONG_AGO);
     }
     var unfinished = report.putArray("unfinished");
     try (LocalCluster running = cluster.start(ReleaseCluster.JAVA, jar);
         var sale = new SampleSale(running.layout())) {
-      if (hasOrders) {
-        SampleOrders.prepare(sale);
-        report
-            .withArray("orders")
-            .add(new SampleOrders(sale).sell("autumn", Duration.ofMinutes(7)));
-      }
-      if (hasCopy) {
-        SampleCustomers.prepare(sale);
-        report.withArray("customers").add(new SampleCustomers(sale).serve("autumn"));
-      }
       unfinished.add(sale.leaveUnfinished());
-      sale.settleBookings();
+      autumn.finish(sale, Duration.ofMinutes(7));
     }
     // The same again, for the log after the last snapshots and for the copy after its base.
-    cluster.configure(hasCopy ? initCopy(cli) : "");
+    cluster.configure(hasCopy ? mail + initCopy(cli) : mail);
     try (LocalCluster running = cluster.start(ReleaseCluster.JAVA, jar);
         var sale = new SampleSale(running.layout())) {
       if (hasCopy) {
         awaitBase();
-        report.withArray("customers").add(new SampleCustomers(sale).serve("spring"));
       }
       unfinished.add(sale.leaveUnfinished());
-      sale.settleBookings();
-      if (hasOrders) {
-        report.withArray("orders").add(new SampleOrders(sale).sell("spring", Duration.ofDays(89)));
-      }
+      var spring = new SampleSeason("spring", report);
+      spring.begin(sale, Duration.ZERO);
+      spring.finish(sale, Duration.ofDays(89));
       report.set("settled", sale.settled());
       report.set("pendingRefund", SampleSale.json(sale.leaveARefundPending()));
       metricNames(cluster).forEach(report.putArray("metrics")::add);
@@ -99,8 +88,10 @@ class ReleaseSampleMaker {
     }
     report.set(
         "backup", SampleSale.JSON.readTree(cli.run("snapshot", "inspect", "backup", "-o", "json")));
-    ReleaseCli.usages(command -> cli.run(ReleaseCli.helpArguments(command)))
-        .forEach(report.putArray("usages")::add);
+    try (var loaded = new LoadedRelease(jar)) {
+      ReleaseCli.usages(command -> help(command, loaded, cli))
+          .forEach(report.putArray("usages")::add);
+    }
 
     Files.createDirectories(sample.archive().getParent());
     Files.writeString(sample.reportFile(), report.toPrettyString() + "\n");
@@ -108,6 +99,14 @@ class ReleaseSampleMaker {
       Files.copy(contents.getPath("usher.conf"), directory.resolve("usher.conf"));
     }
     pack(sample.archive());
+  }
+
+  /** A process is slow, but only it has the tools, such as {@code usher demo}. */
+  private static String help(String command, LoadedRelease loaded, ReleaseCli process) {
+    var arguments = ReleaseCli.helpArguments(command);
+    var help = loaded.run(Map.of(), arguments).out();
+    boolean isComplete = !command.equals("usher") && help.contains("Usage: " + command + " ");
+    return isComplete ? help : process.run(arguments);
   }
 
   /** Writes the recovery sheet, and returns the settings of a node that copies to its target. */

@@ -12,25 +12,29 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * The command lines and calls in a release's {@code script.txt}, which are from its manual and
- * help. Each command gets {@code -o json}. After {@code $x = LINE}, {@code $x} is the {@code name}
- * or {@code importName} in that line's answer; {@code $dir} is the cluster's directory, with copies
- * of the CSV and text files beside the script; {@code $soon} is the day in 30 days.
+ * help. Each command gets {@code -o json}, unless it writes a workbook. After {@code $x = LINE},
+ * {@code $x} is the {@code name} or {@code importName} in that line's answer; {@code $dir} is the
+ * cluster's directory, with copies of the CSV and text files beside the script; {@code $soon} is
+ * the day in 30 days.
  */
 final class ReleaseScript {
   private static final Pattern WORD = Pattern.compile("'([^']*)'|(\\S+)");
+  private static final Pattern VARIABLE = Pattern.compile("\\$\\w+");
 
   private final ReleaseCluster cluster;
   private final Function<String[], ReleaseCli.Output> cli;
@@ -40,40 +44,76 @@ final class ReleaseScript {
       throws IOException {
     this.cluster = cluster;
     this.cli = cli;
+    variables.put("$dir", cluster.directory().toString());
     variables.put("$soon", LocalDate.now(ZoneOffset.UTC).plusDays(30).toString());
     Files.copy(
         Path.of("conf/venues/playhouse.json"), cluster.directory().resolve("playhouse.json"));
     Files.writeString(cluster.directory().resolve("arguments"), "--list --free\n");
   }
 
-  /** What {@link #play} returned with the release itself. */
+  /** The shapes of the answers that the release itself gave. */
   static Path answersFile(ReleaseSample sample) {
     return sample.reportFile().resolveSibling("answers.json");
   }
 
-  /** By line: its exit code or HTTP status, then the path and type of each value in its JSON. */
-  Map<String, String> play(ReleaseSample sample) throws IOException, InterruptedException {
+  /** The values that the release itself printed. Releases before 3eb5a559 have no such file. */
+  static Path valuesFile(ReleaseSample sample) {
+    return sample.reportFile().resolveSibling("values.json");
+  }
+
+  /**
+   * @param code the exit code or HTTP status
+   */
+  record Answer(int code, JsonNode json) {
+    /** Returns the code, then the path and type of each value. */
+    String shape() {
+      var shape = new TreeSet<String>();
+      PrintedValues.of(json)
+          .forEach(
+              (path, value) -> {
+                if (!path.endsWith(PrintedValues.SIZE)) {
+                  shape.add(
+                      PrintedValues.withoutPositions(path)
+                          + ":"
+                          + value.getNodeType().name().toLowerCase(Locale.ROOT));
+                }
+              });
+      return (code + " " + String.join(" ", shape)).strip();
+    }
+
+    /** Returns the values at each path. They are sorted, since random ids order many lists. */
+    Map<String, String> values() {
+      var lists = new TreeMap<String, List<String>>();
+      PrintedValues.of(json)
+          .forEach(
+              (path, value) ->
+                  lists
+                      .computeIfAbsent(
+                          PrintedValues.withoutPositions(path), key -> new ArrayList<>())
+                      .add(value.asText()));
+      var values = new TreeMap<String, String>();
+      lists.forEach(
+          (path, list) -> values.put(path, String.join(" | ", list.stream().sorted().toList())));
+      return values;
+    }
+  }
+
+  /** Returns the answer to each line. */
+  Map<String, Answer> play(ReleaseSample sample) throws IOException, InterruptedException {
     try (var tables = Files.newDirectoryStream(sample.reportFile().getParent(), "*.{csv,txt}")) {
       for (Path table : tables) {
         Files.copy(table, cluster.directory().resolve(table.getFileName()));
       }
     }
-    var answers = new LinkedHashMap<String, String>();
+    var answers = new LinkedHashMap<String, Answer>();
     for (var line : Files.readAllLines(sample.reportFile().resolveSibling("script.txt"))) {
       var output = run(words(line.replaceFirst("^\\$\\w+ = ", "")));
-      var text = output.out().isBlank() ? output.err() : output.out();
-      var shape = new TreeSet<String>();
-      if (text.startsWith("{") || text.startsWith("[")) {
-        var json = SampleSale.JSON.readTree(text);
-        addShape("", json, shape);
-        if (line.startsWith("$")) {
-          variables.put(line.substring(0, line.indexOf(' ')), nameIn(json).asText());
-        }
+      var json = PrintedValues.json(output);
+      if (line.startsWith("$")) {
+        variables.put(line.substring(0, line.indexOf(' ')), nameIn(json).asText());
       }
       System.out.println(line + " -> " + output.code() + " " + output.err());
-      assertThat(answers.put(line, (output.code() + " " + String.join(" ", shape)).strip()))
-          .as("lines differ")
-          .isNull();
+      assertThat(answers.put(line, new Answer(output.code(), json))).as("lines differ").isNull();
     }
     return answers;
   }
@@ -88,15 +128,20 @@ final class ReleaseScript {
         .map(word -> word.group(word.group(1) == null ? 2 : 1))
         .map(
             word ->
-                variables.getOrDefault(word, word).replace("$dir", cluster.directory().toString()))
+                VARIABLE
+                    .matcher(word)
+                    .replaceAll(
+                        name ->
+                            Matcher.quoteReplacement(
+                                variables.getOrDefault(name.group(), name.group()))))
         .toList();
   }
 
   /** {@code usher ARGUMENT…} or {@code curl PATH --json BODY}, with the command line's session. */
   private ReleaseCli.Output run(List<String> words) throws IOException, InterruptedException {
     if (words.getFirst().equals("usher")) {
-      return cli.apply(
-          Stream.concat(words.stream().skip(1), Stream.of("-o", "json")).toArray(String[]::new));
+      var format = words.contains("--xlsx") ? Stream.<String>empty() : Stream.of("-o", "json");
+      return cli.apply(Stream.concat(words.stream().skip(1), format).toArray(String[]::new));
     }
     var session =
         SampleSale.JSON.readTree(cluster.directory().resolve("cli/session.json").toFile());
@@ -110,17 +155,6 @@ final class ReleaseScript {
     try (var http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
       var response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
       return new ReleaseCli.Output(response.statusCode(), response.body(), "");
-    }
-  }
-
-  private static void addShape(String path, JsonNode json, Set<String> shape) {
-    if (json.isObject()) {
-      json.properties()
-          .forEach(field -> addShape(path + "." + field.getKey(), field.getValue(), shape));
-    } else if (json.isArray()) {
-      json.forEach(element -> addShape(path + "[]", element, shape));
-    } else {
-      shape.add(path + ":" + json.getNodeType().name().toLowerCase(Locale.ROOT));
     }
   }
 }

@@ -14,8 +14,8 @@ import java.util.List;
  * deadlines are in 2099, so nothing lapses and nobody is erased.
  */
 final class SampleCustomers {
-  private static final String MANAGER = "manager@example.org";
-  private static final long DEADLINE_SECONDS =
+  static final String MANAGER = "manager@example.org";
+  static final long DEADLINE_SECONDS =
       SampleSale.FAR_AHEAD.minus(Duration.ofDays(1)).getEpochSecond();
 
   private final SampleOrders orders;
@@ -24,19 +24,12 @@ final class SampleCustomers {
   /** Call {@link #prepare} and {@link SampleOrders#prepare} first. */
   SampleCustomers(SampleSale sale) {
     orders = new SampleOrders(sale);
-    manager = new TextClient(sale.operator().withToken(sale.logIn(MANAGER).getToken()));
+    manager = sale.client(MANAGER);
   }
 
   static void prepare(SampleSale sale) {
     var operator = new TextClient(sale.operator());
-    operator.call(
-        "CreateUser",
-        """
-        user { email: '%s' display_name: 'Manager'
-          roles: [ROLE_BOX_OFFICE, ROLE_ORGANIZER, ROLE_FINANCE] } password: '%s'
-        """,
-        MANAGER,
-        ReleaseCluster.PASSWORD);
+    sale.createAccount(MANAGER, "Manager", "[ROLE_BOX_OFFICE, ROLE_ORGANIZER, ROLE_FINANCE]");
     // The tests compare the buyers on receipts, which are erased after this many years.
     operator.call("UpdateHouse", "house { receipt_years: '30' }");
   }
@@ -113,7 +106,7 @@ final class SampleCustomers {
     orders.read(told, "ListSubscribers", told.get("subscribers").asText(), "/subscribers");
     var subscriber =
         manager.call("ListSubscribers", "name: '%s'", series).at("/subscribers/0/user");
-    var reserved = reservationsOf(subscriber.asText());
+    var reserved = orders.reservationsOf(subscriber.asText());
     for (var date : dates) {
       var booking =
           reserved.stream().filter(name -> name.asText().startsWith(date)).findAny().orElseThrow();
@@ -121,15 +114,6 @@ final class SampleCustomers {
       orders.read(told, "GetBooking", "name: " + booking, "");
       orders.read(told, "ListSeats", "parent: '" + date + "'", "/seats");
     }
-  }
-
-  private List<JsonNode> reservationsOf(String user) {
-    return manager
-        .call("GetBill", "name: '%s/bill'", user)
-        .path("reservations")
-        .valueStream()
-        .map(reservation -> reservation.requiredAt("/booking/name"))
-        .toList();
   }
 
   /**
@@ -148,7 +132,7 @@ final class SampleCustomers {
             """
             items { reservations: %s kept_extras: true } bank_transfer {} expected_money %s
             """,
-            reservationsOf(erna),
+            orders.reservationsOf(erna),
             euros(25 + 25 + 4));
     manager.await("GetOrder", order, "state", "STATE_CONFIRMED");
 

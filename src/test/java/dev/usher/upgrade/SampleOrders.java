@@ -18,7 +18,7 @@ import java.util.function.Predicate;
  * is the customer, a seat costs 25 euros, and only the open order expires before 2099.
  */
 final class SampleOrders {
-  private static final String CY = "cy@example.org";
+  static final String CY = "cy@example.org";
   private static final String CLERK = "clerk@example.org";
 
   private final TextClient operator;
@@ -28,8 +28,8 @@ final class SampleOrders {
   /** After {@link #prepare}. */
   SampleOrders(SampleSale sale) {
     operator = new TextClient(sale.operator());
-    clerk = new TextClient(sale.operator().withToken(sale.logIn(CLERK).getToken()));
-    cy = new TextClient(sale.operator().withToken(sale.logIn(CY).getToken()));
+    clerk = sale.client(CLERK);
+    cy = sale.client(CY);
   }
 
   static boolean areIn(JsonNode report) {
@@ -41,9 +41,8 @@ final class SampleOrders {
 
   static void prepare(SampleSale sale) {
     var operator = new TextClient(sale.operator());
-    var user = "user { email: '%s' display_name: '%s' roles: %s } password: '%s'";
-    operator.call("CreateUser", user, CY, "Cy", "ROLE_CUSTOMER", ReleaseCluster.PASSWORD);
-    operator.call("CreateUser", user, CLERK, "Clerk", "ROLE_BOX_OFFICE", ReleaseCluster.PASSWORD);
+    sale.createAccount(CY, "Cy", "ROLE_CUSTOMER");
+    sale.createAccount(CLERK, "Clerk", "ROLE_BOX_OFFICE");
     operator.call(
         "UpdateHouse",
         "house { gift_limit: '250 EUR' donation_purpose: 'The roof' bank_account: 'IBAN 1' }");
@@ -74,16 +73,21 @@ final class SampleOrders {
   }
 
   String publish(String id) {
+    return publish(id, SampleSale.FAR_AHEAD, 25, "");
+  }
+
+  String publish(String id, Instant start, int price, String moreFields) {
     var draft =
         operator.make(
             "CreateEvent",
             """
             event_id: '%s' event { display_name: 'Classic' venue: 'venues/studio' vat_percent: '7'
-              start_time { seconds: %s } prices { category: 'Stalls' price %s } }
+              start_time { seconds: %s } prices { category: 'Stalls' price %s } %s }
             """,
             id,
-            SampleSale.FAR_AHEAD.getEpochSecond(),
-            euros(25));
+            start.getEpochSecond(),
+            euros(price),
+            moreFields);
     return operator.make("PublishEvent", "name: '%s'", draft);
   }
 
@@ -271,7 +275,16 @@ final class SampleOrders {
         .isTrue();
   }
 
-  private void transfer(String booking, int amount) {
+  List<JsonNode> reservationsOf(String user) {
+    return clerk
+        .call("GetBill", "name: '%s/bill'", user)
+        .path("reservations")
+        .valueStream()
+        .map(reservation -> reservation.requiredAt("/booking/name"))
+        .toList();
+  }
+
+  void transfer(String booking, int amount) {
     operator.call(
         "RecordBankTransfer", "name: '%s' kind: KIND_RECEIVED amount %s", booking, euros(amount));
   }
@@ -282,7 +295,7 @@ final class SampleOrders {
     return cy.await("GetOrder", order, "state", "STATE_CONFIRMED");
   }
 
-  private String hold(String event, String seatId) {
+  String hold(String event, String seatId) {
     return cy.make("CreateHold", "parent: '%s' hold { %s }", event, seat(event, seatId));
   }
 

@@ -47,6 +47,9 @@ import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.local.ClusterLayout;
 import dev.usher.cli.local.SandboxClient;
 import dev.usher.cli.term.Amounts;
+import dev.usher.grpc.testing.TextClient;
+import dev.usher.mail.transport.MailDirectory;
+import dev.usher.mail.transport.MimeReader;
 import dev.usher.tools.scenario.Buyer;
 import dev.usher.tools.scenario.OrganizerClient;
 import dev.usher.tools.scenario.Poll;
@@ -54,12 +57,15 @@ import io.grpc.Status;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * What the buyers of a sample do, through the API that every release has. Ada's bookings are
@@ -87,6 +93,7 @@ final class SampleSale implements AutoCloseable {
   private final NodeChannels channels;
   private final UsherClient anonymous;
   private final UsherClient operator;
+  private final Map<String, TextClient> clients = new HashMap<>();
 
   SampleSale(ClusterLayout layout) {
     this.layout = layout;
@@ -100,7 +107,64 @@ final class SampleSale implements AutoCloseable {
     return operator;
   }
 
-  /** Whether all groups have this cluster version on all nodes. */
+  TextClient anonymous() {
+    return new TextClient(anonymous);
+  }
+
+  /** Logs each account in only once, because checking a password is slow. */
+  TextClient client(String email) {
+    var client = clients.get(email);
+    if (client == null) {
+      client = new TextClient(anonymous.withToken(logIn(email).getToken()));
+      clients.put(email, client);
+    }
+    return client;
+  }
+
+  TextClient createAccount(String email, String name, String roles) {
+    new TextClient(operator)
+        .call(
+            "CreateUser",
+            "user { email: '%s' display_name: '%s' roles: %s } password: '%s'",
+            email,
+            name,
+            roles,
+            ReleaseCluster.PASSWORD);
+    return client(email);
+  }
+
+  /** Waits until the cluster version is the newest that the node supports. */
+  void awaitNewestVersion() {
+    var status = new TextClient(operator).call("GetClusterStatus", "");
+    int newest = status.at("/nodes/0/clusterVersion").asInt();
+    assertThat(Poll.untilTrue(ReleaseCluster.LIMIT, () -> hasVersion(newest))).isTrue();
+  }
+
+  /** Opens the mailed link of an account. The node needs {@link ReleaseCluster#mailSetting}. */
+  void confirmAddress(String email) {
+    client(email).call("SendConfirmationLink", "");
+    var token = Poll.until(ReleaseCluster.LIMIT, () -> confirmationToken(email)).orElseThrow();
+    client(email).call("ConfirmEmail", "token: '%s'", token);
+  }
+
+  private Optional<String> confirmationToken(String email) {
+    for (var file : new MailDirectory(layout.workDir().resolve("mail")).files()) {
+      try (var in = Files.newInputStream(file)) {
+        var mail = MimeReader.read(in);
+        var link = Pattern.compile("/account/confirm#(\\S+)").matcher(mail.text());
+        if (mail.to().equals(email) && link.find()) {
+          return Optional.of(link.group(1));
+        }
+      } catch (NoSuchFileException e) {
+        break; // The node has deleted its oldest mails.
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Whether all groups have at least this cluster version on all nodes. */
   boolean hasVersion(int version) {
     return operator
         .call(
@@ -109,7 +173,7 @@ final class SampleSale implements AutoCloseable {
         .getNodesList()
         .stream()
         .flatMap(node -> node.getGroupsList().stream())
-        .allMatch(group -> group.getClusterVersion() == version);
+        .allMatch(group -> group.getClusterVersion() >= version);
   }
 
   /** Creates the accounts and the events, and sells tickets of the event that starts first. */

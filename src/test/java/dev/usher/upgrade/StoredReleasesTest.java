@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.Hold;
 import dev.usher.api.payment.v1.PaymentServiceGrpc;
@@ -120,6 +121,9 @@ class StoredReleasesTest {
 
   /** Asserts only what holds on any later day: by then sessions, holds and sagas have ended. */
   private void assertServes(ReleaseCluster cluster, JsonNode reported) throws IOException {
+    if (reported.has("corrections")) {
+      cluster.configure(cluster.mailSetting());
+    }
     var failures = new ConcurrentLinkedQueue<Throwable>();
     var sandbox = SandboxProcess.start(directory.resolve("conf/sandbox.conf"));
     try (sandbox) {
@@ -132,9 +136,17 @@ class StoredReleasesTest {
           assertThat(reported.path("orders")).as("in the snapshot and in the log").hasSize(2);
           reported.path("orders").forEach(orders::assertUnchanged);
           reported.path("customers").forEach(orders::assertSameAnswers);
+          reported.path("subscriptions").forEach(orders::assertSameAnswers);
+          reported.path("corrections").forEach(orders::assertSameAnswers);
           reported.path("orders").forEach(orders::assertUsable);
         }
         reported.path("customers").forEach(told -> new SampleCustomers(sale).assertUsable(told));
+        for (var told : reported.path("subscriptions")) {
+          new SampleSubscriptions(sale, (ObjectNode) told).assertUsable();
+        }
+        for (var told : reported.path("corrections")) {
+          new SampleCorrections(sale, (ObjectNode) told).assertUsable();
+        }
 
         String card = reported.at("/unfinished/0/paymentMethod").asText();
         Buyer bo = sale.buyer(sale.logIn(SampleSale.BO), card);

@@ -1,0 +1,92 @@
+package dev.usher.upgrade;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedReader;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.Reader;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+
+/** Runs the command line and the node of a release's jar in this JVM. */
+final class LoadedRelease implements AutoCloseable {
+  private final URLClassLoader jar;
+
+  LoadedRelease(Path file) throws IOException {
+    jar =
+        new URLClassLoader(new URL[] {file.toUri().toURL()}, ClassLoader.getPlatformClassLoader());
+  }
+
+  ReleaseCli.Output run(Map<String, String> environment, String... args) {
+    var out = new ByteArrayOutputStream();
+    var err = new ByteArrayOutputStream();
+    var code =
+        inJar(
+            () -> {
+              var terminal =
+                  create(
+                      "cli.term.Terminal",
+                      new PrintStream(out, true, UTF_8),
+                      new PrintStream(err, true, UTF_8),
+                      new BufferedReader(Reader.nullReader()),
+                      false,
+                      false,
+                      false);
+              var clock =
+                  load("cli.client.UsherClient$ClientClock").getMethod("system").invoke(null);
+              var context = create("cli.command.CliContext", terminal, environment, clock);
+              return load("cli.UsherCli")
+                  .getMethod("run", String[].class, List.class, context.getClass())
+                  .invoke(null, args, List.of(), context);
+            });
+    return new ReleaseCli.Output((int) code, out.toString(UTF_8), err.toString(UTF_8));
+  }
+
+  /** Starts a node, and returns what stops it. */
+  Runnable startNode(Path config, Consumer<Throwable> onFatal) {
+    var node =
+        inJar(
+            () -> {
+              var settings = load("node.NodeSettings");
+              return load("node.Node")
+                  .getMethod("start", settings, Consumer.class)
+                  .invoke(
+                      null, settings.getMethod("load", Path.class).invoke(null, config), onFatal);
+            });
+    return () -> inJar(() -> node.getClass().getMethod("stop").invoke(node));
+  }
+
+  /** Libraries find their settings and services through the thread's class loader. */
+  private Object inJar(Callable<Object> call) {
+    var thread = Thread.currentThread();
+    var own = thread.getContextClassLoader();
+    thread.setContextClassLoader(jar);
+    try {
+      return call.call();
+    } catch (Exception e) {
+      throw new IllegalStateException("A call into the release's jar has failed.", e);
+    } finally {
+      thread.setContextClassLoader(own);
+    }
+  }
+
+  private Object create(String record, Object... values) throws ReflectiveOperationException {
+    return load(record).getConstructors()[0].newInstance(values);
+  }
+
+  private Class<?> load(String name) throws ClassNotFoundException {
+    return jar.loadClass("dev.usher." + name);
+  }
+
+  @Override
+  public void close() throws IOException {
+    jar.close();
+  }
+}
