@@ -1,6 +1,5 @@
 package dev.usher.environment;
 
-import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -17,24 +16,22 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 /**
  * Decides what happens when an actor throws. A long-lived actor has a {@linkplain #watchChildren
  * watching parent}, which ends the node so that the other nodes take over. An actor without state
- * to lose {@linkplain #restarting restarts} first. An actor of one booking or conversation
+ * to lose {@linkplain #restarting restarts} instead. An actor of one booking or conversation
  * {@linkplain #stoppingAlone stops alone}. docs/internals/architecture.md lists the actors.
  */
 public final class Supervision {
-  /** The most restarts of one actor within {@link #RESTART_WINDOW}. */
-  public static final int MAX_RESTARTS = 10;
-
-  private static final Duration RESTART_WINDOW = Duration.ofMinutes(1);
-
   private Supervision() {}
 
   /**
-   * Restarts the actor, and passes a failure beyond the limit on to its parent. The actor keeps its
+   * Restarts the actor after a failure, unless it fails while it starts. The actor keeps its
    * mailbox, so it must expect results of work that it began before the restart.
+   *
+   * <p>The restarts have no limit. A request or a stored item that makes an actor throw reaches
+   * every node, and must not end them all.
    */
   public static <T> Behavior<T> restarting(Behavior<T> behavior) {
     return Behaviors.supervise(behavior)
-        .onFailure(SupervisorStrategy.restart().withLimit(MAX_RESTARTS, RESTART_WINDOW));
+        .onFailure(SupervisorStrategy.restart());
   }
 
   /**

@@ -119,7 +119,7 @@ public final class ApplicationActors implements AutoCloseable {
   /**
    * Starts the local actors and registers the sharded ones, each with its {@link Supervision}.
    *
-   * @param onFatal called when an actor has failed too often; the process should halt
+   * @param onFatal called when an actor cannot start; the process should halt
    */
   public ApplicationActors(
       ActorSystem<?> system,

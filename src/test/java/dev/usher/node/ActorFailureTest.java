@@ -50,6 +50,7 @@ import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -153,25 +154,31 @@ class ActorFailureTest {
   }
 
   @Test
-  void authActorRestartsAndEndsTheNodeOnlyBeyondItsLimit() {
+  void authActorRestartsAfterEveryFailure() {
     var replies = kit.<AuthActorMessages.AuthenticateReply>createTestProbe();
     var valid = new AuthActorMessages.Authenticate(new Secret(""), false, TIMEOUT, replies.ref());
     var malformed = new AuthActorMessages.Authenticate(null, false, TIMEOUT, replies.ref());
-    for (int i = 0; i < Supervision.MAX_RESTARTS; i++) {
+    for (int i = 0; i < 20; i++) {
       node.auth().tell(valid);
       node.auth().tell(malformed);
     }
     node.auth().tell(valid);
 
-    assertThat(replies.receiveSeveralMessages(Supervision.MAX_RESTARTS + 1, TIMEOUT))
+    assertThat(replies.receiveSeveralMessages(21, TIMEOUT))
         .allMatch(AuthActorMessages.Refused.class::isInstance);
-    assertThat(fatal).isEmpty();
+  }
 
-    node.auth().tell(malformed);
+  @Test
+  void anActorThatCannotStartEndsTheNode() {
+    var broken =
+        Behaviors.<String>setup(
+            context -> {
+              throw new IllegalStateException("broken");
+            });
 
-    assertThat(awaitFatal())
-        .hasMessageStartingWith("actor auth failed")
-        .hasCauseInstanceOf(NullPointerException.class);
+    Supervision.spawnWatched(kit.system(), Supervision.restarting(broken), "broken", fatal::add);
+
+    assertThat(awaitFatal()).hasMessageStartingWith("actor broken failed");
   }
 
   @Test
