@@ -17,6 +17,9 @@ import dev.usher.api.catalog.v1.CatalogService;
 import dev.usher.api.catalog.v1.CreateVenueRequest;
 import dev.usher.api.chatbot.v1.ChatbotService;
 import dev.usher.api.chatbot.v1.SendMessageRequest;
+import dev.usher.api.health.v1.HealthCheckRequest;
+import dev.usher.api.health.v1.HealthCheckResponse.ServingStatus;
+import dev.usher.api.health.v1.HealthGrpc;
 import dev.usher.grpc.testing.ApiError;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.GrpcTestClient;
@@ -27,6 +30,8 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor.MethodType;
 import io.grpc.Status.Code;
 import io.grpc.StatusRuntimeException;
+import io.grpc.netty.InternalNettyChannelBuilder;
+import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
 import java.time.Duration;
@@ -105,6 +110,27 @@ class TransportTest {
 
     assertThat(error.code()).isEqualTo(Code.INVALID_ARGUMENT);
     assertThat(error.message()).contains("not a valid message");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "127.0.0.1:7101,127.0.0.1:7102,127.0.0.1:7103",
+        "127.0.0.1:7101%2C127.0.0.1:7102",
+        "[::1]:7101,[::1]:7102",
+        "tmp%2Fusher.sock"
+      })
+  void aClientMaySendItsWholeTargetAsTheAuthority(String target) {
+    var builder = NettyChannelBuilder.forAddress(edge.server.address()).usePlaintext();
+    InternalNettyChannelBuilder.disableCheckAuthority(builder);
+    var channel = builder.overrideAuthority(target).build();
+    try {
+      var health =
+          HealthGrpc.newBlockingStub(channel).check(HealthCheckRequest.getDefaultInstance());
+      assertThat(health.getStatus()).isEqualTo(ServingStatus.SERVING);
+    } finally {
+      channel.shutdownNow();
+    }
   }
 
   @Test

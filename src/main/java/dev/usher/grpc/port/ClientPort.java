@@ -3,6 +3,7 @@ package dev.usher.grpc.port;
 import static io.netty.handler.flush.FlushConsolidationHandler.DEFAULT_EXPLICIT_FLUSH_AFTER_FLUSHES;
 
 import io.netty.channel.Channel;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.netty.handler.flush.FlushConsolidationHandler;
 import io.vertx.core.Deployable;
 import io.vertx.core.DeploymentOptions;
@@ -179,8 +180,10 @@ public final class ClientPort {
   private static void connected(HttpConnection connection) {
     connection.exceptionHandler(ClientPort::connectionFailed);
     if (connection.protocolVersion() == HttpVersion.HTTP_2) {
-      // Else a response's headers, body and trailers each cost a packet, and a record of TLS.
       var http = ((ConnectionBase) connection).channelHandlerContext();
+      var frames = ((Http2ConnectionHandler) http.handler()).decoder();
+      frames.frameListener(new GrpcAuthority(frames.frameListener()));
+      // Else a response's headers, body and trailers each cost a packet, and a record of TLS.
       http.pipeline()
           .addBefore(
               http.name(),
