@@ -29,7 +29,8 @@ class ScriptsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"--frobnicate", "seven", "1 2", "--conf", "--stop 2", "10"})
+  @ValueSource(
+      strings = {"--frobnicate", "seven", "1 2", "--conf", "--status 2", "--stop --status", "10"})
   void rejectsInvalidArgumentsWithTheUsage(String arguments) throws Exception {
     var command = new ArrayList<>(List.of("bash", "bin/start-node.sh"));
     command.addAll(List.of(arguments.split(" ")));

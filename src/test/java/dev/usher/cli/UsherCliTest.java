@@ -97,6 +97,7 @@ class UsherCliTest {
       strings = {
         "",
         "nodes start",
+        "nodes status",
         "nodes stop",
         "cluster status",
         "cluster transfer",

@@ -19,9 +19,9 @@ public record Installation(Path home) {
     return Files.isDirectory(home.resolve("runtime"));
   }
 
-  /** What the user types to run the command line. */
-  public String command() {
-    return isPackage() ? "usher" : "bin/usher";
+  /** The program that runs the command line, from any directory. */
+  String command() {
+    return isPackage() ? "usher" : home.resolve("bin/usher").toString();
   }
 
   /**

@@ -105,6 +105,13 @@ public final class LocalCluster implements AutoCloseable {
     return reason;
   }
 
+  /** Why a process is not ready, whether or not it runs; empty if it is ready. */
+  public Optional<String> problem(ProcessSpec process) {
+    return running(process).isEmpty()
+        ? Optional.of("stopped")
+        : ProcessProbe.notReadyReason(process, HealthLevel.READY);
+  }
+
   public Duration startTimeout() {
     return startTimeout;
   }

@@ -15,6 +15,10 @@ final class StartupCheck {
   /** A node preallocates its log; with less space it would fail soon after startup. */
   static final long MIN_FREE_BYTES_PER_PROCESS = 200L * 1024 * 1024;
 
+  /** A command that ends with the port's number. Only Linux has ss. */
+  private static final String FIND_LISTENER =
+      "Linux".equals(System.getProperty("os.name")) ? "ss -ltnp sport = :" : "lsof -nP -i :";
+
   private StartupCheck() {}
 
   /**
@@ -58,8 +62,9 @@ final class StartupCheck {
       socket.bind(new InetSocketAddress(process.host(), port.number()));
     } catch (IOException e) {
       throw new LocalCluster.LocalClusterException(
-          ("cannot open port %d (%s of %s) on %s: %s. If a local cluster uses it, run"
-                  + " `usher nodes stop`. To find the process: ss -ltnp sport = :%d. Or change"
+          ("cannot open port %d (%s of %s) on %s: %s. If another local cluster uses it, run"
+                  + " `%s`, with any --conf and --dir of that cluster. To find the process:"
+                  + " `%s%d`. Or change"
                   + " %s in %s")
               .formatted(
                   port.number(),
@@ -67,6 +72,8 @@ final class StartupCheck {
                   process.name(),
                   process.host(),
                   e.getMessage(),
+                  NextSteps.usher(Installation.current(), "nodes", "stop"),
+                  FIND_LISTENER,
                   port.number(),
                   port.setting(),
                   process.config()),

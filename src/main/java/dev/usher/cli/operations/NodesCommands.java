@@ -10,11 +10,13 @@ import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.local.ClusterLayout;
 import dev.usher.cli.local.Installation;
 import dev.usher.cli.local.LocalCluster;
+import dev.usher.cli.local.NextSteps;
 import dev.usher.cli.local.ProcessLauncher;
 import dev.usher.cli.local.ProcessSpec;
 import dev.usher.cli.term.ProgressDisplay;
 import dev.usher.cli.term.Table;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -23,13 +25,17 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code usher nodes start} and {@code stop}: nodes on this machine. */
+/** {@code usher nodes start}, {@code status} and {@code stop}: nodes on this machine. */
 public final class NodesCommands {
   private NodesCommands() {}
 
   public static CommandGroup group(CliContext cli) {
     return CommandGroup.of(
-        "nodes", "Start and stop nodes on this machine.", new Start(cli), new Stop(cli));
+        "nodes",
+        "Start and stop nodes on this machine.",
+        new Start(cli),
+        new ShowStatus(cli),
+        new Stop(cli));
   }
 
   abstract static class LocalNodesCommand implements Callable<Integer> {
@@ -68,6 +74,21 @@ public final class NodesCommands {
           ClusterLayout.read(confDir, workDir),
           ProcessLauncher.ofRunningJar(),
           LocalCluster.START_TIMEOUT);
+    }
+
+    NextSteps nextSteps(LocalCluster cluster) {
+      return new NextSteps(Installation.current(), cluster.layout(), cli.environment());
+    }
+
+    static ProcessSpec findNode(LocalCluster cluster, String id) {
+      var names =
+          String.join(", ", cluster.layout().nodes().stream().map(ProcessSpec::name).toList());
+      return cluster
+          .layout()
+          .node(id)
+          .orElseThrow(
+              () ->
+                  CliException.usage("unknown node '" + id + "'; the configuration has " + names));
     }
   }
 
@@ -118,21 +139,7 @@ public final class NodesCommands {
     }
 
     private static void startOne(LocalCluster cluster, String id, ProgressDisplay progress) {
-      ProcessSpec spec =
-          cluster
-              .layout()
-              .node(id)
-              .orElseThrow(
-                  () ->
-                      CliException.usage(
-                          "unknown node '"
-                              + id
-                              + "'; the configuration has "
-                              + String.join(
-                                  ", ",
-                                  cluster.layout().nodes().stream()
-                                      .map(ProcessSpec::name)
-                                      .toList())));
+      ProcessSpec spec = findNode(cluster, id);
       progress.begin("Starting " + spec.name());
       cluster.startNode(spec, progress::update);
       progress.done(
@@ -140,16 +147,11 @@ public final class NodesCommands {
               .formatted(
                   spec.name(),
                   spec.joins()
-                      ? "If it is new, add it to the cluster: %s cluster add %s %s:%d"
-                          .formatted(
-                              Installation.current().command(),
-                              spec.name(),
-                              spec.host(),
-                              spec.peerPort())
+                      ? "If it is new, add it to the cluster as shown below"
                       : "The cluster is available once a majority of its nodes runs"));
     }
 
-    private static String text(LocalCluster cluster) {
+    private String text(LocalCluster cluster) {
       ClusterLayout layout = cluster.layout();
       var table = Table.of("PROCESS", "PID", "ADDRESS", "DATA AND LOG");
       for (ProcessSpec process : layout.processes()) {
@@ -159,39 +161,31 @@ public final class NodesCommands {
             process.clientAddress(),
             process.runDir());
       }
-      List<NodeAddress> addresses = layout.clientAddresses();
-      var installation = Installation.current();
-      var usher = "  " + installation.command();
-      // Without USHER_NODES, the package's command calls the nodes in /etc/default/usher.
+      var steps = nextSteps(cluster);
+      var commands = new ArrayList<String>();
+      long running =
+          layout.memberNodes().stream().filter(each -> cluster.running(each).isPresent()).count();
+      if (2 * running <= layout.memberNodes().size()) {
+        // Nobody can log in without a majority.
+        layout.memberNodes().stream()
+            .filter(each -> cluster.running(each).isEmpty())
+            .forEach(each -> commands.add(steps.nodes("start", each.name())));
+      }
+      commands.addAll(steps.logIn());
+      commands.add(
+          node.flatMap(layout::node)
+              .filter(ProcessSpec::joins)
+              .map(steps::addToCluster)
+              .orElseGet(steps::importVenue));
+      commands.add(steps.nodes("status"));
+      commands.add(steps.nodes("stop"));
       return table.render()
           + layout
               .mailPage()
               .map(url -> "\nMails are not sent. Read them at " + url + "\n")
               .orElse("")
           + "\nNext steps:\n"
-          + (addresses.equals(NodeAddress.DEFAULTS) && !installation.isPackage()
-              ? ""
-              : "  export USHER_NODES=" + NodeAddress.join(addresses) + "\n")
-          + layout
-              .nodes()
-              .getFirst()
-              .clientAuthority()
-              .map(file -> "  export USHER_CA=" + file + "\n")
-              .orElse("")
-          + usher
-          + " login --email "
-          + layout.operatorEmail()
-          + " --password-file "
-          + layout.operatorPasswordFile()
-          + "\n"
-          + usher
-          + " cluster status\n"
-          + usher
-          + " venue import "
-          + installation.home().resolve("conf/venues/playhouse.json")
-          + "\n"
-          + usher
-          + " nodes stop\n";
+          + NextSteps.indent(commands);
     }
 
     private static String json(LocalCluster cluster) {
@@ -213,20 +207,73 @@ public final class NodesCommands {
   }
 
   @Command(
+      name = "status",
+      header = "Show which processes of the local cluster run and are ready.",
+      description = {
+        "",
+        "Needs no login. `usher cluster status` shows the leaders.",
+        "",
+        "Exit codes: 0 all are ready, 4 some are stopped or not ready."
+      })
+  static final class ShowStatus extends LocalNodesCommand {
+    ShowStatus(CliContext cli) {
+      super(cli);
+    }
+
+    @Override
+    public Integer call() {
+      var cluster = cluster();
+      var table = Table.of("PROCESS", "PID", "ADDRESS", "DATA AND LOG", "STATE");
+      var root = new ObjectMapper().createObjectNode();
+      var processes = root.putArray("processes");
+      boolean allReady = true;
+      for (var process : cluster.layout().processes()) {
+        var pid = cluster.running(process).map(ProcessHandle::pid);
+        var problem = cluster.problem(process);
+        allReady &= problem.isEmpty();
+        table.row(
+            process.name(),
+            pid.map(String::valueOf).orElse("-"),
+            process.clientAddress(),
+            process.runDir(),
+            problem.orElse("ready"));
+        processes
+            .addObject()
+            .put("name", process.name())
+            .put("address", process.clientAddress().toString())
+            .put("running", pid.isPresent())
+            .put("pid", pid.orElse(0L))
+            .put("ready", problem.isEmpty())
+            .put("problem", problem.orElse(""));
+      }
+      cli.terminal().out().print(common.json() ? root.toPrettyString() + "\n" : table.render());
+      return allReady ? ExitCode.OK : ExitCode.UNAVAILABLE;
+    }
+  }
+
+  @Command(
       name = "stop",
-      header = "Stop the local cluster.",
+      header = "Stop the local cluster, or one node of it.",
       description = {
         "",
         "Stops the nodes and the payment sandbox with SIGTERM, and after ten seconds with SIGKILL."
       })
   static final class Stop extends LocalNodesCommand {
+    @Parameters(
+        arity = "0..1",
+        paramLabel = "NODE",
+        description = "Stop only this node: 1, 2, 3 or node-1, …")
+    Optional<String> node = Optional.empty();
+
     Stop(CliContext cli) {
       super(cli);
     }
 
     @Override
     public Integer call() {
-      List<String> stopped = cluster().stop();
+      var cluster = cluster();
+      List<String> stopped =
+          node.isPresent() ? cluster.stop(List.of(findNode(cluster, node.get()))) : cluster.stop();
       if (common.json()) {
         var root = new ObjectMapper().createObjectNode();
         var names = root.putArray("stopped");
@@ -239,6 +286,11 @@ public final class NodesCommands {
                 stopped.isEmpty()
                     ? "Nothing to stop."
                     : "Stopped " + String.join(", ", stopped) + ".");
+        if (node.isPresent()) {
+          cli.terminal()
+              .out()
+              .println("To start the node:\n  " + nextSteps(cluster).nodes("start", node.get()));
+        }
       }
       return ExitCode.OK;
     }

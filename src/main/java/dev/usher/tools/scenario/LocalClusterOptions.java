@@ -1,13 +1,13 @@
 package dev.usher.tools.scenario;
 
 import com.google.common.base.Stopwatch;
-import dev.usher.cli.client.NodeAddress;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.local.ClusterLayout;
 import dev.usher.cli.local.ClusterLayoutWriter;
 import dev.usher.cli.local.Installation;
 import dev.usher.cli.local.LocalCluster;
+import dev.usher.cli.local.NextSteps;
 import dev.usher.cli.local.ProcessLauncher;
 import dev.usher.cli.local.ProcessSpec;
 import dev.usher.cli.term.ProgressDisplay;
@@ -191,27 +191,12 @@ public final class LocalClusterOptions {
       }
       ClusterLayout layout = cluster.layout();
       if (keep) {
-        var usher = "  " + Installation.current().command();
+        var steps = new NextSteps(Installation.current(), layout, System.getenv());
         progress.println(
-            ("The cluster is still running. To use it:%n"
-                    + "  export USHER_NODES=%s%n"
-                    + usher
-                    + " login --email %s --password-file %s%n"
-                    + usher
-                    + " cluster status%n"
-                    + usher
-                    + " nodes stop --conf %s --dir %s")
-                .formatted(
-                    NodeAddress.join(layout.clientAddresses())
-                        + layout
-                            .clientTls()
-                            .authorities()
-                            .map(file -> " USHER_CA=" + file)
-                            .orElse(""),
-                    layout.operatorEmail(),
-                    layout.operatorPasswordFile(),
-                    layout.workDir().resolve("conf"),
-                    layout.workDir()));
+            "The cluster is still running. To use it:\n"
+                + NextSteps.indent(steps.logIn())
+                + "  "
+                + steps.nodes("stop"));
       } else {
         progress.begin("Stopping the cluster");
         if (succeeded && deleteDirectory) {

@@ -4,15 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usher.cli.client.NodeAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
@@ -49,7 +52,7 @@ class LocalClusterTest {
           .isInstanceOf(LocalCluster.LocalClusterException.class)
           .hasMessageContaining("port " + port)
           .hasMessageContaining("client-port of node-3")
-          .hasMessageContaining("usher nodes stop");
+          .hasMessageFindingMatch("bin/usher'? nodes stop");
     }
     assertThat(layout.sandbox().log()).doesNotExist();
     assertThat(layout.sandbox().pidFile()).doesNotExist();
@@ -147,6 +150,28 @@ class LocalClusterTest {
     } finally {
       sleeper.destroyForcibly();
     }
+  }
+
+  @Test
+  void aShellReadsTheSuggestedCommandsAsTheyAreMeant() throws Exception {
+    var home = dir.resolve("Ann's $HOME (new)");
+    var usher = Files.createDirectories(home.resolve("bin")).resolve("usher");
+    Files.writeString(usher, "printf '[%s]' \"$USHER_NODES\" \"$@\"\n");
+    Files.setPosixFilePermissions(usher, PosixFilePermissions.fromString("rwx------"));
+    var conf = layout.workDir().resolve("conf");
+    var moved = ClusterLayout.read(conf, home.resolve("my data"));
+    var steps = new NextSteps(new Installation(home), moved, Map.of());
+    var script = NextSteps.indent(steps.logIn()) + steps.importVenue() + "\n" + steps.nodes("stop");
+
+    var shell = new ProcessBuilder("sh", "-ec", script).start();
+
+    assertThat(shell.getInputStream())
+        .asString(StandardCharsets.UTF_8)
+        .contains(
+            "[" + NodeAddress.join(moved.clientAddresses()) + "][login]",
+            "[--password-file][" + moved.operatorPasswordFile() + "]",
+            "[import][" + home.resolve("conf/venues/playhouse.json") + "]",
+            "[nodes][stop][--conf][" + conf + "][--dir][" + moved.workDir() + "]");
   }
 
   @Test
