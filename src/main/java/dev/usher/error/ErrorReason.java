@@ -267,6 +267,8 @@ public enum ErrorReason {
   REFUND_EXCEEDS_CAPTURE(Code.INTERNAL),
   /** No refund is pending for the booking; name. */
   REFUND_NOT_OWED(Code.INTERNAL),
+  /** A gRPC request cannot be unpacked. The client is at fault, but gRPC prescribes this code. */
+  MESSAGE_CORRUPT(Code.INTERNAL),
   INTERNAL(Code.INTERNAL);
 
   private static final Map<String, ErrorReason> BY_NAME =

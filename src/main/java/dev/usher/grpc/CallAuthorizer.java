@@ -175,10 +175,12 @@ public final class CallAuthorizer {
                       counted(
                           call,
                           guarded(policy, metadata, call, audited(policy, request, call, body))));
-      return metadata.getText(CallContext.CallDeadline.HEADER).isEmpty()
+      var timeout =
+          CallContext.CallDeadline.streamTimeout(metadata.getText(CallContext.CallDeadline.HEADER));
+      return timeout.isEmpty()
           ? opened
           : opened
-              .completionTimeout(deadline.remaining())
+              .completionTimeout(timeout.get())
               .mapError(TimeoutException.class, e -> ApiErrors.deadlineExceeded());
     } catch (ApiErrors.CallException e) {
       return Source.failed(e);

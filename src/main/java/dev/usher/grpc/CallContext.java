@@ -378,16 +378,20 @@ public final class CallContext {
     static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
     static final Duration WRITE_TIMEOUT = Duration.ofSeconds(10);
 
-    /** Upper limit, regardless of the client's timeout. */
+    /** Upper limit for a unary call and for opening a stream, whatever the client's timeout. */
     static final Duration MAX_TIMEOUT = Duration.ofSeconds(60);
 
     /** Upper limit for a long-running method. */
     private static final Duration MAX_LONG_TIMEOUT = Duration.ofDays(1);
 
+    /** Pekko's scheduler refuses a delay of more than 2^31 ticks. */
+    private static final Duration MAX_TIMER = Duration.ofDays(20);
+
     /** Time reserved for the response to travel. */
     private static final Duration MAX_RESPONSE_MARGIN = Duration.ofMillis(100);
 
     static final String HEADER = "grpc-timeout";
+    private static final long MAX_VALUE = 99_999_999;
     private static final Pattern FORMAT = Pattern.compile("([0-9]{1,8})([HMSmun])");
 
     /** The deadline of a call that starts now. A malformed header is INVALID_ARGUMENT. */
@@ -406,6 +410,21 @@ public final class CallContext {
     /** At most {@link #MAX_TIMEOUT}. A malformed header is INVALID_ARGUMENT. */
     static Duration parseTimeout(Optional<String> header, Duration defaultTimeout) {
       return parseTimeout(header, defaultTimeout, MAX_TIMEOUT);
+    }
+
+    /** When this node ends a stream. Empty without a timeout, or if it is too long for a timer. */
+    static Optional<Duration> streamTimeout(Optional<String> header) {
+      return header.map(CallDeadline::parse).filter(timeout -> timeout.compareTo(MAX_TIMER) <= 0);
+    }
+
+    /** The header for what is left of a timeout. A timeout of years stays as it is. */
+    static String shorten(String header, Duration spent) {
+      long leftMs = Math.max(0, parse(header).minus(spent).toMillis());
+      if (leftMs <= MAX_VALUE) {
+        return leftMs + "m";
+      }
+      long leftSeconds = Math.ceilDiv(leftMs, 1_000);
+      return leftSeconds <= MAX_VALUE ? leftSeconds + "S" : header;
     }
 
     private static Duration parseTimeout(

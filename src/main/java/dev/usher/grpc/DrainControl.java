@@ -3,6 +3,7 @@ package dev.usher.grpc;
 import dev.usher.api.cluster.v1.ClusterService;
 import dev.usher.api.health.v1.Health;
 import dev.usher.error.ErrorReason;
+import dev.usher.grpc.policy.ApiDescriptors;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -29,7 +30,11 @@ public final class DrainControl {
 
   /** Operators and load balancers need these on a draining node. */
   static final Set<String> SERVED_WHILE_DRAINING =
-      Set.of(ClusterService.name, Health.name, RequestRouter.REFLECTION);
+      Set.of(
+          ClusterService.name,
+          Health.name,
+          ApiDescriptors.REFLECTION_V1,
+          ApiDescriptors.REFLECTION_V1ALPHA);
 
   private final HeapPressureGuard heapLimit;
   private final AtomicLong activeCalls = new AtomicLong();
@@ -112,7 +117,7 @@ public final class DrainControl {
   }
 
   /** For streams that clients can resume at another node. */
-  public <T> Graph<FlowShape<T, T>, SharedKillSwitch> untilDraining() {
+  <T> Graph<FlowShape<T, T>, SharedKillSwitch> untilDraining() {
     return untilDraining.flow();
   }
 

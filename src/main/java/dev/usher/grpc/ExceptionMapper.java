@@ -1,12 +1,18 @@
 package dev.usher.grpc;
 
+import com.google.common.net.PercentEscaper;
+import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.util.Durations;
+import com.google.rpc.Code;
+import com.google.rpc.RetryInfo;
 import dev.usher.error.ErrorReason;
 import dev.usher.replica.GroupUnavailableException;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.StatusRuntimeException;
 import java.util.HexFormat;
+import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -30,6 +36,15 @@ public final class ExceptionMapper implements Function<ActorSystem, Function<Thr
   /** Trailer with the {@code google.rpc.Status} of an error. */
   public static final String DETAILS = "grpc-status-details-bin";
 
+  static final String PUSHBACK = "grpc-retry-pushback-ms";
+
+  /**
+   * Pekko percent-decodes a description before it encodes it. That garbles a text with a percent
+   * sign, unless the text is encoded already.
+   */
+  private static final PercentEscaper DESCRIPTIONS =
+      new PercentEscaper(" !\"#$&'()*+,-./:;<=>?@[\\]^_`{|}", false);
+
   private final RandomGenerator random;
   private final RequestMetrics metrics;
 
@@ -50,14 +65,44 @@ public final class ExceptionMapper implements Function<ActorSystem, Function<Thr
     return error.status();
   }
 
-  Trailers trailers(Throwable failure) {
+  public Trailers trailers(Throwable failure) {
     var rich = toStatus(failure);
-    var status = Status.fromCodeValue(rich.getCode()).withDescription(rich.getMessage());
+    // HTTP/2 forbids a space at the end of a header's value.
+    var message = rich.getMessageBytes().toStringUtf8().strip();
+    var status = Status.fromCodeValue(rich.getCode()).withDescription(DESCRIPTIONS.escape(message));
     var details =
         new MetadataBuilder()
-            .addBinary(DETAILS, org.apache.pekko.util.ByteString.fromArray(rich.toByteArray()))
-            .build();
-    return new Trailers(status, details);
+            .addBinary(DETAILS, org.apache.pekko.util.ByteString.fromArray(rich.toByteArray()));
+    pushbackMs(rich).ifPresent(millis -> details.addText(PUSHBACK, Long.toString(millis)));
+    return new Trailers(status, details.build());
+  }
+
+  /**
+   * When a client's retry policy may repeat the call (gRFC A6); -1 for a limit that waiting does
+   * not lift. The default delay is not sent: it would replace the client's backoff, and use up all
+   * attempts within one election.
+   */
+  private static OptionalLong pushbackMs(com.google.rpc.Status error) {
+    for (var detail : error.getDetailsList()) {
+      if (detail.is(RetryInfo.class)) {
+        long millis = retryDelayMs(detail);
+        return millis > ApiErrors.RETRY_DELAY.toMillis()
+            ? OptionalLong.of(Math.min(millis, Integer.MAX_VALUE))
+            : OptionalLong.empty();
+      }
+    }
+    return error.getCode() == Code.RESOURCE_EXHAUSTED_VALUE
+        ? OptionalLong.of(-1)
+        : OptionalLong.empty();
+  }
+
+  private static long retryDelayMs(Any retryInfo) {
+    try {
+      return Math.ceilDiv(
+          Durations.toMicros(RetryInfo.parseFrom(retryInfo.getValue()).getRetryDelay()), 1_000);
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalStateException("malformed error details", e);
+    }
   }
 
   private ApiErrors.CallException toCallException(Throwable cause) {

@@ -1,19 +1,24 @@
 package dev.usher.grpc;
 
 import dev.usher.api.policy.v1.Policy;
+import dev.usher.error.ErrorReason;
 import dev.usher.grpc.CallContext.CallDeadline;
 import dev.usher.grpc.policy.MethodPolicy;
 import dev.usher.replica.Replica;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.pekko.NotUsed;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.apache.pekko.stream.KillSwitches;
+import org.apache.pekko.stream.SharedKillSwitch;
+import org.apache.pekko.stream.javadsl.Source;
 
 /**
  * Notices that this node is cut off: it has known no leader of any group for longer than an
- * election takes. Its calls then do not wait for one, so that callers try another node.
- * Thread-safe.
+ * election takes. Its calls then do not wait for one and its watches end, so that callers try
+ * another node. Thread-safe.
  */
 public final class LeaderWatch {
   /** Checks are counted instead of time, so a pause of this process counts once. */
@@ -24,6 +29,7 @@ public final class LeaderWatch {
 
   private final List<Replica<?>> groups;
   private final AtomicInteger checksWithoutLeader = new AtomicInteger();
+  private volatile SharedKillSwitch watches = KillSwitches.shared("until-cut-off");
 
   public LeaderWatch(List<Replica<?>> groups) {
     this.groups = List.copyOf(groups);
@@ -36,6 +42,21 @@ public final class LeaderWatch {
     } else {
       checksWithoutLeader.incrementAndGet();
     }
+    if (isCutOff()) {
+      var open = watches;
+      watches = KillSwitches.shared("until-cut-off");
+      open.abort(cutOffError());
+    }
+  }
+
+  /** Fails the stream with NO_LEADER when this node is cut off, now or later. */
+  <T> Source<T, NotUsed> untilCutOff(Source<T, NotUsed> stream) {
+    return isCutOff() ? Source.failed(cutOffError()) : stream.via(watches.flow());
+  }
+
+  private static ApiErrors.CallException cutOffError() {
+    return ApiErrors.of(
+        ErrorReason.NO_LEADER, "This node cannot reach a leader. Resume at another node.");
   }
 
   boolean isCutOff() {

@@ -4,6 +4,7 @@ import dev.usher.error.ErrorReason;
 import dev.usher.grpc.CallContext.CallDeadline;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.limit.ClientAddress;
+import dev.usher.grpc.policy.ApiDescriptors;
 import dev.usher.grpc.policy.MethodPolicy;
 import dev.usher.grpc.port.ClientPort;
 import dev.usher.grpc.port.OpenRequest;
@@ -13,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.apache.pekko.grpc.javadsl.MetadataBuilder;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
@@ -27,7 +29,8 @@ import org.apache.pekko.util.ByteStringBuilder;
 /**
  * Every request passes here when its head arrives, whatever its path and encoding. It counts for
  * its address until it ends. Only this class reads bodies, and beyond the default size only those
- * of callers who may call the method. Routes get complete requests, except for reflection.
+ * of callers who may call the method. Routes get complete requests, except for reflection, and gRPC
+ * messages uncompressed.
  *
  * @param handler serves the requests that pass
  * @param executor takes large requests off the event loop
@@ -57,6 +60,11 @@ public record RequestGuard(
   public record BodyLimit(int maxBytes, Duration timeout) {}
 
   private static final long MAX_ANONYMOUS_BYTES = encoded(MethodPolicy.DEFAULT_REQUEST_BYTES);
+
+  /** Enough to ask for every symbol of the API on one stream. */
+  private static final long MAX_REFLECTION_BYTES = 1 << 20;
+
+  private static final int DECOMPRESSED_PART_BYTES = 64 << 10;
 
   // Estimates of the objects that hold a request.
   private static final int BYTES_PER_REQUEST = 2 << 10;
@@ -127,7 +135,7 @@ public record RequestGuard(
         throw overLimit;
       }
       boolean isPost = head.method().equals(HttpMethods.POST);
-      if (isPost && path.startsWith(RequestRouter.REFLECTION, 1)) {
+      if (isPost && ApiDescriptors.REFLECTION_METHODS.contains(path.substring(1))) {
         return CompletableFuture.completedFuture(withRequestStream());
       }
       var limit = isPost ? bodyLimit() : Optional.<BodyLimit>empty();
@@ -139,9 +147,26 @@ public record RequestGuard(
         startWatching();
       }
       open.body().limitTime(limit.get().timeout());
-      var body = new CompletableFuture<ByteString>();
-      read(new ByteStringBuilder(), limit.get().maxBytes(), body);
+      int maxBytes = limit.get().maxBytes();
+      var body = readAll(open.body()::next, maxBytes);
+      if (method.isPresent() && RequestFrames.isGrpc(head)) {
+        body = body.thenCompose(sent -> uncompressed(sent, maxBytes));
+      }
       return body.thenApply(this::withBody);
+    }
+
+    /** Decompressed bytes pass the same limits and checks as bytes from the network. */
+    private CompletionStage<ByteString> uncompressed(ByteString body, int maxBytes) {
+      var frames = new RequestFrames(head);
+      var frame = frames.onlyFrame(body, maxBytes);
+      if (!frames.isCompressed(frame)) {
+        return CompletableFuture.completedFuture(body);
+      }
+      var message = frames.open(frame);
+      Supplier<ByteString> part = () -> message.read(DECOMPRESSED_PART_BYTES);
+      return readAll(() -> CompletableFuture.supplyAsync(part, guard.executor), maxBytes)
+          .whenComplete((bytes, failure) -> message.close())
+          .thenApply(frames::body);
     }
 
     /** Reads are limited by their memory alone: a page asks for all its files at once. */
@@ -166,9 +191,7 @@ public record RequestGuard(
 
     /** Streams that need a role, such as a backup, count as calls. */
     private boolean isWatch() {
-      return method.isPresent()
-          && method.get().method().isServerStreaming()
-          && method.get().roles().isEmpty();
+      return method.isPresent() && method.get().isPublicWatch();
     }
 
     private Optional<BodyLimit> bodyLimit() {
@@ -182,10 +205,21 @@ public record RequestGuard(
           .or(() -> guard.routes.bodyLimit(path));
     }
 
+    private CompletionStage<ByteString> readAll(
+        Supplier<CompletionStage<ByteString>> parts, int maxBytes) {
+      var whole = new CompletableFuture<ByteString>();
+      read(parts, new ByteStringBuilder(), maxBytes, whole);
+      return whole;
+    }
+
     /** Does not chain its stages, or a body in single bytes would keep a stage for each. */
-    private void read(ByteStringBuilder body, int maxBytes, CompletableFuture<ByteString> whole) {
-      open.body()
-          .next()
+    private void read(
+        Supplier<CompletionStage<ByteString>> parts,
+        ByteStringBuilder body,
+        int maxBytes,
+        CompletableFuture<ByteString> whole) {
+      parts
+          .get()
           .thenCompose(part -> add(part, body, maxBytes).thenApply(added -> part.isEmpty()))
           .whenComplete(
               (isComplete, failure) -> {
@@ -194,7 +228,7 @@ public record RequestGuard(
                 } else if (isComplete) {
                   whole.complete(body.result());
                 } else {
-                  read(body, maxBytes, whole);
+                  read(parts, body, maxBytes, whole);
                 }
               });
     }
@@ -226,20 +260,28 @@ public record RequestGuard(
       return head.withEntity(head.entity().getContentType(), body);
     }
 
-    /** Reflection answers each message as it comes, and has no time limit. */
+    /** Reflection answers each message as it comes, until its client's deadline. */
     private HttpRequest withRequestStream() {
       hold(MAX_ANONYMOUS_BYTES);
       startWatching();
+      CallDeadline.streamTimeout(head.getHeader(CallDeadline.HEADER).map(HttpHeader::value))
+          .ifPresent(open.body()::limitTime);
+      // Pekko's decoder takes base64 as it comes, and would keep a message of any length.
+      long maxBytes = RequestFrames.isBase64(head) ? MAX_ANONYMOUS_BYTES : MAX_REFLECTION_BYTES;
       var parts =
-          open.body()
-              .parts()
-              .limitWeighted(MAX_ANONYMOUS_BYTES, part -> (long) part.size())
+          new RequestFrames(head)
+              .uncompressed(open.body().parts(), MethodPolicy.DEFAULT_REQUEST_BYTES)
+              .limitWeighted(maxBytes, part -> (long) part.size())
               .mapError(
                   Throwable.class,
                   failure ->
-                      failure instanceof StreamLimitReachedException
-                          ? ApiErrors.messageTooLarge(MethodPolicy.DEFAULT_REQUEST_BYTES)
-                          : ApiErrors.callCancelled());
+                      switch (ExceptionMapper.unwrap(failure)) {
+                        case StreamLimitReachedException tooMany ->
+                            ApiErrors.messageTooLarge(maxBytes);
+                        case TimeoutException late -> ApiErrors.deadlineExceeded();
+                        case ApiErrors.CallException refused -> refused;
+                        default -> ApiErrors.callCancelled();
+                      });
       return head.withEntity(HttpEntities.createChunked(head.entity().getContentType(), parts));
     }
 

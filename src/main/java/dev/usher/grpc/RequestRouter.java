@@ -3,6 +3,7 @@ package dev.usher.grpc;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.limit.ClientAddress;
+import dev.usher.grpc.policy.ApiDescriptors;
 import dev.usher.grpc.policy.MethodPolicy;
 import java.util.Map;
 import java.util.Optional;
@@ -18,14 +19,11 @@ import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 
 /**
  * Entry point of all calls: passes each gRPC request to its service. Rejects unknown methods (those
- * without a {@link MethodPolicy}), compressed messages, those with {@linkplain ValueLimit too many
- * values}, callers above their {@linkplain CallLimiter limits}, and new calls while the node drains
- * or {@linkplain LeaderWatch is cut off}. In a rush, calls {@linkplain WaitingCalls wait}.
+ * without a {@link MethodPolicy}), messages with {@linkplain ValueLimit too many values}, callers
+ * above their {@linkplain CallLimiter limits}, and new calls while the node drains or {@linkplain
+ * LeaderWatch is cut off}. In a rush, calls {@linkplain WaitingCalls wait}.
  */
 public final class RequestRouter {
-  /** Pekko serves this version of the reflection protocol. */
-  public static final String REFLECTION = "grpc.reflection.v1alpha.ServerReflection";
-
   /** Flag and length before each message (gRPC over HTTP/2, "Length-Prefixed-Message"). */
   public static final int FRAME_HEADER_BYTES = 5;
 
@@ -116,21 +114,20 @@ public final class RequestRouter {
     var service = slash < 0 ? method : method.substring(0, slash);
     var handler = services.get(service);
     var policy = MethodPolicy.find(method);
-    if (handler == null || !(service.equals(REFLECTION) || policy.isPresent())) {
+    if (handler == null
+        || !(ApiDescriptors.REFLECTION_METHODS.contains(method) || policy.isPresent())) {
       return reject(
           request, ApiErrors.of(ErrorReason.METHOD_UNKNOWN, "There is no method " + method + "."));
-    }
-    if (isCompressed(request)) {
-      // A few kilobytes can decompress to gigabytes, and the decoder has no limit.
-      return reject(request, ApiErrors.compressed());
     }
     var client = limits.clientOf(request);
     var refusal = limits.countCall(method, client);
     if (refusal.isPresent()) {
       return reject(request, ApiErrors.rateLimited(refusal.get()));
     }
+    // RequestGuard has decompressed the messages. Pekko must never do that: it has no limit.
     var limited =
         request
+            .removeHeader(RequestFrames.ENCODING_HEADER)
             .removeHeader(ClientAddress.HEADER)
             .addHeader(RawHeader.create(ClientAddress.HEADER, client.toHeader()));
     boolean isCutOff =
@@ -140,7 +137,7 @@ public final class RequestRouter {
     try {
       if (policy.isPresent()) {
         ValueLimit.checkFrames(
-            RequestGuard.bodyOf(request), isBase64(request), policy.get().method());
+            RequestGuard.bodyOf(request), RequestFrames.isBase64(request), policy.get().method());
         limited = isCutOff ? LeaderWatch.withoutWaiting(policy.get(), limited) : limited;
       }
     } catch (ApiErrors.CallException refused) {
@@ -183,21 +180,11 @@ public final class RequestRouter {
     };
   }
 
-  private static boolean isBase64(HttpRequest request) {
-    return request.entity().getContentType().mediaType().subType().startsWith("grpc-web-text");
-  }
-
-  private static boolean isCompressed(HttpRequest request) {
-    return request
-        .getHeader("grpc-encoding")
-        .filter(header -> !header.value().equals("identity"))
-        .isPresent();
-  }
-
   /** Responds in the request's protocol, gRPC or gRPC-Web. */
   public CompletionStage<HttpResponse> reject(HttpRequest request, Throwable error) {
+    // Pekko gives no writer for a request whose compression it does not know.
     return GrpcMarshalling.<HttpResponse>negotiated(
-            request,
+            request.removeHeader(RequestFrames.ENCODING_HEADER),
             (reader, writer) ->
                 CompletableFuture.completedFuture(
                     GrpcExceptionHandler.standard(error, exceptionMapper, writer, system)))

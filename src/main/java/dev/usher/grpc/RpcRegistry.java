@@ -20,27 +20,30 @@ import org.apache.pekko.stream.javadsl.Source;
  */
 public final class RpcRegistry {
   private final CallAuthorizer authorizer;
+  private final StreamLifetime streams;
   private final Consumer<CallContext> precondition;
 
   /** By {@code package.Service/Method}. Each returns a CompletionStage or a Source. */
   private final Map<String, BiFunction<?, Metadata, ?>> methods;
 
-  public RpcRegistry(CallAuthorizer authorizer) {
-    this(authorizer, call -> {}, new HashMap<>());
+  public RpcRegistry(CallAuthorizer authorizer, StreamLifetime streams) {
+    this(authorizer, streams, call -> {}, new HashMap<>());
   }
 
   private RpcRegistry(
       CallAuthorizer authorizer,
+      StreamLifetime streams,
       Consumer<CallContext> precondition,
       Map<String, BiFunction<?, Metadata, ?>> methods) {
     this.authorizer = authorizer;
+    this.streams = streams;
     this.precondition = precondition;
     this.methods = methods;
   }
 
   /** A view of this registry whose methods run the check between authorization and handler. */
   public RpcRegistry requiring(Consumer<CallContext> check) {
-    return new RpcRegistry(authorizer, precondition.andThen(check), methods);
+    return new RpcRegistry(authorizer, streams, precondition.andThen(check), methods);
   }
 
   /** The handler runs on {@linkplain CallThreads a virtual thread}, and may wait. */
@@ -83,13 +86,15 @@ public final class RpcRegistry {
         method,
         true,
         (in, metadata) ->
-            authorizer.stream(
+            streams.limit(
                 in,
-                metadata,
-                call -> {
-                  precondition.accept(call);
-                  return checked(handler.apply(in, call), call);
-                }));
+                authorizer.stream(
+                    in,
+                    metadata,
+                    call -> {
+                      precondition.accept(call);
+                      return checked(handler.apply(in, call), call);
+                    })));
   }
 
   private static <T> T checked(T result, CallContext call) {

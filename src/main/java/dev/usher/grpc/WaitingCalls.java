@@ -64,20 +64,19 @@ public record WaitingCalls(Admission admission, CallLimiter limits, LongSupplier
                       rejections.reject(request, ApiErrors.inLine(waiting.place()));
                   case Admission.Admitted admitted ->
                       handler
-                          .call(withTimeLeft(request, timeout, startNanos))
+                          .call(withTimeLeft(request, header, startNanos))
                           .whenComplete((response, failure) -> admitted.end().run());
                 });
   }
 
-  private HttpRequest withTimeLeft(
-      HttpRequest request, Optional<Duration> timeout, long startNanos) {
+  private HttpRequest withTimeLeft(HttpRequest request, Optional<String> timeout, long startNanos) {
     long waitedMs = Duration.ofNanos(nanoTime.getAsLong() - startNanos).toMillis();
     if (timeout.isEmpty() || waitedMs == 0) {
       return request;
     }
-    long leftMs = Math.max(0, timeout.get().toMillis() - waitedMs);
+    var left = CallDeadline.shorten(timeout.get(), Duration.ofMillis(waitedMs));
     return request
         .removeHeader(CallDeadline.HEADER)
-        .addHeader(RawHeader.create(CallDeadline.HEADER, leftMs + "m"));
+        .addHeader(RawHeader.create(CallDeadline.HEADER, left));
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import dev.usher.grpc.testing.ApiError;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.grpc.javadsl.Metadata;
 import org.apache.pekko.grpc.javadsl.MetadataBuilder;
@@ -28,6 +29,12 @@ class CallDeadlineTest {
   })
   void aTimeoutIsReadInItsUnitAndCapped(String header, Duration expected) {
     assertThat(deadline(header).remaining()).isEqualTo(expected);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"250m, PT0.25S", "61S, PT61S", "1H, PT1H", "480H, PT480H"})
+  void aStreamKeepsItsClientsTimeout(String header, Duration expected) {
+    assertThat(CallContext.CallDeadline.streamTimeout(Optional.of(header))).contains(expected);
   }
 
   @Test

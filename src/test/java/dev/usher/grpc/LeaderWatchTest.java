@@ -1,15 +1,25 @@
 package dev.usher.grpc;
 
+import static dev.usher.grpc.testing.GrpcTestClient.errorAtEnd;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Empty;
 import dev.usher.api.booking.v1.BookingService;
 import dev.usher.api.booking.v1.ListSeatsRequest;
+import dev.usher.api.booking.v1.WatchSeatsRequest;
+import dev.usher.api.booking.v1.WatchSeatsResponse;
 import dev.usher.api.cluster.v1.ClusterService;
+import dev.usher.api.health.v1.HealthCheckRequest;
+import dev.usher.api.health.v1.HealthGrpc;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.GrpcTestClient;
+import io.grpc.Metadata;
 import java.time.Duration;
+import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.stream.javadsl.Sink;
+import org.apache.pekko.stream.javadsl.Source;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -57,6 +67,69 @@ class LeaderWatchTest {
       setLeaders(true);
       assertThat(reason(client, hold)).isEqualTo("SESSION_REQUIRED");
     }
+  }
+
+  @Test
+  void aWatchOutlivesAnElectionButNotACut() {
+    var leaders = new LeaderWatch(List.of(edge.system));
+    var changes = new CompletableFuture<String>();
+    var inElection =
+        leaders
+            .untilCutOff(Source.completionStage(changes))
+            .runWith(Sink.head(), edge.kit.system());
+    var inCut = leaders.untilCutOff(Source.never()).runWith(Sink.head(), edge.kit.system());
+    setLeaders(false);
+
+    for (int i = 0; i < LeaderWatch.MAX_ELECTION_TIMEOUTS; i++) {
+      leaders.check();
+    }
+    changes.complete("sold");
+    assertThat(inElection).succeedsWithin(EdgeFixture.TIMEOUT).isEqualTo("sold");
+
+    leaders.check();
+    assertThat(inCut)
+        .failsWithin(EdgeFixture.TIMEOUT)
+        .withThrowableThat()
+        .withMessageContaining("Resume at another node");
+  }
+
+  @Test
+  void aNodeThatIsCutOffEndsAndRefusesSeatWatchesUnlessTheyAllowStale() {
+    setLeaders(true);
+    edge.electionTimeout = Duration.ofMillis(10);
+    var server = edge.bind();
+    try (var client = new GrpcTestClient(server.address())) {
+      var current = watch(client, 0, false);
+      long revision = current.next().getRevision();
+      var stale = watch(client, 0, true);
+      stale.next();
+      var health =
+          HealthGrpc.newBlockingStub(client.with(new Metadata()))
+              .watch(HealthCheckRequest.getDefaultInstance());
+      health.next();
+
+      setLeaders(false);
+      assertThat(errorAtEnd(current).reason()).isEqualTo("NO_LEADER");
+      assertThat(errorAtEnd(watch(client, revision, false)).reason()).isEqualTo("NO_LEADER");
+
+      setLeaders(true);
+      assertThat(watch(client, 0, false).next().getSnapshot()).isTrue();
+      EdgeFixture.await(server.stopAccepting().toCompletableFuture());
+      assertThat(errorAtEnd(stale).reason()).isEqualTo("DRAINING");
+      assertThat(errorAtEnd(health).reason()).isEqualTo("DRAINING");
+    }
+  }
+
+  private static Iterator<WatchSeatsResponse> watch(
+      GrpcTestClient client, long revision, boolean allowStale) {
+    var request =
+        WatchSeatsRequest.newBuilder()
+            .setParent("events/hamlet")
+            .setStartRevision(revision)
+            .setAllowStale(allowStale)
+            .build();
+    return client.stream(
+        BookingService.name + "/WatchSeats", request, WatchSeatsResponse.getDefaultInstance(), "");
   }
 
   private static String reason(GrpcTestClient client, String method) {

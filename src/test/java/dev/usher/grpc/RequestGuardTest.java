@@ -13,6 +13,7 @@ import dev.usher.api.booking.v1.BookingService;
 import dev.usher.api.imports.v1.ImportService;
 import dev.usher.auth.Role;
 import dev.usher.grpc.limit.LimitSettings;
+import dev.usher.grpc.policy.ApiDescriptors;
 import dev.usher.grpc.policy.MethodPolicy;
 import dev.usher.grpc.port.ClientPort;
 import dev.usher.grpc.testing.EdgeFixture;
@@ -110,7 +111,7 @@ class RequestGuardTest {
             "assets/a.js",
             "webhooks/stripe",
             "no.Such/Method",
-            RequestRouter.REFLECTION + "/ServerReflectionInfo");
+            ApiDescriptors.REFLECTION_V1ALPHA + "/ServerReflectionInfo");
     var paths = Stream.concat(others, MethodPolicy.all().stream().map(MethodPolicy::name)).toList();
     for (var path : paths) {
       for (var encoding : WireEncoding.values()) {

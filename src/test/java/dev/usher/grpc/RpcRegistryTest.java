@@ -44,8 +44,8 @@ class RpcRegistryTest {
             directory, new AuditLog.Limits(1 << 20, Duration.ZERO), InstantSource.system());
     rpcs =
         new RpcRegistry(
-            TestCalls.authorizer(
-                KIT.system(), audit, (call, token, name) -> completedFuture(call)));
+            TestCalls.authorizer(KIT.system(), audit, (call, token, name) -> completedFuture(call)),
+            new StreamLifetime(new DrainControl(), new LeaderWatch(List.of())));
   }
 
   @Test

@@ -14,6 +14,7 @@ import dev.usher.api.booking.v1.ListSeatsRequest;
 import dev.usher.api.booking.v1.WatchSeatsRequest;
 import dev.usher.api.booking.v1.WatchSeatsResponse;
 import dev.usher.api.catalog.v1.CatalogService;
+import dev.usher.api.catalog.v1.CatalogServiceGrpc;
 import dev.usher.api.catalog.v1.CreateVenueRequest;
 import dev.usher.api.chatbot.v1.ChatbotService;
 import dev.usher.api.chatbot.v1.SendMessageRequest;
@@ -198,18 +199,18 @@ class TransportTest {
   }
 
   @Test
-  void aCompressedMessageIsRefusedSinceItCouldUnfoldWithoutLimit() {
-    var thrown =
-        catchThrowableOfType(
-            StatusRuntimeException.class,
-            () ->
-                ClientCalls.blockingUnaryCall(
-                    edge.client.with(GrpcTestClient.bearer(TestAccounts.ALICE)),
-                    GrpcTestClient.descriptor(
-                        MethodType.UNARY, CHAT, say("hello"), Empty.getDefaultInstance()),
-                    CallOptions.DEFAULT.withCompression("gzip"),
-                    say("hello")));
-    assertThat(ApiError.of(thrown).reason()).isEqualTo("ENCODING_UNSUPPORTED");
+  void aLargeCompressedMessageIsUnpackedOnlyForACallerWhoMaySendItAndUpToItsLimit() {
+    assertThat(compressedPlanError(4 << 20, "organizer").code()).isEqualTo(Code.INVALID_ARGUMENT);
+    assertThat(compressedPlanError(6 << 20, "organizer").reason()).isEqualTo("MESSAGE_TOO_LARGE");
+    assertThat(compressedPlanError(6 << 20, "").reason()).isEqualTo("SESSION_REQUIRED");
+  }
+
+  private static ApiError compressedPlanError(int bytes, String token) {
+    var catalog =
+        CatalogServiceGrpc.newBlockingStub(edge.client.with(GrpcTestClient.bearer(token)))
+            .withCompression("gzip");
+    return ApiError.of(
+        catchThrowableOfType(StatusRuntimeException.class, () -> catalog.createVenue(plan(bytes))));
   }
 
   @Test

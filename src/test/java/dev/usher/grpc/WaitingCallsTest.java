@@ -22,6 +22,8 @@ import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class WaitingCallsTest {
   private static final Policy LOGIN =
@@ -52,14 +54,15 @@ class WaitingCallsTest {
     started.clear();
   }
 
-  @Test
-  void aCallStartsWithTheTimeThatItsCallerHasLeft() throws Exception {
-    send(withTimeout("8S"));
+  @ParameterizedTest
+  @CsvSource({"8S, 5000m", "1H, 3597000m", "100H, 359997S", "99999999H, 99999999H"})
+  void aCallStartsWithTheTimeThatItsCallerHasLeft(String given, String left) throws Exception {
+    send(withTimeout(given));
     nanos += Duration.ofSeconds(3).toNanos();
 
     responses.getFirst().complete(HttpResponse.create());
 
-    assertThat(started.getFirst().getHeader(TIMEOUT).orElseThrow().value()).isEqualTo("5000m");
+    assertThat(started.getFirst().getHeader(TIMEOUT).orElseThrow().value()).isEqualTo(left);
   }
 
   @Test

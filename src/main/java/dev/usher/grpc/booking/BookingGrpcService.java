@@ -14,7 +14,6 @@ import dev.usher.error.ErrorReason;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
-import dev.usher.grpc.DrainControl;
 import dev.usher.grpc.Paginator;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.RpcRegistry;
@@ -46,20 +45,17 @@ public final class BookingGrpcService {
   private final SeatWatch.WatchSettings watchSettings;
   private final BooleanSupplier isRush;
   private final WatchingCrowd crowd;
-  private final DrainControl drainControl;
   private final Semaphore watchPermits;
 
   public BookingGrpcService(
       TicketCodeService ticketCodes,
       SeatWatch.WatchSettings watchSettings,
       BooleanSupplier isRush,
-      WatchingCrowd crowd,
-      DrainControl drainControl) {
+      WatchingCrowd crowd) {
     this.ticketCodes = ticketCodes;
     this.watchSettings = watchSettings;
     this.isRush = isRush;
     this.crowd = crowd;
-    this.drainControl = drainControl;
     this.watchPermits = new Semaphore(watchSettings.maxWatches());
   }
 
@@ -190,8 +186,7 @@ public final class BookingGrpcService {
             watchSettings.openTimeout());
     SeatWatch.Opener opener =
         in.getMapOnly() ? start::open : consumer -> call.inTurnAsync(() -> start.open(consumer));
-    return Source.fromGraph(new SeatWatch(start, opener, watchSettings, watchPermits, isRush))
-        .via(drainControl.untilDraining());
+    return Source.fromGraph(new SeatWatch(start, opener, watchSettings, watchPermits, isRush));
   }
 
   private Ticket redeemTicket(RedeemTicketRequest in, CallContext call) {

@@ -8,7 +8,6 @@ import dev.usher.api.cluster.v1.Node;
 import dev.usher.api.cluster.v1.WatchClusterResponse;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
-import dev.usher.grpc.DrainControl;
 import dev.usher.replica.cluster.ClusterControl;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,22 +47,17 @@ public final class ClusterWatch {
   private final ClusterControl cluster;
   private final Settings settings;
   private final LongSupplier nanoTime;
-  private final DrainControl drainControl;
   private final Semaphore permits;
 
-  public ClusterWatch(
-      ClusterControl cluster, Settings settings, LongSupplier nanoTime, DrainControl drainControl) {
+  public ClusterWatch(ClusterControl cluster, Settings settings, LongSupplier nanoTime) {
     this.cluster = cluster;
     this.settings = settings;
     this.nanoTime = nanoTime;
-    this.drainControl = drainControl;
     this.permits = new Semaphore(settings.maxWatches());
   }
 
   Source<WatchClusterResponse, NotUsed> watch() {
-    return Source.lazySource(this::open)
-        .mapMaterializedValue(inner -> NotUsed.getInstance())
-        .via(drainControl.untilShutdown());
+    return Source.lazySource(this::open).mapMaterializedValue(inner -> NotUsed.getInstance());
   }
 
   private Source<WatchClusterResponse, NotUsed> open() {

@@ -8,7 +8,6 @@ import dev.usher.backup.SnapshotExportIterator;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
-import dev.usher.grpc.DrainControl;
 import dev.usher.raft.GroupId;
 import dev.usher.replica.GroupUnavailableException;
 import dev.usher.replica.cluster.ClusterControl;
@@ -30,14 +29,11 @@ public final class SnapshotExportRpcHandler {
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(60);
 
   private final ClusterControl cluster;
-  private final DrainControl drainControl;
   private final Runnable onBackup;
   private final Semaphore permits = new Semaphore(MAX_EXPORTS);
 
-  public SnapshotExportRpcHandler(
-      ClusterControl cluster, DrainControl drainControl, Runnable onBackup) {
+  public SnapshotExportRpcHandler(ClusterControl cluster, Runnable onBackup) {
     this.cluster = cluster;
-    this.drainControl = drainControl;
     this.onBackup = onBackup;
   }
 
@@ -45,8 +41,7 @@ public final class SnapshotExportRpcHandler {
     var group = ClusterGrpcService.parseGroup(in.getGroup(), call.fields());
     call.check();
     return Source.lazySource(() -> open(group.orElseThrow(), call))
-        .mapMaterializedValue(inner -> NotUsed.getInstance())
-        .via(drainControl.untilShutdown());
+        .mapMaterializedValue(inner -> NotUsed.getInstance());
   }
 
   private Source<ExportSnapshotResponse, NotUsed> open(GroupId group, CallContext call) {

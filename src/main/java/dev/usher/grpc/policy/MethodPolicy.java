@@ -186,4 +186,9 @@ public record MethodPolicy(
     int kib = declaredFor(name).getMaxRequestKib();
     return kib == 0 ? DEFAULT_REQUEST_BYTES : kib << 10;
   }
+
+  /** Whether this is a stream that needs no role. The other streams are few, such as a backup. */
+  public boolean isPublicWatch() {
+    return method.isServerStreaming() && roles.isEmpty();
+  }
 }

@@ -5,6 +5,7 @@ import io.netty.channel.EventLoop;
 import io.netty.handler.codec.DateFormatter;
 import io.netty.handler.codec.http2.Http2Error;
 import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -248,7 +249,12 @@ final class HttpCall implements OpenRequest {
 
   private void stream(HttpEntity.Chunked entity) {
     isStream = true;
-    out.writeHead();
+    // A gRPC client retries no call whose head it has got (gRFC A6). So the head waits for the
+    // first
+    // message, and an error before that is sent as a head alone ("Trailers-Only").
+    if (!isHttp2 || !GrpcAuthority.isGrpc(entity.getContentType().toString())) {
+      out.writeHead();
+    }
     var parts =
         entity
             .getChunks()
@@ -271,9 +277,13 @@ final class HttpCall implements OpenRequest {
           part.ifPresent(
               last ->
                   last.getTrailerHeaders()
-                      .forEach(field -> out.trailers().add(field.lowercaseName(), field.value())));
+                      .forEach(field -> trailers().add(field.lowercaseName(), field.value())));
           end(ByteString.emptyByteString());
         });
+  }
+
+  private MultiMap trailers() {
+    return out.headWritten() ? out.trailers() : out.headers();
   }
 
   private void write(ByteString bytes, Runnable next) {

@@ -2,7 +2,6 @@ package dev.usher.grpc.report;
 
 import dev.usher.api.report.v1.ReportServiceGrpc;
 import dev.usher.environment.Environment;
-import dev.usher.grpc.DrainControl;
 import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.booking.TicketCodeService;
 import dev.usher.grpc.ledger.LedgerGrpcService;
@@ -20,7 +19,6 @@ public final class ReportGrpcService {
       Statements statements,
       ScanPool scans,
       TicketCodeService codes,
-      DrainControl drainControl,
       Environment environment,
       String defaultShopUrl) {
     // Somebody waits on the telephone, so a search does not queue behind a year's report.
@@ -56,7 +54,6 @@ public final class ReportGrpcService {
         ReportServiceGrpc.getExportReportMethod(),
         (in, call) ->
             new ReportExports(sources, statements, scans, environment, defaultShopUrl)
-                .export(in, call)
-                .via(drainControl.untilShutdown()));
+                .export(in, call));
   }
 }

@@ -13,7 +13,6 @@ import dev.usher.environment.Environment;
 import dev.usher.environment.trace.CallTracer;
 import dev.usher.grpc.CallAudit;
 import dev.usher.grpc.EdgeServer;
-import dev.usher.grpc.LeaderWatch;
 import dev.usher.grpc.RequestGuard;
 import dev.usher.grpc.RequestRouter;
 import dev.usher.grpc.RpcRegistry;
@@ -39,7 +38,6 @@ import dev.usher.payment.HouseWays;
 import dev.usher.payment.PaymentClient;
 import dev.usher.payment.PaymentSetupCheck;
 import dev.usher.payment.PaymentWebhookHandler;
-import dev.usher.replica.Replica;
 import dev.usher.replica.cluster.ClusterControl;
 import dev.usher.replica.cluster.MemberControl;
 import dev.usher.room.WaitingRooms;
@@ -51,7 +49,6 @@ import io.netty.channel.Channel;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
@@ -193,7 +190,11 @@ public final class EdgeServices {
       BooleanSupplier refusesProxies) {
     var edge = new ServiceHandlers(system, deps);
     var rpcs = edge.register(watchSettings);
-    var leaders = watchLeaders(system, deps, electionTimeout);
+    var leaders = edge.leaders;
+    system
+        .scheduler()
+        .scheduleWithFixedDelay(
+            electionTimeout, electionTimeout, leaders::check, system.executionContext());
     var router =
         new WebRouter(
             new PaymentHttpRoutes(deps.payments().webhook()),
@@ -204,7 +205,8 @@ public final class EdgeServices {
             new PublicCatalog(deps.seats(), deps.payments().directory(), deps.runtime().clock())
                 .forCrowds(deps.runtime().nanoTime()),
             new RequestRouter(
-                new PekkoEndpoints(rpcs, edge.exceptionMapper, system).byServiceName(),
+                new PekkoEndpoints(rpcs, edge.drainControl, edge.exceptionMapper, system)
+                    .byServiceName(),
                 edge.drainControl,
                 leaders,
                 new WaitingCalls(edge.admission, edge.limits, deps.runtime().nanoTime()),
@@ -261,17 +263,5 @@ public final class EdgeServices {
                     requests::sum,
                     edge::useQuietTime,
                     system));
-  }
-
-  private static LeaderWatch watchLeaders(
-      ActorSystem<?> system, EdgeDependencies deps, Duration electionTimeout) {
-    var groups = new ArrayList<Replica<?>>(deps.seats().all());
-    groups.add(deps.payments().directory().replica());
-    var leaders = new LeaderWatch(groups);
-    system
-        .scheduler()
-        .scheduleWithFixedDelay(
-            electionTimeout, electionTimeout, leaders::check, system.executionContext());
-    return leaders;
   }
 }

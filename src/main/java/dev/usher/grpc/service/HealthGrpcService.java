@@ -6,7 +6,6 @@ import dev.usher.api.health.v1.HealthCheckResponse.ServingStatus;
 import dev.usher.api.health.v1.HealthGrpc;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
-import dev.usher.grpc.DrainControl;
 import dev.usher.grpc.RpcRegistry;
 import java.time.Duration;
 import java.util.Map;
@@ -28,12 +27,10 @@ final class HealthGrpcService {
 
   private final Set<String> services;
   private final BooleanSupplier serving;
-  private final DrainControl drainControl;
 
-  HealthGrpcService(Set<String> services, BooleanSupplier serving, DrainControl drainControl) {
+  HealthGrpcService(Set<String> services, BooleanSupplier serving) {
     this.services = Set.copyOf(services);
     this.serving = serving;
-    this.drainControl = drainControl;
   }
 
   void register(RpcRegistry rpcs) {
@@ -66,8 +63,7 @@ final class HealthGrpcService {
                         : Optional.of(now)),
             last -> Optional.empty())
         .filter(Optional::isPresent)
-        .map(changed -> message(changed.orElseThrow()))
-        .via(drainControl.untilShutdown());
+        .map(changed -> message(changed.orElseThrow()));
   }
 
   private ServingStatus status(HealthCheckRequest in) {

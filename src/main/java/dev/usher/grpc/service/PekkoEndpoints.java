@@ -3,34 +3,34 @@ package dev.usher.grpc.service;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import com.google.protobuf.Message;
-import com.google.rpc.ErrorDetailsProto;
 import dev.usher.auth.Role;
+import dev.usher.grpc.DrainControl;
 import dev.usher.grpc.ExceptionMapper;
 import dev.usher.grpc.RequestRouter;
 import dev.usher.grpc.RpcRegistry;
+import dev.usher.grpc.policy.ApiDescriptors;
 import dev.usher.grpc.policy.MethodPolicy;
 import grpc.reflection.v1alpha.reflection.ServerReflectionHandler;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Stream;
 import org.apache.pekko.actor.ClassicActorSystemProvider;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.grpc.ProtobufSerializer;
-import org.apache.pekko.grpc.ServiceDescription;
-import org.apache.pekko.grpc.internal.ServerReflectionImpl;
 import org.apache.pekko.grpc.javadsl.Metadata;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.japi.function.Function;
 import org.apache.pekko.stream.javadsl.Source;
-import scala.jdk.javaapi.CollectionConverters;
+import scala.PartialFunction;
 import scala.jdk.javaapi.FutureConverters;
 
 /** Serves the registry's methods through the interfaces and handlers that Pekko gRPC generates. */
-record PekkoEndpoints(RpcRegistry rpcs, ExceptionMapper errors, ActorSystem<?> system) {
+record PekkoEndpoints(
+    RpcRegistry rpcs, DrainControl drainControl, ExceptionMapper errors, ActorSystem<?> system) {
   Map<String, RequestRouter.Handler> byServiceName() {
     var handlers = new HashMap<String, RequestRouter.Handler>();
     for (var description : MethodPolicy.SERVICES) {
@@ -41,7 +41,10 @@ record PekkoEndpoints(RpcRegistry rpcs, ExceptionMapper errors, ActorSystem<?> s
                 generatedHandler(service)::apply, buyersMethods(service), errors, system));
       }
     }
-    handlers.put(RequestRouter.REFLECTION, reflection());
+    var reflection = new ReflectionGrpcService(drainControl);
+    for (var name : List.of(ApiDescriptors.REFLECTION_V1, ApiDescriptors.REFLECTION_V1ALPHA)) {
+      handlers.put(name, reflectionHandler(reflection, name));
+    }
     return handlers;
   }
 
@@ -117,22 +120,10 @@ record PekkoEndpoints(RpcRegistry rpcs, ExceptionMapper errors, ActorSystem<?> s
     return service.getFile().getOptions().getJavaPackage() + "." + service.getName();
   }
 
-  /**
-   * Also describes the details of errors, so that tools can show them. No service imports their
-   * file, and Pekko's public factory takes only services.
-   */
-  private RequestRouter.Handler reflection() {
-    var files =
-        Stream.concat(
-            MethodPolicy.SERVICES.stream().map(ServiceDescription::descriptor),
-            Stream.of(ErrorDetailsProto.getDescriptor()));
-    var names = MethodPolicy.SERVICES.stream().map(ServiceDescription::name);
+  private RequestRouter.Handler reflectionHandler(ReflectionGrpcService reflection, String name) {
     var handler =
         ServerReflectionHandler.apply(
-            ServerReflectionImpl.apply(
-                CollectionConverters.asScala(files.toList()).toList(),
-                CollectionConverters.asScala(names.toList()).toList()),
-            system);
+            reflection, name, classic -> PartialFunction.fromFunction(errors::trailers), system);
     return request ->
         FutureConverters.asJava(
                 handler.apply((org.apache.pekko.http.scaladsl.model.HttpRequest) request))

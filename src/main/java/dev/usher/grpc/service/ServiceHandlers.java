@@ -1,5 +1,6 @@
 package dev.usher.grpc.service;
 
+import com.google.protobuf.Descriptors.ServiceDescriptor;
 import dev.usher.api.customer.v1.CustomerServiceGrpc;
 import dev.usher.auth.PasswordHasher;
 import dev.usher.auth.link.LinkSigners;
@@ -12,8 +13,10 @@ import dev.usher.grpc.CallThreads;
 import dev.usher.grpc.DrainControl;
 import dev.usher.grpc.ExceptionMapper;
 import dev.usher.grpc.ExpensiveCalls;
+import dev.usher.grpc.LeaderWatch;
 import dev.usher.grpc.RequestMetrics;
 import dev.usher.grpc.RpcRegistry;
+import dev.usher.grpc.StreamLifetime;
 import dev.usher.grpc.account.AuthClient;
 import dev.usher.grpc.account.BookingAccess;
 import dev.usher.grpc.account.BuyerLimits;
@@ -61,7 +64,7 @@ import dev.usher.grpc.payment.NonBookingPaymentRpcHandler;
 import dev.usher.grpc.payment.PaymentGrpcService;
 import dev.usher.grpc.payment.PaymentMethodRpcHandler;
 import dev.usher.grpc.payment.SettlementRpcHandler;
-import dev.usher.grpc.policy.MethodPolicy;
+import dev.usher.grpc.policy.ApiDescriptors;
 import dev.usher.grpc.report.ReportCheck;
 import dev.usher.grpc.report.ReportGrpcService;
 import dev.usher.grpc.report.ReportSources;
@@ -71,9 +74,10 @@ import dev.usher.grpc.room.RoomGrpcService;
 import dev.usher.grpc.service.EdgeServices.EdgeDependencies;
 import dev.usher.grpc.waitlist.WaitlistGrpcService;
 import dev.usher.replica.ClusterFeature;
+import dev.usher.replica.Replica;
+import java.util.ArrayList;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.grpc.ServiceDescription;
 
 /** Creates the services of the API, and the limits and pools that they share. */
 final class ServiceHandlers {
@@ -84,6 +88,7 @@ final class ServiceHandlers {
   final RequestMetrics metrics;
   final ExceptionMapper exceptionMapper;
   final DrainControl drainControl = new DrainControl();
+  final LeaderWatch leaders;
   private final ScanPool scans;
   private final Environment environment;
   final CallLimiter limits;
@@ -114,6 +119,9 @@ final class ServiceHandlers {
             deps.runtime().nanoTime());
     admission.observe(deps.runtime().metrics());
     this.directory = deps.payments().directory();
+    var groups = new ArrayList<Replica<?>>(deps.seats().all());
+    groups.add(directory.replica());
+    this.leaders = new LeaderWatch(groups);
     this.ticketCodes = new TicketCodeService(directory, deps.seats(), environment.random());
     this.signers = new LinkSigners(directory, deps.runtime().random());
     this.access = new BookingAccess(deps.seats(), directory, deps.runtime().clock());
@@ -130,7 +138,7 @@ final class ServiceHandlers {
    * @throws IllegalStateException unless each method has exactly one handler
    */
   RpcRegistry register(SeatWatch.WatchSettings watchSettings) {
-    var rpcs = new RpcRegistry(authorizer());
+    var rpcs = new RpcRegistry(authorizer(), new StreamLifetime(drainControl, leaders));
     var clock = deps.runtime().clock();
     var auth = new AuthClient(deps.auth(), system);
     var uploads = new UploadCalls(deps.uploads());
@@ -174,7 +182,6 @@ final class ServiceHandlers {
         statements,
         scans,
         ticketCodes,
-        drainControl,
         environment,
         deps.mail().papers().defaults().shopUrl());
     payments(cards).register(rpcs);
@@ -209,8 +216,7 @@ final class ServiceHandlers {
   private void registerBookings(RpcRegistry rpcs, SeatWatch.WatchSettings watchSettings) {
 
     var pdfs = new PdfRpcHandler(deps.mail().papers(), deps.mail().printer(), environment);
-    new BookingGrpcService(
-            ticketCodes, watchSettings, admission::isRush, limits.crowd(), drainControl)
+    new BookingGrpcService(ticketCodes, watchSettings, admission::isRush, limits.crowd())
         .register(rpcs, deps.bookings(), buyerRules(), links, pdfs, environment);
     new OrderPdfRpcHandler(
             deps.mail().papers(), pdfs, new VoucherLookup(signers, limits), environment)
@@ -237,17 +243,18 @@ final class ServiceHandlers {
     return new ClusterGrpcService(
         control,
         new MemberRpcHandler(deps.cluster().members(), control),
-        new SnapshotExportRpcHandler(control, drainControl, deps.cluster().onBackup()),
-        new ClusterWatch(
-            control, ClusterWatch.Settings.DEFAULT, deps.runtime().nanoTime(), drainControl),
+        new SnapshotExportRpcHandler(control, deps.cluster().onBackup()),
+        new ClusterWatch(control, ClusterWatch.Settings.DEFAULT, deps.runtime().nanoTime()),
         deps.cluster().metrics());
   }
 
   private HealthGrpcService health() {
     var names =
-        MethodPolicy.SERVICES.stream().map(ServiceDescription::name).collect(Collectors.toSet());
+        ApiDescriptors.SERVICES.stream()
+            .map(ServiceDescriptor::getFullName)
+            .collect(Collectors.toSet());
     return new HealthGrpcService(
-        names, () -> deps.runtime().ready().getAsBoolean() && drainControl.isOpen(), drainControl);
+        names, () -> deps.runtime().ready().getAsBoolean() && drainControl.isOpen());
   }
 
   CallAuthorizer authorizer() {

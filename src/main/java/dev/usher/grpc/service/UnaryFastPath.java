@@ -24,7 +24,7 @@ import org.apache.pekko.util.ByteString;
  * arrived in one piece. The generated Java handlers start a stream, and so an actor, to read each
  * message, and then continue on the JDK's common pool.
  *
- * @param handler serves all other requests: other methods, messages in parts, and malformed frames
+ * @param handler serves all other requests: other methods, and messages in base64
  * @param methods by path
  */
 record UnaryFastPath(

@@ -14,10 +14,10 @@ import dev.usher.grpc.ExceptionMapper;
 import dev.usher.grpc.RequestGuard;
 import dev.usher.grpc.RequestRouter;
 import dev.usher.grpc.ValueLimit;
+import dev.usher.grpc.policy.ApiDescriptors;
 import dev.usher.grpc.policy.MethodPolicy;
 import dev.usher.grpc.port.ClientPort;
 import dev.usher.text.TextFiles;
-import grpc.reflection.v1alpha.reflection.ServerReflection;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
@@ -29,7 +29,6 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.pekko.grpc.ServiceDescription;
 import org.apache.pekko.http.javadsl.model.ContentType;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpEntities;
@@ -108,10 +107,7 @@ final class ConnectProtocol {
 
   ConnectProtocol(SharedSeatMaps seatMaps, RequestRouter router, ExceptionMapper exceptionMapper) {
     this.methods =
-        Stream.concat(
-                MethodPolicy.SERVICES.stream().map(ServiceDescription::descriptor),
-                Stream.of(ServerReflection.descriptor()))
-            .flatMap(file -> file.getServices().stream())
+        ApiDescriptors.SERVICES.stream()
             .flatMap(service -> service.getMethods().stream())
             .collect(
                 Collectors.toMap(

@@ -1,10 +1,13 @@
 package dev.usher.grpc.web;
 
+import static dev.usher.grpc.RequestFrames.isGrpc;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.ExceptionMapper;
+import dev.usher.grpc.RequestFrames;
 import dev.usher.grpc.RequestGuard;
 import dev.usher.grpc.RequestRouter;
 import dev.usher.grpc.payment.PaymentHttpRoutes;
@@ -38,6 +41,9 @@ public final class WebRouter implements RequestGuard.Routes {
 
   /** {@code /package.Service/Method}. */
   private static final Pattern METHOD_PATH = Pattern.compile("/\\w+\\.[\\w.]+/\\w+");
+
+  private static final RawHeader GRPC_ENCODINGS =
+      RawHeader.create("grpc-accept-encoding", RequestFrames.ACCEPTED_ENCODINGS);
 
   private static final int MIN_GZIP_BYTES = 1024;
   private static final ObjectMapper MAPPER = new ObjectMapper();
@@ -81,13 +87,18 @@ public final class WebRouter implements RequestGuard.Routes {
 
   public CompletionStage<HttpResponse> handle(HttpRequest request) throws Exception {
     if (isGrpc(request)) {
-      return grpc.handle(request).thenApply(response -> cors.share(request, response));
+      if (!request.method().equals(HttpMethods.POST)) {
+        return CompletableFuture.completedFuture(
+            text(StatusCodes.METHOD_NOT_ALLOWED, "Send gRPC with POST.\n")
+                .addHeader(RawHeader.create("Allow", "POST")));
+      }
+      return grpc.handle(request).thenApply(response -> withGrpcHeaders(request, response));
     }
     return route(request).thenApply(response -> Https.withStrictTransport(request, response));
   }
 
-  private static boolean isGrpc(HttpRequest request) {
-    return request.entity().getContentType().mediaType().subType().startsWith("grpc");
+  private HttpResponse withGrpcHeaders(HttpRequest request, HttpResponse response) {
+    return cors.share(request, response.addHeader(GRPC_ENCODINGS));
   }
 
   @Override
@@ -103,7 +114,7 @@ public final class WebRouter implements RequestGuard.Routes {
   @Override
   public CompletionStage<HttpResponse> refuse(HttpRequest head, Throwable error) {
     if (isGrpc(head)) {
-      return grpc.reject(head, error).thenApply(response -> cors.share(head, response));
+      return grpc.reject(head, error).thenApply(response -> withGrpcHeaders(head, response));
     }
     var response =
         METHOD_PATH.matcher(head.getUri().path()).matches()

@@ -210,6 +210,27 @@ class ClientPortTest {
   }
 
   @Test
+  void anIdleConnectionAnswersEveryPing() throws IOException {
+    serve(HELLO);
+    var socket = send("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n");
+    socket.setSoTimeout((int) EdgeFixture.TIMEOUT.toMillis());
+    var hex = HexFormat.of();
+    // Empty settings.
+    socket.getOutputStream().write(hex.parseHex("000000040000000000"));
+
+    for (long ping = 0; ping < 20; ping++) {
+      socket.getOutputStream().write(hex.parseHex("000008060000000000" + hex.toHexDigits(ping)));
+      var acknowledgement = "000008060100000000" + hex.toHexDigits(ping);
+      var received = new StringBuilder();
+      while (received.indexOf(acknowledgement) < 0) {
+        int next = socket.getInputStream().read();
+        assertThat(next).as("the answer to ping %d", ping).isNotNegative();
+        received.append(hex.toHexDigits((byte) next));
+      }
+    }
+  }
+
+  @Test
   void aHandshakeThatNeverEndsIsClosed() throws IOException {
     serve(
         Optional.of(new ServerTls(kept(new TestCertificates(directory).node("node-1")), false)),

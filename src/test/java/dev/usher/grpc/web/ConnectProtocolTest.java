@@ -12,7 +12,7 @@ import dev.usher.api.booking.v1.ListSeatsRequest;
 import dev.usher.api.booking.v1.ListSeatsResponse;
 import dev.usher.api.catalog.v1.CatalogService;
 import dev.usher.api.chatbot.v1.ChatbotService;
-import dev.usher.grpc.RequestRouter;
+import dev.usher.grpc.policy.ApiDescriptors;
 import dev.usher.grpc.testing.EdgeFixture;
 import grpc.reflection.v1alpha.reflection.ServerReflectionRequest;
 import java.net.http.HttpRequest;
@@ -196,7 +196,7 @@ class ConnectProtocolTest {
         browser.send(
             browser
                 .request(
-                    "/" + RequestRouter.REFLECTION + "/ServerReflectionInfo",
+                    "/" + ApiDescriptors.REFLECTION_V1ALPHA + "/ServerReflectionInfo",
                     "content-type",
                     "application/connect+proto")
                 .POST(BodyPublishers.ofByteArray(requests.toArray()))
