@@ -15,3 +15,6 @@ lint:
 breaking:
   use:
     - FILE
+  except:
+    # Releases up to 85fe96c7 have no go_package. ApiFilesIT checks that each one is its file's directory.
+    - FILE_SAME_GO_PACKAGE
