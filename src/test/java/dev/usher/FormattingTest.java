@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -33,8 +34,12 @@ class FormattingTest {
   }
 
   private static List<Path> sources() throws IOException {
-    try (var files = Files.walk(Path.of("src"))) {
-      return files.filter(file -> file.toString().endsWith(".java")).sorted().toList();
+    try (var files = Files.walk(Path.of("src"));
+        var examples = Files.walk(Path.of("docs/examples"))) {
+      return Stream.concat(files, examples)
+          .filter(file -> file.toString().endsWith(".java"))
+          .sorted()
+          .toList();
     }
   }
 

@@ -14,6 +14,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.Seat;
 import dev.usher.api.booking.v1.Ticket;
+import dev.usher.api.cluster.v1.ClusterServiceGrpc;
+import dev.usher.api.cluster.v1.DrainMemberRequest;
+import dev.usher.api.cluster.v1.UndrainMemberRequest;
 import dev.usher.api.mail.v1.GetMailStatusRequest;
 import dev.usher.api.mail.v1.MailServiceGrpc;
 import dev.usher.api.payment.v1.CheckPaymentSetupRequest;
@@ -44,6 +47,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,6 +62,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -204,15 +209,72 @@ class OutageSeasonIT {
     }
   }
 
-  /** Kills a third leader in a row, and checks the terms of all three. */
+  /**
+   * The clients of docs/examples book through a drain, a frozen leader and a killed one. That is
+   * the third killed leader in a row, and the terms of all three are checked.
+   */
   @Test
   @Order(3)
-  void electionsGiveEveryTermOneLeader() {
-    var old = leaders.current();
+  void electionsGiveEveryTermOneLeaderAndTheExamplesPayOnce(@TempDir Path logs) throws Exception {
+    try (var examples = new ExampleBuyers(fixture, logs)) {
+      examples.raceForOneSeat();
 
-    leaders.assertReturnsAsFollower(old, leaders.kill(old));
+      bookWhileANodeIsDrained(examples);
+      bookWhileTheLeaderIsFrozen(examples);
+      bookWhileTheLeaderIsKilled(examples);
 
+      examples.assertRepeatedOrdersGetTheSameBookings();
+      examples.assertAnInvalidRequestIsNotRepeated();
+      assertThat(fixture.bookedSeats())
+          .containsExactlyInAnyOrderElementsOf(examples.confirmedSeats());
+      awaitPayments(0, examples.confirmedSeats().size());
+    }
+    fixture.assertSeatsAndMoneyAgree();
     leaders.assertEveryTermHadOneLeader();
+    ExampleClient.assumeAllLanguagesRan();
+  }
+
+  /** An example calls the nodes in turn, so one of its three orders meets the drained node. */
+  private void bookWhileANodeIsDrained(ExampleBuyers examples) {
+    var operator = fixture.sale().operator().withDeadline(TIMEOUT).withAttemptTimeout(TIMEOUT);
+    var name = "nodes/" + aFollower().name();
+    operator.call(
+        ClusterServiceGrpc.getDrainMemberMethod(),
+        DrainMemberRequest.newBuilder().setName(name).build());
+    try {
+      examples.order(3);
+      examples.awaitConfirmations();
+    } finally {
+      operator.call(
+          ClusterServiceGrpc.getUndrainMemberMethod(),
+          UndrainMemberRequest.newBuilder().setName(name).build());
+    }
+  }
+
+  /** When the node resumes, it reads requests that the examples have since repeated elsewhere. */
+  private void bookWhileTheLeaderIsFrozen(ExampleBuyers examples) {
+    var leader = fixture.node(leaders.current().id());
+    fixture.cluster().freeze(leader);
+    try {
+      examples.order(3);
+      examples.awaitConfirmations();
+    } finally {
+      fixture.cluster().resume(leader);
+    }
+    await("the node serves again", () -> fixture.cluster().notReadyReason(leader).isEmpty());
+  }
+
+  /** The provider has authorized each payment, and answers after the examples' deadline of 10 s. */
+  private void bookWhileTheLeaderIsKilled(ExampleBuyers examples) throws Exception {
+    try (var sagas = new StalledSagas(fixture, aFollower())) {
+      sagas.enable("slow", "authorize", ExampleClient.LANGUAGES.size(), Duration.ofSeconds(12));
+      examples.order(2);
+      sagas.awaitUsedUp("slow");
+    }
+    var old = leaders.current();
+    var next = leaders.kill(old);
+    examples.awaitConfirmations();
+    leaders.assertReturnsAsFollower(old, next);
   }
 
   /** Rows 3 to 5 and 8 to 10. All include row 7: the client gets no response. */

@@ -3,11 +3,14 @@ package dev.usher.tools.onsale;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.usher.api.booking.v1.Seat;
 import dev.usher.cli.client.NodeChannels;
+import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.local.ClusterLayout;
 import dev.usher.cli.local.ClusterLayoutWriter;
 import dev.usher.cli.term.Amounts;
+import dev.usher.e2e.ExampleClient;
 import dev.usher.grpc.limit.WatchingCrowd;
 import dev.usher.node.Node;
 import dev.usher.node.NodeSettings;
@@ -15,9 +18,11 @@ import dev.usher.node.SandboxProcess;
 import dev.usher.tools.scenario.Buyer;
 import dev.usher.tools.scenario.OrganizerClient;
 import dev.usher.tools.scenario.SeatSupply;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
@@ -27,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** One node behind the shipped configuration of nginx. */
 @Tag("slow")
-@Timeout(300)
+@Timeout(600)
 class LocalNginxTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
@@ -71,8 +76,39 @@ class LocalNginxTest {
                   .map(line -> line.split(" ", -1)[1]))
           .containsOnly("198.18.0.0", "198.18.0.21");
       assertThat(requests.atNodes()).isPositive().isLessThan(requests.all() / 2);
+
+      try (var restarted = LocalNginx.start(program.get(), layout, false)) {
+        theExamplesBookOverTls(layout, restarted, organizer(layout, channels).client(), event);
+      }
     } finally {
       node.stop();
+    }
+    ExampleClient.assumeAllLanguagesRan();
+  }
+
+  private void theExamplesBookOverTls(
+      ClusterLayout layout, LocalNginx nginx, UsherClient operator, String event)
+      throws IOException {
+    var node = layout.nodes().getFirst();
+    var authority = node.clientAuthority().orElseThrow().toString();
+    var proxy = "localhost:" + nginx.shop().servers().getFirst().port();
+    var freeSeats =
+        PageFetcher.seats(operator, event, false).stream()
+            .filter(seat -> seat.getState() == Seat.State.STATE_FREE)
+            .iterator();
+    for (var language : ExampleClient.LANGUAGES) {
+      for (var target : List.of("ipv4:" + node.clientAddress(), proxy)) {
+        var environment = Map.of("USHER_TARGET", target, "USHER_CA", authority);
+        try (var example = new ExampleClient(language, operator, environment, directory)) {
+          var seat = freeSeats.next().getName();
+          example.order("first", seat, "pm_card_visa");
+          example.order("second", seat, "pm_card_visa");
+
+          assertThat(example.outcome()).startsWith("STATE_CONFIRMED");
+          assertThat(example.outcome()).isEqualTo("REFUSED SEAT_UNAVAILABLE");
+          assertThat(example.finish()).isZero();
+        }
+      }
     }
   }
 
