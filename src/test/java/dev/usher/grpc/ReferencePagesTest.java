@@ -10,10 +10,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The page of errors says what {@link ErrorReason} and {@link ViolationCode} say, and no more. */
+/**
+ * The page of errors says what {@link ErrorReason} and {@link ViolationCode} say, and no more. The
+ * API guide quotes the examples as they are.
+ */
 class ReferencePagesTest {
   /** A name in the first column of a table, with the heading above and the cell beside it. */
   private record Row(String heading, String name, String secondCell) {}
@@ -31,6 +35,22 @@ class ReferencePagesTest {
                     Arrays.stream(ViolationCode.values()).map(code -> "Violations: " + code))
                 .toList());
     assertThat(rows).allSatisfy(row -> assertThat(row.secondCell()).isNotBlank());
+  }
+
+  /** A quotation is a block of code that follows a link to its file and a colon. */
+  @Test
+  void theApiGuideQuotesTheExamplesAsTheyAre() throws IOException {
+    var guide = Path.of("docs/guides/api.md");
+    var quotations =
+        Pattern.compile("(?s)]\\((\\.\\./examples/[^)]+)\\):\n\n```\\w+\n(.*?)```")
+            .matcher(Files.readString(guide))
+            .results()
+            .toList();
+
+    assertThat(quotations).hasSize(4);
+    for (var quotation : quotations) {
+      assertThat(guide.resolveSibling(quotation.group(1))).content().contains(quotation.group(2));
+    }
   }
 
   private static List<Row> rows(String page) throws IOException {
