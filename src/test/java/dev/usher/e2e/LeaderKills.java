@@ -62,6 +62,13 @@ final class LeaderKills {
             group -> assertThat(group.getTerm()).isGreaterThanOrEqualTo(next.term()));
   }
 
+  /** A leader that was frozen still names itself until it has heard of the later term. */
+  void awaitAgreement() {
+    assertThat(Poll.untilTrue(TIMEOUT, () -> allNameOneLeader(observe())))
+        .as("all nodes name the same leader")
+        .isTrue();
+  }
+
   void assertEveryTermHadOneLeader() {
     assertThat(leaders).isNotEmpty().allSatisfy((term, nodes) -> assertThat(nodes).hasSize(1));
   }

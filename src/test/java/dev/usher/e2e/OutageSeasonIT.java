@@ -261,6 +261,7 @@ class OutageSeasonIT {
     } finally {
       fixture.cluster().resume(leader);
     }
+    leaders.awaitAgreement();
     await("the node serves again", () -> fixture.cluster().notReadyReason(leader).isEmpty());
   }
 
