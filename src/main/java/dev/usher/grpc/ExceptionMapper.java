@@ -66,9 +66,11 @@ public final class ExceptionMapper implements Function<ActorSystem, Function<Thr
   }
 
   public Trailers trailers(Throwable failure) {
-    var rich = toStatus(failure);
-    // HTTP/2 forbids a space at the end of a header's value.
-    var message = rich.getMessageBytes().toStringUtf8().strip();
+    var error = toStatus(failure);
+    // HTTP/2 forbids a space at the end of a header's value. Python's client rejects details whose
+    // message differs from the header's.
+    var message = error.getMessageBytes().toStringUtf8().strip();
+    var rich = error.toBuilder().setMessage(message).build();
     var status = Status.fromCodeValue(rich.getCode()).withDescription(DESCRIPTIONS.escape(message));
     var details =
         new MetadataBuilder()
