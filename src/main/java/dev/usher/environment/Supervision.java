@@ -30,8 +30,7 @@ public final class Supervision {
    * every node, and must not end them all.
    */
   public static <T> Behavior<T> restarting(Behavior<T> behavior) {
-    return Behaviors.supervise(behavior)
-        .onFailure(SupervisorStrategy.restart());
+    return Behaviors.supervise(behavior).onFailure(SupervisorStrategy.restart());
   }
 
   /**

@@ -55,12 +55,11 @@ import java.util.Map;
 import java.util.concurrent.FutureTask;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,7 +72,6 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @OnThreeNodes
 @Order(Integer.MAX_VALUE) // Its last tests change a setting.
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class OutageSeasonIT {
   private static final String EARLY_CLEANUP = "usher.booking.orphan-authorization-age = 5 s";
@@ -81,17 +79,17 @@ class OutageSeasonIT {
   /** Time for the test to act, well below the cluster's election timeout. */
   private static final Duration BRIEFLY = Duration.ofSeconds(2);
 
+  private static LeaderKills leaders;
+
   private final EndToEndFixture fixture;
-  private final LeaderKills leaders;
 
   OutageSeasonIT(EndToEndFixture fixture) {
     this.fixture = fixture;
-    this.leaders = new LeaderKills(fixture);
   }
 
-  @BeforeEach
-  void startWhatIsStopped() {
-    fixture.startAll();
+  @BeforeAll
+  static void watchLeaders(EndToEndFixture fixture) {
+    leaders = new LeaderKills(fixture);
   }
 
   /** The sandbox sends an event to one node, so some of these checks get it from another. */

@@ -738,7 +738,12 @@ class WaysBackTest {
   @Test
   void aSaleWhosePaymentIsTakenBackIsListedWithItsReceiptAndItsCustomer() {
     var request = "parent: '$event' choice { seats: '$event/seats/A-1' } $cash";
-    var sold = scene.call(Booking.class, "clerk", "SellTickets", once(request + " customer { display_name: 'Ida' }"));
+    var sold =
+        scene.call(
+            Booking.class,
+            "clerk",
+            "SellTickets",
+            once(request + " customer { display_name: 'Ida' }"));
     scene.put("$it", sold.getName());
     scene.call("clerk", "CloseShift", "name: '$shift' counted_cash { $euros }");
 

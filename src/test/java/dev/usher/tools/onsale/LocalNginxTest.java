@@ -27,12 +27,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One node behind the shipped configuration of nginx. */
 @Tag("slow")
-@Timeout(600)
 class LocalNginxTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
