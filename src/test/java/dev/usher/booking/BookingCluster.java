@@ -5,6 +5,7 @@ import static dev.usher.replica.cluster.ReplicaTestCluster.ALL;
 import static dev.usher.replica.cluster.ReplicaTestCluster.ONE;
 import static dev.usher.replica.cluster.ReplicaTestCluster.TIMEOUT;
 import static dev.usher.replica.cluster.ReplicaTestCluster.get;
+import static java.util.Objects.requireNonNull;
 
 import dev.usher.booking.BookingCoordinator.Result;
 import dev.usher.directory.AccountDirectoryClient;
@@ -105,8 +106,7 @@ final class BookingCluster implements AutoCloseable {
 
   /** Starts a {@link BookingSaga} on the node. */
   CompletableFuture<Result> book(NodeId node, String buyer, String seat) {
-    return sagas
-        .get(node)
+    return requireNonNull(sagas.get(node))
         .book(BookingFixture.order(buyer, "request-1", seat), TIMEOUT)
         .toCompletableFuture();
   }

@@ -24,14 +24,12 @@ final class ExampleBuyers implements AutoCloseable {
     }
   }
 
-  private final EndToEndFixture fixture;
   private final List<ExampleClient> clients = new ArrayList<>();
   private final List<SeatOrder> unanswered = new ArrayList<>();
   private final Map<SeatOrder, String> confirmations = new LinkedHashMap<>();
   private final Iterator<String> freeSeats;
 
   ExampleBuyers(EndToEndFixture fixture, Path logDirectory) throws IOException {
-    this.fixture = fixture;
     // The seats are chosen now, so that only the examples call the nodes during a fault.
     freeSeats = Stream.generate(fixture::freshSeat).limit(30).toList().iterator();
     var nodes = Joiner.on(',').join(fixture.cluster().layout().clientAddresses());

@@ -64,6 +64,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * malformed message. Every test ends with an orderly stop, which must report no failure.
  */
 @Tag("slow")
+@SuppressWarnings("NullAway") // Null makes a message malformed, and stands for unused parts.
 class ActorFailureTest {
   private static final String MALFORMED = "no command of any actor";
   private static final Languages LANGUAGES = new Languages(ZoneOffset.UTC);

@@ -96,7 +96,14 @@ final class BenchNode implements NodeGroups, ActorPlacement, AutoCloseable {
             Uploads.inThisProcess());
     audit = AuditLogs.open(layout.workDir().resolve("audit"), settings.audit(), environment);
     application =
-        new ApplicationActors(system, settings, this, this, outside, new CompositeMeterRegistry());
+        new ApplicationActors(
+            system,
+            settings,
+            this,
+            this,
+            outside,
+            new CompositeMeterRegistry(),
+            cause -> system.terminate());
     var cluster =
         new EdgeServices.ClusterBackend(null, null, CompletableFuture::new, null, null, () -> {});
     services =
