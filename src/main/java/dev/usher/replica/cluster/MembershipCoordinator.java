@@ -360,11 +360,12 @@ final class MembershipCoordinator implements MemberControl {
 
     CompletionStage<MemberOutcome> run(Supplier<CompletionStage<Step>> attempt) {
       long graceEndNanos = System.nanoTime() + REJECTION_GRACE.toNanos();
-      return run(attempt, Math.min(deadlineNanos, graceEndNanos));
+      return run(attempt, Math.min(deadlineNanos, graceEndNanos), "");
     }
 
+    /** The deadline can cut the last attempt short, so the reason of the one before it counts. */
     private CompletionStage<MemberOutcome> run(
-        Supplier<CompletionStage<Step>> attempt, long graceEndNanos) {
+        Supplier<CompletionStage<Step>> attempt, long graceEndNanos, String earlierReason) {
       return attempt
           .get()
           .thenCompose(
@@ -373,11 +374,13 @@ final class MembershipCoordinator implements MemberControl {
                     case Finished finished -> completed(finished.outcome());
                     case Retry retry ->
                         hasTime(deadlineNanos)
-                            ? runAgain(attempt, graceEndNanos)
-                            : completed(new MemberOutcome.Incomplete(retry.reason()));
+                            ? runAgain(attempt, graceEndNanos, retry.reason())
+                            : completed(
+                                new MemberOutcome.Incomplete(
+                                    earlierReason.isEmpty() ? retry.reason() : earlierReason));
                     case Rejected rejected ->
                         hasTime(graceEndNanos)
-                            ? runAgain(attempt, graceEndNanos)
+                            ? runAgain(attempt, graceEndNanos, earlierReason)
                             : completed(new MemberOutcome.Rejected(rejected.reason()));
                   });
     }
@@ -387,9 +390,9 @@ final class MembershipCoordinator implements MemberControl {
     }
 
     private CompletionStage<MemberOutcome> runAgain(
-        Supplier<CompletionStage<Step>> attempt, long graceEndNanos) {
+        Supplier<CompletionStage<Step>> attempt, long graceEndNanos, String earlierReason) {
       return CompletableFuture.runAsync(() -> {}, AFTER_INTERVAL)
-          .thenCompose(waited -> run(attempt, graceEndNanos));
+          .thenCompose(waited -> run(attempt, graceEndNanos, earlierReason));
     }
   }
 }
