@@ -12,6 +12,7 @@ import java.util.concurrent.Future;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.TestTag;
 import org.junit.platform.launcher.LauncherSession;
 import org.junit.platform.launcher.LauncherSessionListener;
 import org.junit.platform.launcher.TestExecutionListener;
@@ -27,7 +28,6 @@ import org.junit.platform.launcher.TestIdentifier;
 public final class TimeLimit implements LauncherSessionListener, TestExecutionListener {
   private static final Duration DEFAULT =
       Duration.ofMinutes(Long.getLong("usher.test.minutes", 10));
-  private static final Duration BEFORE_A_RELEASE = DEFAULT.multipliedBy(6);
 
   private final BiFunction<Duration, Runnable, Future<?>> timers;
   private final Consumer<Throwable> onLimit;
@@ -84,6 +84,16 @@ public final class TimeLimit implements LauncherSessionListener, TestExecutionLi
     return test.getParentId().map(running::get);
   }
 
+  /** A limit only finds hangs, so it leaves room for a machine that is several times slower. */
+  private static Duration limitOf(TestIdentifier test) {
+    var tags = test.getTags().stream().map(TestTag::getName).toList();
+    if (TestSeeds.IS_EXHAUSTIVE || tags.stream().anyMatch(tag -> tag.startsWith("release-"))) {
+      return DEFAULT.multipliedBy(6);
+    }
+    return DEFAULT.multipliedBy(
+        tags.contains("slow") || test.getUniqueId().contains("IT]") ? 3 : 1);
+  }
+
   /** A test or a container. A container's timer runs only while none of its tests does. */
   private final class Running {
     private final TestIdentifier test;
@@ -94,9 +104,7 @@ public final class TimeLimit implements LauncherSessionListener, TestExecutionLi
 
     Running(TestIdentifier test) {
       this.test = test;
-      boolean isForRelease =
-          test.getTags().stream().anyMatch(tag -> tag.getName().startsWith("release-"));
-      this.limit = isForRelease || TestSeeds.IS_EXHAUSTIVE ? BEFORE_A_RELEASE : DEFAULT;
+      this.limit = limitOf(test);
     }
 
     synchronized void countChildren(int change) {

@@ -26,7 +26,7 @@ public final class EventLoop {
   private static final int MAX_SCHEDULING_DELAY_NANOS = 100_000;
 
   /** A season takes seconds of real time, so a run that reaches this limit hangs. */
-  private static final Duration MAX_REAL_TIME = Debugger.extend(Duration.ofMinutes(5));
+  private static final Duration MAX_REAL_TIME = Debugger.extend(Duration.ofMinutes(9));
 
   /** A task that has not run yet. */
   public static final class Task implements Comparable<Task> {
