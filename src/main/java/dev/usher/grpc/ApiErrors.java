@@ -211,7 +211,7 @@ public final class ApiErrors {
   public static CallException deadlineExceeded() {
     return of(
         ErrorReason.DEADLINE_PASSED,
-        "The deadline passed before the response was ready. Nothing was changed.");
+        "The deadline passed before the response was ready. Repeat the same request.");
   }
 
   static CallException callCancelled() {
