@@ -63,7 +63,7 @@ public interface AccountDirectoryView {
             customer ->
                 recordOf(customer)
                     .at(user(userId).orElseThrow(), eventId, bookingId)
-                    .with(reservationContact(eventId, bookingId), receipt, customer.isCustomer()));
+                    .with(reservationContact(eventId, bookingId), receipt));
   }
 
   /**

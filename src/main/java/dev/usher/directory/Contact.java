@@ -72,10 +72,9 @@ public record Contact(
 
   /**
    * Adds what was given for one purchase. It only fills what is empty, except that the number of a
-   * reservation comes first for somebody who is no customer.
+   * reservation comes first.
    */
-  Contact with(ReservationContact reservation, ReceiptBuyer receipt, boolean isCustomer) {
-    var given = givenTelephone(reservation);
+  Contact with(ReservationContact reservation, ReceiptBuyer receipt) {
     return new Contact(
         userId,
         either(name, receipt.getDisplayName()),
@@ -83,8 +82,13 @@ public record Contact(
         isEmailProved,
         language,
         either(postalAddress, receipt.getPostalAddress()),
-        isCustomer ? either(telephone, given) : either(given, telephone),
+        telephoneFor(reservation),
         MergedTexts.join(Stream.of(note, reservation.getNote())));
+  }
+
+  /** Returns the number to call about a reservation: its own, or else this person's. */
+  public String telephoneFor(ReservationContact reservation) {
+    return either(givenTelephone(reservation), telephone);
   }
 
   /** Empty if the reservation has no number of its own, or staff have corrected that since. */

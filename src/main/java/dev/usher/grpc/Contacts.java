@@ -4,6 +4,8 @@ import dev.usher.api.table.v1.ContactDetails;
 import dev.usher.auth.Role;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.Contact;
+import dev.usher.directory.proto.ReservationContact;
+import dev.usher.ticket.BookingName;
 import java.util.Optional;
 
 /** Maps how the house reaches a person to the API. */
@@ -13,6 +15,23 @@ public final class Contacts {
   /** Without the note, which no list shows. Empty for a user who is unknown or erased. */
   public static Optional<ContactDetails> of(AccountDirectoryView view, String userId) {
     return view.contactOf(userId).map(contact -> withNote(contact).toBuilder().clearNote().build());
+  }
+
+  /** As {@link #of}, but with the number that this user gave when reserving the purchase. */
+  public static ContactDetails about(AccountDirectoryView view, String userId, String purchase) {
+    var reservation =
+        BookingName.parse(purchase)
+            .map(name -> view.reservationContact(name.eventId(), name.bookingId()))
+            .filter(noted -> noted.getUserId().equals(userId))
+            .orElse(ReservationContact.getDefaultInstance());
+    return view.contactOf(userId)
+        .map(
+            contact ->
+                withNote(contact).toBuilder()
+                    .clearNote()
+                    .setTelephone(contact.telephoneFor(reservation))
+                    .build())
+        .orElse(ContactDetails.getDefaultInstance());
   }
 
   public static ContactDetails withNote(Contact contact) {

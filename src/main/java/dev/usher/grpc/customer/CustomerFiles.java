@@ -191,10 +191,7 @@ record CustomerFiles(ReportSources sources, CustomerRpcHandler records) {
     message.setTelephone(contact.telephone());
     for (var noted : row.owner().reservations()) {
       if (noted.getEventId().equals(eventId) && noted.getBookingId().equals(id)) {
-        var given = Contact.givenTelephone(noted);
-        message
-            .setTelephone(given.isEmpty() ? contact.telephone() : given)
-            .setNote(noted.getNote());
+        message.setTelephone(contact.telephoneFor(noted)).setNote(noted.getNote());
       }
     }
     return message

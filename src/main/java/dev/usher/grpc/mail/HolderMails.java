@@ -222,12 +222,7 @@ final class HolderMails {
   }
 
   private static ContactDetails contactOf(UnreachableBooking booking, AccountDirectoryView view) {
-    var userId = booking.getContact().getUser();
-    var name = booking.getName().split("/", -1);
-    var numbers = view.contactOf(userId, name[1], name[name.length - 1]).map(Contact::telephone);
-    return Contacts.of(view, userId)
-        .map(contact -> contact.toBuilder().setTelephone(numbers.orElseThrow()).build())
-        .orElse(ContactDetails.getDefaultInstance());
+    return Contacts.about(view, booking.getContact().getUser(), booking.getName());
   }
 
   private static void addOpenOrders(

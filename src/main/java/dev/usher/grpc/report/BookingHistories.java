@@ -6,6 +6,7 @@ import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.ledger.v1.RecordedEvent;
 import dev.usher.api.report.v1.BookingHistory;
 import dev.usher.api.report.v1.GetBookingHistoryRequest;
+import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.Contact;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
@@ -73,17 +74,21 @@ final class BookingHistories {
     var directory = sources.directory().replica();
     var noted =
         ReportSources.read(directory, view -> view.reservationContact(name.eventId(), id), call);
-    var given = Contact.givenTelephone(noted);
+    var contact =
+        ReportSources.read(directory, view -> view.contactOf(booking.getUserId()), call)
+            .filter(any -> Contacts.areVisibleTo(call));
     var telephone =
-        ReportSources.read(
-                directory, view -> view.contactOf(booking.getUserId(), name.eventId(), id), call)
-            .filter(contact -> Contacts.areVisibleTo(call))
-            .map(Contact::telephone)
-            .orElse(given);
+        contact.map(each -> each.telephoneFor(noted)).orElse(Contact.givenTelephone(noted));
+    boolean isSaved =
+        ReportSources.read(directory, view -> view.customerOf(booking.getUserId()), call)
+            .filter(User::isCustomer)
+            .isPresent();
+    var savedTelephone =
+        contact.map(Contact::telephone).filter(number -> isSaved && !number.isEmpty());
     var history =
         BookingHistory.newBuilder()
-            .setTelephone(given.isEmpty() ? telephone : given)
-            .setBuyerTelephone(telephone)
+            .setTelephone(telephone)
+            .setBuyerTelephone(savedTelephone.orElse(telephone))
             .setNote(noted.getNote())
             .setBooking(PartRefunds.add(stored.message(), call))
             .setBuyer(people.of(booking, buyerOf(booking)))

@@ -197,7 +197,9 @@ final class ReportExports {
             whole(
                 (sheet, call) -> {
                   var report = owed.report(Integer.MAX_VALUE, call);
-                  var buyers = report.getItemsList().stream().map(item -> item.getBuyer());
+                  var buyers =
+                      report.getItemsList().stream()
+                          .map(item -> new Addressee(item.getBuyer(), item.getBooking()));
                   BookingRows.owed(report, withContacts(sheet, buyers, call));
                 }));
       }
@@ -213,7 +215,11 @@ final class ReportExports {
                       list.getPartiesList().stream()
                           .flatMap(
                               party ->
-                                  party.getTicketsList().stream().map(ticket -> party.getHolder()));
+                                  party.getTicketsList().stream()
+                                      .map(
+                                          ticket ->
+                                              new Addressee(
+                                                  party.getHolder(), party.getBooking())));
                   BookingRows.doorList(list, withContacts(sheet, holders, call));
                 }));
       }
@@ -397,18 +403,20 @@ final class ReportExports {
                     .map(this::customersAfter));
   }
 
+  private record Addressee(Person person, String purchase) {
+    ContactDetails contact(AccountDirectoryView view) {
+      return Contacts.about(view, person.getUser().replaceFirst("^users/", ""), purchase);
+    }
+  }
+
   /**
    * @param people one for each row of the sheet
    */
-  private SheetWriter withContacts(SheetWriter sheet, Stream<Person> people, CallContext call) {
-    var ids = people.map(person -> person.getUser().replaceFirst("^users/", "")).toList();
+  private SheetWriter withContacts(SheetWriter sheet, Stream<Addressee> people, CallContext call) {
     var contacts = new ArrayList<ContactDetails>();
-    for (var some : Lists.partition(ids, PAGE_SIZE)) {
+    for (var some : Lists.partition(people.toList(), PAGE_SIZE)) {
       Function<AccountDirectoryView, List<ContactDetails>> query =
-          view ->
-              some.stream()
-                  .map(id -> Contacts.of(view, id).orElse(ContactDetails.getDefaultInstance()))
-                  .toList();
+          view -> some.stream().map(each -> each.contact(view)).toList();
       contacts.addAll(ReportSources.readAgain(sources.directory().replica(), query, call));
     }
     return ContactColumns.appendedTo(sheet, contacts);
