@@ -372,14 +372,20 @@ class SeatGroupStateProperties {
     // Staff can refund at the provider what has become a voucher. Reconciliation names that.
     long unknownToProvider =
         booking.getReversalsCount() == 0 ? 0 : refunded - BookingMoney.refundedAtProvider(booking);
-    assertThat(refunded).isBetween(0L, captured + unknownToProvider);
+    // A payment can be taken back after its refund. The invoice then asks for that money again.
+    long takenBack =
+        booking.getPaymentsList().stream()
+            .mapToLong(each -> Math.max(0, -each.getAmountMinor()))
+            .sum();
+    long mostRefunded = captured + unknownToProvider + Math.min(takenBack, Invoices.open(booking));
+    assertThat(refunded).as(booking::toString).isBetween(0L, mostRefunded);
     assertThat(booking.getCapturePending()).isEqualTo(booking.getState() == State.STATE_COMMITTED);
     boolean kept = booking.getState() == State.STATE_CONFIRMED;
     // G9: captured money is the price of a confirmed booking, was refunded or exchanged, or is
     // to be refunded.
     long pending = BookingMoney.sum(booking, ReversalRecord.State.STATE_REFUND_PENDING);
     long lost = BookingMoney.sum(booking, ReversalRecord.State.STATE_DISPUTE_LOST);
-    assertThat(refunded + pending).isLessThanOrEqualTo(captured + unknownToProvider);
+    assertThat(refunded + pending).isLessThanOrEqualTo(mostRefunded);
     long explained =
         BookingMoney.value(booking)
             + refunded
