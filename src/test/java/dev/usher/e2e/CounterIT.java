@@ -39,6 +39,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 
 /** A shift at the counter, by keyboard. A ticket costs 18.00. */
@@ -47,6 +48,12 @@ class CounterIT {
   private static final String SELL = "**/SellTickets";
 
   private final List<String> barriers = new ArrayList<>();
+
+  /** A donation that stayed on offer would add a field to the checkouts of later tests. */
+  @AfterAll
+  static void sellOnlyTickets(EndToEndFixture fixture) {
+    OrdersIT.sellOnlyTickets(fixture);
+  }
 
   @Test
   void aShiftWithLostAnswersEndsWithTheCashOfEachSaleOnce(EndToEndFixture fixture)
