@@ -250,8 +250,7 @@ final class HttpCall implements OpenRequest {
   private void stream(HttpEntity.Chunked entity) {
     isStream = true;
     // A gRPC client retries no call whose head it has got (gRFC A6). So the head waits for the
-    // first
-    // message, and an error before that is sent as a head alone ("Trailers-Only").
+    // first message, and an error before that is sent as a head alone ("Trailers-Only").
     if (!isHttp2 || !GrpcAuthority.isGrpc(entity.getContentType().toString())) {
       out.writeHead();
     }
