@@ -22,41 +22,58 @@ public final class RpcRegistry {
   private final CallAuthorizer authorizer;
   private final StreamLifetime streams;
   private final Consumer<CallContext> precondition;
+  private final BiFunction<Message, CallContext, Message> completion;
 
   /** By {@code package.Service/Method}. Each returns a CompletionStage or a Source. */
   private final Map<String, BiFunction<?, Metadata, ?>> methods;
 
   public RpcRegistry(CallAuthorizer authorizer, StreamLifetime streams) {
-    this(authorizer, streams, call -> {}, new HashMap<>());
+    this(authorizer, streams, call -> {}, (response, call) -> response, new HashMap<>());
   }
 
   private RpcRegistry(
       CallAuthorizer authorizer,
       StreamLifetime streams,
       Consumer<CallContext> precondition,
+      BiFunction<Message, CallContext, Message> completion,
       Map<String, BiFunction<?, Metadata, ?>> methods) {
     this.authorizer = authorizer;
     this.streams = streams;
     this.precondition = precondition;
+    this.completion = completion;
     this.methods = methods;
   }
 
   /** A view of this registry whose methods run the check between authorization and handler. */
   public RpcRegistry requiring(Consumer<CallContext> check) {
-    return new RpcRegistry(authorizer, streams, precondition.andThen(check), methods);
+    return new RpcRegistry(authorizer, streams, precondition.andThen(check), completion, methods);
+  }
+
+  /**
+   * Returns a view of this registry that passes the responses of waiting handlers to a last step.
+   */
+  public RpcRegistry completing(BiFunction<Message, CallContext, Message> step) {
+    return new RpcRegistry(authorizer, streams, precondition, step, methods);
+  }
+
+  @SuppressWarnings("unchecked") // the completion keeps the type of a response
+  private <R> R completed(R response, CallContext call) {
+    return (R) completion.apply((Message) response, call);
   }
 
   /** The handler runs on {@linkplain CallThreads a virtual thread}, and may wait. */
   public <Q extends Message, R> void unary(
       MethodDescriptor<Q, R> method, BiFunction<Q, CallContext, R> handler) {
-    unaryAsync(method, (in, call) -> call.start(() -> handler.apply(in, call)));
+    unaryAsync(method, (in, call) -> call.start(() -> completed(handler.apply(in, call), call)));
   }
 
   /** A unary method whose whole handler runs {@linkplain CallContext#inTurn in turn}. */
   public <Q extends Message, R> void expensive(
       MethodDescriptor<Q, R> method, BiFunction<Q, CallContext, R> handler) {
     unaryAsync(
-        method, (in, call) -> call.inTurnAsync(() -> call.start(() -> handler.apply(in, call))));
+        method,
+        (in, call) ->
+            call.inTurnAsync(() -> call.start(() -> completed(handler.apply(in, call), call))));
   }
 
   /** For the reads of a crowd: the handler gets no thread, and must not wait. */

@@ -1,6 +1,5 @@
 package dev.usher.seats;
 
-import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ExchangeCommand;
 import dev.usher.seats.proto.ExchangeLock;
 import dev.usher.seats.proto.SeatResult;
@@ -12,7 +11,4 @@ public interface ExchangeView {
 
   /** What a command that locks tickets would answer. */
   SeatResult previewLock(ExchangeCommand command, long nowMs);
-
-  /** A payer of this group as it will be once it has taken over the refunds that are due. */
-  BookingRecord afterHandBacks(BookingRecord payer, BookingRecord from, long nowMs);
 }

@@ -29,7 +29,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -223,25 +222,6 @@ public final class SeatGroups {
         payer ->
             groupOf(payer.getEventId())
                 .read(view -> view.booking(payer.getEventId(), payer.getBookingId()), timeout));
-  }
-
-  /** The same as it will be once the payers have taken over the refunds that are due. */
-  public CompletionStage<RefundTrail> forecastRefunds(
-      BookingRecord booking, long nowMs, Duration timeout) {
-    // The trail reads one payer after the other.
-    var last = new AtomicReference<>(booking);
-    return RefundTrail.read(
-        booking,
-        ref -> {
-          var from = last.get();
-          return groupOf(ref.getEventId())
-              .read(
-                  view ->
-                      view.booking(ref.getEventId(), ref.getBookingId())
-                          .map(payer -> view.exchanges().afterHandBacks(payer, from, nowMs)),
-                  timeout)
-              .thenApply(found -> found.map(payer -> last.updateAndGet(before -> payer)));
-        });
   }
 
   /**

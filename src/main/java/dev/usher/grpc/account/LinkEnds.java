@@ -8,16 +8,16 @@ import dev.usher.grpc.CallContext;
 import dev.usher.seats.CustomerBill;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
-import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
-import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.GiftRecord;
 import dev.usher.seats.proto.VoucherRecord;
+import dev.usher.seats.purchase.Balance;
+import dev.usher.seats.purchase.PurchaseReader;
 import dev.usher.ticket.BookingName;
 import java.util.List;
 import java.util.stream.Stream;
@@ -99,7 +99,8 @@ public record LinkEnds(long sinceMs, CallContext call) {
 
   /** Whether either side owes money, or a gift or credit from the booking is of use. */
   private boolean hasMoney(BookingRecord booking) {
-    var trail = await(call.seats().refundsOf(booking, call.timeout()));
+    var trail =
+        await(PurchaseReader.read(booking, call.seats(), call.timeout())).refundsOf(booking);
     var voucherIds =
         Stream.concat(
                 booking.getOrder().getGiftsList().stream().map(GiftRecord::getVoucherId),
@@ -108,8 +109,7 @@ public record LinkEnds(long sinceMs, CallContext call) {
                     .map(share -> share.refund().getVoucherId()))
             .toList();
     return trail.sum(RefundTrail.Share::isDue) > 0
-        || BookingMoney.due(booking) > 0
-        || Invoices.open(booking) > 0
+        || Balance.shareOf(booking).hasDebt()
         || call.read(
             BookingName.ORDERS,
             view ->

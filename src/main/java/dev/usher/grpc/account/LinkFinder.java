@@ -13,16 +13,15 @@ import dev.usher.grpc.account.LinkMailer.GiftOrder;
 import dev.usher.mail.AccountMails;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
-import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
-import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.WishRecord;
+import dev.usher.seats.purchase.Balance;
 import dev.usher.text.EmailAddresses;
 import dev.usher.ticket.BookingName;
 import dev.usher.ticket.BookingNumber;
@@ -222,7 +221,7 @@ record LinkFinder(BookingAccess bookings, Clock clock) {
 
   /** Whether either side owes money. */
   private static boolean hasDebt(BookingRecord booking) {
-    return BookingMoney.due(booking) > 0 || Invoices.open(booking) > 0;
+    return Balance.shareOf(booking).hasDebt();
   }
 
   /**

@@ -43,6 +43,8 @@ import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.TicketLine;
 import dev.usher.seats.proto.TicketRedemption;
+import dev.usher.seats.purchase.Balance;
+import dev.usher.seats.purchase.Purchase;
 import dev.usher.ticket.BookingNumber;
 import java.util.HashMap;
 import java.util.List;
@@ -314,8 +316,13 @@ public final class BookingProtoMapper {
     if (record.getRefundEndMillis() > 0) {
       message.setProviderRefundEndTime(Timestamps.fromMillis(record.getRefundEndMillis()));
     }
+    var share = Balance.shareOf(record);
+    BalanceMessages.set(message::setRefundPending, share.refundsDue(), currency);
+    if (!Purchase.isLinked(record)) {
+      message.setBalance(BalanceMessages.of(share).setPurchase(message.getName()));
+    }
     if (record.hasCounter()) {
-      message.setCounter(counter(record));
+      message.setCounter(counter(record, share));
     }
     if (Orders.isPart(record)) {
       message.setOrder(Orders.name(record.getOrderId()));
@@ -358,7 +365,7 @@ public final class BookingProtoMapper {
         .build();
   }
 
-  private static CounterDetails counter(BookingRecord record) {
+  private static CounterDetails counter(BookingRecord record, Balance share) {
     var currency = record.getCurrency();
     var details =
         CounterDetails.newBuilder()
@@ -378,7 +385,7 @@ public final class BookingProtoMapper {
     }
     if (record.getState() == BookingRecord.State.STATE_RESERVED) {
       details
-          .setPaymentDue(MoneyCodec.toProto(BookingMoney.value(record), currency))
+          .setPaymentDue(MoneyCodec.toProto(share.toPay(), currency))
           .setEtag(Long.toString(record.getRevision()))
           .setPayByTime(Timestamps.fromMillis(record.getCounter().getPayByMillis()));
     }
@@ -391,12 +398,8 @@ public final class BookingProtoMapper {
     if (Invoices.has(record)) {
       details.setInvoiceDueTime(Timestamps.fromMillis(Invoices.dueMs(record)));
     }
-    if (Invoices.open(record) > 0) {
-      details.setPaymentDue(MoneyCodec.toProto(Invoices.open(record), currency));
-    }
-    if (CounterMoney.payoutDue(record) > 0) {
-      details.setPayoutDue(MoneyCodec.toProto(CounterMoney.payoutDue(record), currency));
-    }
+    BalanceMessages.set(details::setPaymentDue, share.get(Balance.Line.INVOICED), currency);
+    BalanceMessages.set(details::setPayoutDue, share.get(Balance.Line.OWED_AT_COUNTER), currency);
     return details.build();
   }
 
@@ -460,10 +463,6 @@ public final class BookingProtoMapper {
   }
 
   private static Booking.Builder withReversals(Booking.Builder message, BookingRecord record) {
-    long due = BookingMoney.due(record);
-    if (due > 0) {
-      message.setRefundPending(MoneyCodec.toProto(due, record.getCurrency()));
-    }
     message.setDispute(
         switch (PaymentStandings.dispute(record)) {
           case STATE_DISPUTE_OPEN -> Booking.Dispute.DISPUTE_OPEN;

@@ -287,7 +287,7 @@ public final class BookingRpcHandler {
             in.getReason().strip(),
             in.getUnfinishedOnly());
     var result = await(bookings.cancel(cancellation, call.timeout()));
-    return PartRefunds.add(toBooking(result, call.userId()), call);
+    return toBooking(result, call.userId());
   }
 
   private static boolean isStaff(CallContext call) {
@@ -343,7 +343,7 @@ public final class BookingRpcHandler {
     if (in.getIncludeQrCodes()) {
       booking = TicketCodeService.withQrCodes(booking);
     }
-    booking = SoleOrders.add(PartRefunds.add(booking, call), call);
+    booking = SoleOrders.add(booking, call);
     boolean hasAccount = booking.getUser().equals(caller) && !call.isGuest();
     booking = booking.toBuilder().setBuyerHasAccount(hasAccount).build();
     booking = TransferRpcHandler.withRecipients(booking, call);
@@ -404,7 +404,7 @@ public final class BookingRpcHandler {
       return ListBookingsResponse.getDefaultInstance();
     }
     var listed = pages.pageOfNext(next, window, each -> position(each.booking()));
-    return PartRefunds.add(response(listed, buyers.signer(call)), call);
+    return response(listed, buyers.signer(call));
   }
 
   private ListBookingsResponse listUnfinished(ListBookingsRequest in, CallContext call) {

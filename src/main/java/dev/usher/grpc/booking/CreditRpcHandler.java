@@ -31,6 +31,7 @@ import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.ReturnTickets;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.StaffAction;
+import dev.usher.seats.purchase.PurchaseReader;
 import dev.usher.ticket.BookingName;
 import java.time.Duration;
 import java.util.List;
@@ -85,7 +86,7 @@ public final class CreditRpcHandler {
                   .anyMatch(share -> share.destination() == RefundTrail.Destination.CREDIT));
     }
     return ReturnTicketsResponse.newBuilder()
-        .setBooking(booking(outcome, call))
+        .setBooking(booking(outcome))
         .setCredit(outcome.credit())
         .build();
   }
@@ -124,7 +125,7 @@ public final class CreditRpcHandler {
     var wanted = SeatCommand.newBuilder().setCreditTickets(command).build();
     var outcome = run(name, wanted, in.getValidateOnly(), call);
     return CreditTicketsResponse.newBuilder()
-        .setBooking(booking(outcome, call))
+        .setBooking(booking(outcome))
         .setCredit(outcome.credit())
         .build();
   }
@@ -148,7 +149,8 @@ public final class CreditRpcHandler {
       var credit = credit(planned);
       shares(planned, call)
           .forEach(
-              share -> credit.addShares(PartRefunds.describe(share, planned.getBooking(), call)));
+              share ->
+                  credit.addShares(BookingMessages.describe(share, planned.getBooking(), call)));
       var asItIs = call.readStale(name.eventId(), view -> view.booking(name.eventId(), name.id()));
       return new Outcome(asItIs.orElseThrow(), credit);
     }
@@ -168,10 +170,10 @@ public final class CreditRpcHandler {
     return result.getDone();
   }
 
-  private List<RefundTrail.Share> shares(Done planned, CallContext call) {
-    var trail =
-        call.seats().forecastRefunds(planned.getBooking(), environment.millis(), call.timeout());
-    return await(trail).last(planned.getCredit().getRefundMinor());
+  private static List<RefundTrail.Share> shares(Done planned, CallContext call) {
+    return await(PurchaseReader.read(planned.getBooking(), call.seats(), call.timeout()))
+        .expectedRefundsOf(planned.getBooking())
+        .last(planned.getCredit().getRefundMinor());
   }
 
   /**
@@ -202,8 +204,8 @@ public final class CreditRpcHandler {
     }
   }
 
-  private static Booking booking(Outcome outcome, CallContext call) {
-    return PartRefunds.add(BookingProtoMapper.booking(outcome.booking()).orElseThrow(), call);
+  private static Booking booking(Outcome outcome) {
+    return BookingProtoMapper.booking(outcome.booking()).orElseThrow();
   }
 
   private static Credit.Builder credit(Done done) {

@@ -9,23 +9,20 @@ import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.account.BookingAccess;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.Exchanges;
-import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
-import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.proto.OrderTerms;
 import dev.usher.ticket.BookingName;
 
-/** Says in a part whether its order is paid, and in an only part what else that order has. */
+/** Says in the only part of an order what else that order has. */
 final class SoleOrders {
   private SoleOrders() {}
 
   /** Never fails: tickets open without their order. */
   static Booking add(Booking booking, CallContext call) {
     var order = BookingName.parse(booking.getOrder());
-    if (order.isEmpty()) {
+    if (order.isEmpty() || !reachesOrder(booking, order.get().bookingId(), call)) {
       return booking;
     }
-    boolean isReached = reachesOrder(booking, order.get().bookingId(), call);
     var read =
         call.seats()
             .groupOf(BookingName.ORDERS)
@@ -33,19 +30,12 @@ final class SoleOrders {
                 view ->
                     view.orders()
                         .find(order.get().bookingId())
-                        .map(found -> withOrder(booking, found, isReached, view))
+                        .filter(found -> Orders.solePart(found.terms()).isPresent())
+                        .map(found -> describe(found.terms(), found.record().getCurrency(), view))
+                        .map(sole -> booking.toBuilder().setSoleOrder(sole).build())
                         .orElse(booking),
                 call.timeout().dividedBy(4));
     return awaitOrElse(read, booking);
-  }
-
-  private static Booking withOrder(
-      Booking part, StoredOrder order, boolean isReached, SeatGroupView view) {
-    var shown = part.toBuilder().setOrderUnpaid(Invoices.open(order.record()) > 0);
-    if (isReached && Orders.solePart(order.terms()).isPresent()) {
-      shown.setSoleOrder(describe(order.terms(), order.record().getCurrency(), view));
-    }
-    return shown.build();
   }
 
   private static boolean reachesOrder(Booking part, String orderId, CallContext call) {

@@ -44,7 +44,7 @@ final class CancelEventRpcHandler {
       if (!in.getWithDestinations()) {
         return response(event, addRest(credited(event), cancel, page -> {}, call));
       }
-      var forecast = new RefundForecast(clock.millis(), call);
+      var forecast = new RefundForecast(call);
       return response(event, addRest(credited(event), cancel, forecast::add, call)).toBuilder()
           .setDestinations(forecast.toProto(event.currency()))
           .build();

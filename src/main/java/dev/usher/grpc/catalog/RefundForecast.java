@@ -10,6 +10,7 @@ import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.booking.RefundTrail.Destination;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
+import dev.usher.seats.purchase.Purchase;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -22,12 +23,12 @@ import java.util.TreeMap;
  * page of bookings at once, with one read for each event that has paid for some of them.
  */
 final class RefundForecast {
-  private final long nowMs;
+
   private final CallContext call;
   private final Map<Destination, Long> sums = new EnumMap<>(Destination.class);
 
-  RefundForecast(long nowMs, CallContext call) {
-    this.nowMs = nowMs;
+  RefundForecast(CallContext call) {
+
     this.call = call;
   }
 
@@ -65,7 +66,7 @@ final class RefundForecast {
                       .map(found -> new Refunding(found, found.getRefundsCount()))
                       .orElse(null));
       if (payer != null) {
-        var after = view.exchanges().afterHandBacks(payer.booking(), booking, nowMs);
+        var after = Purchase.afterHandBacks(payer.booking(), booking);
         payers.put(ref, new Refunding(after, payer.firstNew()));
       }
     }

@@ -110,7 +110,10 @@ record CorrectionRpcHandler(CounterLog log, BookingCoordinator bookings, Environ
     if (result.hasRefusal()) {
       throw ApiErrors.refusal(result.getRefusal());
     }
-    return BookingProtoMapper.booking(result.getDone().getBooking()).orElseThrow();
+    // The preview has new prices and old payments, so it gets the present balance instead.
+    return BookingProtoMapper.booking(result.getDone().getBooking()).orElseThrow().toBuilder()
+        .clearBalance()
+        .build();
   }
 
   private static Correction.Builder parseName(String booking, CallContext call) {

@@ -2,7 +2,6 @@ package dev.usher.grpc.customer;
 
 import static dev.usher.environment.Waiting.await;
 
-import com.google.type.Money;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.customer.v1.CustomerBooking;
 import dev.usher.api.customer.v1.CustomerFile;
@@ -13,10 +12,9 @@ import dev.usher.directory.Contact;
 import dev.usher.directory.proto.ConsentRecord;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
-import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.booking.BalanceMessages;
 import dev.usher.grpc.booking.BookingProtoMapper;
-import dev.usher.grpc.booking.PartRefunds;
 import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.grpc.order.OrderProtoMapper;
 import dev.usher.grpc.report.OrderSearch;
@@ -24,16 +22,17 @@ import dev.usher.grpc.report.ReportSources;
 import dev.usher.seats.CustomerBill;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
-import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
-import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.SeriesRecord;
+import dev.usher.seats.purchase.Balance;
+import dev.usher.seats.purchase.Purchase;
+import dev.usher.seats.purchase.PurchaseReader;
 import dev.usher.ticket.BookingName;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -93,13 +92,9 @@ record CustomerFiles(ReportSources sources, CustomerRpcHandler records) {
         call.readDirectory(view -> view.contactOf(ids.getFirst()))
             .orElseThrow(() -> ApiErrors.notFound(in.getName()));
     var bought = addBookings(file, rows, contact);
-    addRefundsOfOrders(file, call);
+
     orders.forEach(order -> file.addOrders(OrderSearch.summary(order)));
-    addSums(
-        file,
-        bought,
-        orders,
-        await(CustomerBill.read(call.seats(), ids, any -> true, call.timeout())));
+    addSums(file, bought, orders, ids, call);
     addVouchers(file, contacts, orders, call);
     addSubscriptions(file, bought, call);
     return file.addAllNewsletterEmails(call.readDirectory(view -> readers(contacts, view))).build();
@@ -161,13 +156,6 @@ record CustomerFiles(ReportSources sources, CustomerRpcHandler records) {
     return bought;
   }
 
-  /** A part's refund looks pending until its order is read. */
-  private static void addRefundsOfOrders(CustomerFile.Builder file, CallContext call) {
-    var bookings = file.getBookingsList().stream().map(CustomerBooking::getBooking).toList();
-    var complete = PartRefunds.add(bookings, call).iterator();
-    file.getBookingsBuilderList().forEach(row -> row.setBooking(complete.next()));
-  }
-
   /** The file is exported to the customer, so it has nothing of who has sent them tickets. */
   private static CustomerBooking toProto(Row row, Booking booking, Contact contact) {
     var message = CustomerBooking.newBuilder().setEvent(row.event());
@@ -204,37 +192,35 @@ record CustomerFiles(ReportSources sources, CustomerRpcHandler records) {
       CustomerFile.Builder file,
       List<BookingRecord> bookings,
       List<StoredOrder> orders,
-      CustomerBill bill) {
-    var unpaid = new TreeMap<String, Long>();
-    var owed = new TreeMap<String, Long>();
+      List<String> userIds,
+      CallContext call) {
+    var sold =
+        Stream.concat(
+                bookings.stream(),
+                orders.stream().filter(order -> !order.isOpen()).map(StoredOrder::record))
+            .toList();
+    var purchases = await(PurchaseReader.read(sold, call.seats(), call.timeout()));
+    var bill = await(CustomerBill.read(call.seats(), userIds, any -> true, call.timeout()));
+    var promised =
+        Stream.concat(
+            orders.stream().filter(StoredOrder::isOpen).map(Balance::shareOf),
+            bill.extras().stream().map(Balance::of));
+    var sums =
+        Balance.sums(
+            Stream.concat(
+                sold.stream().map(purchases::of).distinct().map(Purchase::balance), promised));
+    for (var sum : sums) {
+      BalanceMessages.set(file::addUnpaid, sum.unpaid(), sum.currency());
+      BalanceMessages.set(file::addOwed, sum.owed(), sum.currency());
+    }
     var donated = new TreeMap<String, Long>();
-    for (var booking : bookings) {
-      boolean isReserved = booking.getState() == BookingRecord.State.STATE_RESERVED;
-      unpaid.merge(
-          booking.getCurrency(),
-          isReserved ? booking.getTotalMinor() : Invoices.open(booking),
-          Long::sum);
-      owed.merge(booking.getCurrency(), BookingMoney.due(booking), Long::sum);
-    }
-    for (var order : orders) {
-      var currency = order.record().getCurrency();
-      unpaid.merge(
-          currency,
-          order.waitsAtCounter() ? Orders.moneyMinor(order.terms()) : Invoices.open(order.record()),
-          Long::sum);
-      owed.merge(currency, BookingMoney.due(order.record()), Long::sum);
-      donated.merge(currency, order.isPaid() ? Orders.donationMinor(order.terms()) : 0, Long::sum);
-    }
-    bill.extras()
-        .forEach(extras -> unpaid.merge(extras.currency(), extras.totalMinor(), Long::sum));
-    file.addAllUnpaid(amounts(unpaid)).addAllOwed(amounts(owed)).addAllDonated(amounts(donated));
-  }
-
-  private static List<Money> amounts(Map<String, Long> byCurrency) {
-    return byCurrency.entrySet().stream()
-        .filter(sum -> sum.getValue() > 0)
-        .map(sum -> MoneyCodec.toProto(sum.getValue(), sum.getKey()))
-        .toList();
+    orders.stream()
+        .filter(StoredOrder::isPaid)
+        .forEach(
+            order ->
+                donated.merge(
+                    order.record().getCurrency(), Orders.donationMinor(order.terms()), Long::sum));
+    donated.forEach((currency, minor) -> BalanceMessages.set(file::addDonated, minor, currency));
   }
 
   private static void addVouchers(

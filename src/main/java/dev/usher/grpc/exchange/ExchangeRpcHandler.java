@@ -33,7 +33,6 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingPayments;
-import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.exchange.ExchangePrice;
@@ -48,6 +47,7 @@ import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.SellTickets;
 import dev.usher.seats.proto.TicketLine;
+import dev.usher.seats.purchase.Balance;
 import dev.usher.ticket.BookingName;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -238,7 +238,7 @@ public record ExchangeRpcHandler(
     long payout =
         exchange.getLocked()
             ? laterPayout(old, price)
-            : Math.min(price.refundMinor(), CounterMoney.payoutDue(old));
+            : Math.min(price.refundMinor(), Balance.shareOf(old).get(Balance.Line.OWED_AT_COUNTER));
     var response =
         ExchangeTicketsResponse.newBuilder()
             .setOldBooking(HolderViews.of(old, call.userId(), true).orElseThrow())

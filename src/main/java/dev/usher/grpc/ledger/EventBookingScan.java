@@ -12,7 +12,7 @@ import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Paginator;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.booking.PartRefunds;
+import dev.usher.grpc.booking.BookingMessages;
 import dev.usher.grpc.ledger.LedgerScan.PageLimits;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.SoldBooking;
@@ -201,7 +201,7 @@ public final class EventBookingScan {
                               .map(sold -> view.booking(eventId, sold.bookingId()).orElseThrow())
                               .map(view::status)
                               .toList()));
-      for (var booking : PartRefunds.messages(records, seats, call)) {
+      for (var booking : BookingMessages.of(records, seats, call)) {
         bookings.add(booking);
         bytes += booking.getSerializedSize();
       }

@@ -20,6 +20,7 @@ import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.account.LinkEnds;
+import dev.usher.grpc.booking.BalanceMessages;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.grpc.counter.CounterCustomer;
 import dev.usher.grpc.counter.ReservationFields;
@@ -29,15 +30,18 @@ import dev.usher.seats.CustomerBill;
 import dev.usher.seats.CustomerBill.Item;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
-import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.purchase.Balance;
+import dev.usher.seats.purchase.Purchase;
+import dev.usher.seats.purchase.PurchaseReader;
 import dev.usher.ticket.BookingName;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Shows, makes and extends what a customer has yet to pay. */
 record BillRpcHandler(OrderReads reads, Predicate<User> isUnproved) {
@@ -155,6 +159,10 @@ record BillRpcHandler(OrderReads reads, Predicate<User> isUnproved) {
           .getGiftsMinorList()
           .forEach(minor -> shown.addGifts(MoneyCodec.toProto(minor, extras.currency())));
     }
+    BalanceMessages.sum(
+            Stream.concat(
+                bill.items().stream().map(Balance::of), bill.extras().stream().map(Balance::of)))
+        .ifPresent(message::setBalance);
     var user = found.user().orElse(null);
     if (user == null) {
       return message.build();
@@ -207,8 +215,12 @@ record BillRpcHandler(OrderReads reads, Predicate<User> isUnproved) {
     // A link may have been passed on, so it does not reveal the address.
     message.setMaskedEmail(email.replaceFirst("^(.).*@", "$1…@"));
     var orders = LinkEnds.ordersPaidBy(anchor, call);
-    for (var each :
-        await(CustomerBill.reservationsOf(call.seats(), user.userId(), call.timeout()))) {
+    var all = await(CustomerBill.reservationsOf(call.seats(), user.userId(), call.timeout()));
+    var purchases =
+        await(
+            PurchaseReader.read(
+                all.stream().map(BookingStatus::booking).toList(), call.seats(), call.timeout()));
+    for (var each : all) {
       var booking = each.booking();
       if (each.status() == Booking.Status.STATUS_RESERVED
           || Reservations.closeTimeMs(booking) < anchor.getCreateTimeMillis()
@@ -219,7 +231,7 @@ record BillRpcHandler(OrderReads reads, Predicate<User> isUnproved) {
           message
               .addClosedBuilder()
               .setEvent(ResourceNames.event(booking.getEventId()))
-              .setOutcome(outcomeOf(each))
+              .setOutcome(outcomeOf(each, purchases.of(booking)))
               .setSeriesDisplayName(bill.seriesName(booking.getSeriesId()))
               .setKeeping(booking.getCounter().getKeeping().getId());
       orders.stream()
@@ -232,14 +244,14 @@ record BillRpcHandler(OrderReads reads, Predicate<User> isUnproved) {
     }
   }
 
-  private static Outcome outcomeOf(BookingStatus closed) {
+  private static Outcome outcomeOf(BookingStatus closed, Purchase purchase) {
     var booking = closed.booking();
     return switch (closed.status()) {
       case STATUS_LAPSED -> Outcome.OUTCOME_LAPSED;
       case STATUS_REPLACED ->
           Reservations.paidBy(booking).isPresent() ? Outcome.OUTCOME_PAID : Outcome.OUTCOME_MOVED;
       case STATUS_CANCELLED, STATUS_EVENT_CANCELLED, STATUS_NOT_PAID -> Outcome.OUTCOME_CANCELLED;
-      default -> Invoices.open(booking) > 0 ? Outcome.OUTCOME_INVOICED : Outcome.OUTCOME_PAID;
+      default -> purchase.balance().unpaid() > 0 ? Outcome.OUTCOME_INVOICED : Outcome.OUTCOME_PAID;
     };
   }
 

@@ -1,11 +1,14 @@
 package dev.usher.grpc.order;
 
+import static dev.usher.environment.Waiting.await;
+
 import dev.usher.api.booking.v1.SeatMap;
 import dev.usher.api.order.v1.Subscription;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.booking.BalanceMessages;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.replica.statemachine.ContentEtag;
 import dev.usher.seats.SeatGroupView;
@@ -20,6 +23,8 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.OrderTerms;
 import dev.usher.seats.proto.SeriesRecord;
 import dev.usher.seats.proto.TicketLine;
+import dev.usher.seats.purchase.Purchase;
+import dev.usher.seats.purchase.PurchaseReader;
 import dev.usher.ticket.BookingName;
 import java.util.Collections;
 import java.util.Comparator;
@@ -32,9 +37,11 @@ import java.util.stream.Stream;
  * Reads a subscription as one thing from the bookings of its dates. It is not stored.
  *
  * @param series has only its id if it is deleted
+ * @param named the date by which the caller has named the subscription
  * @param dates those that are still to come, by their start
  */
-record HeldSubscription(SeriesRecord series, List<HeldSubscription.Date> dates) {
+record HeldSubscription(
+    SeriesRecord series, BookingRecord named, List<HeldSubscription.Date> dates) {
   /** How many of a user's bookings in one seat group are read, the newest first. */
   private static final int BOOKINGS_READ = 1_000;
 
@@ -70,6 +77,7 @@ record HeldSubscription(SeriesRecord series, List<HeldSubscription.Date> dates) 
                 SeriesRecord.newBuilder().setSeriesId(seriesId).setDisplayName(seriesId).build());
     return new HeldSubscription(
         series,
+        named,
         call.readAll(
             view -> datesIn(view, named),
             Comparator.<Date>comparingLong(date -> date.event().startTimeMs())
@@ -77,15 +85,9 @@ record HeldSubscription(SeriesRecord series, List<HeldSubscription.Date> dates) 
   }
 
   private static List<Date> datesIn(SeatGroupView view, BookingRecord named) {
-    var key = Subscriptions.keyOf(named);
     var byEvent =
-        view
-            .bookingsOf(UserBookingsQuery.newest(named.getUserId(), BOOKINGS_READ))
-            .reversed()
-            .stream()
-            .filter(BookingStatus::hasSeats)
-            .filter(
-                each -> each.getRedemptionsCount() == 0 && Subscriptions.keyOf(each).equals(key))
+        bookingsIn(view, named)
+            .filter(each -> BookingStatus.hasSeats(each) && each.getRedemptionsCount() == 0)
             .collect(Collectors.groupingBy(BookingRecord::getEventId));
     return byEvent.keySet().stream()
         .flatMap(id -> view.event(id).stream())
@@ -97,6 +99,25 @@ record HeldSubscription(SeriesRecord series, List<HeldSubscription.Date> dates) 
                     byEvent.getOrDefault(event.eventId(), List.of()).stream()
                         .flatMap(booking -> ticketsOf(booking, view))
                         .toList()))
+        .toList();
+  }
+
+  /** Returns the subscription's bookings in one group, also the past and the returned ones. */
+  private static Stream<BookingRecord> bookingsIn(SeatGroupView view, BookingRecord named) {
+    var key = Subscriptions.keyOf(named);
+    return view
+        .bookingsOf(UserBookingsQuery.newest(named.getUserId(), BOOKINGS_READ))
+        .reversed()
+        .stream()
+        .filter(each -> Subscriptions.keyOf(each).equals(key));
+  }
+
+  /** Reads the purchases that have dates of this subscription. */
+  private List<Purchase> purchases(CallContext call) {
+    var all = call.readAllStale(view -> bookingsIn(view, named).toList());
+    return all.stream()
+        .map(await(PurchaseReader.read(all, call.seats(), call.timeout()))::of)
+        .distinct()
         .toList();
   }
 
@@ -153,6 +174,9 @@ record HeldSubscription(SeriesRecord series, List<HeldSubscription.Date> dates) 
             .setSeries(Subscriptions.name(series.getSeriesId()))
             .setDisplayName(series.getDisplayName())
             .setEtag(etag());
+    var purchases = purchases(call);
+    purchases.forEach(each -> shown.addPurchases(each.name()));
+    BalanceMessages.sum(purchases.stream().map(Purchase::balance)).ifPresent(shown::setBalance);
     if (dates.isEmpty()) {
       return shown.build();
     }

@@ -11,6 +11,7 @@ import dev.usher.booking.BookingRefusals;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.booking.BalanceMessages;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.seats.OrderView;
 import dev.usher.seats.booking.BookingMoney;
@@ -190,7 +191,9 @@ public record OrderProtoMapper(
             .map(BookingProtoMapper::booking)
             .or(() -> BookingProtoMapper.booking(order.record()))
             .orElse(Booking.newBuilder().setState(Booking.State.STATE_PAYMENT_FAILED).build());
-    return paid.toBuilder()
+    var message = paid.toBuilder();
+    BalanceMessages.alone(order).ifPresent(message::setBalance);
+    return message
         .setState(state(order, paid))
         .setUser(order.terms().getNoCustomer() ? "" : paid.getUser())
         .build();
@@ -222,6 +225,9 @@ public record OrderProtoMapper(
         .setPayment(paid.getPayment());
     if (paid.hasProviderRefundEndTime()) {
       message.setProviderRefundEndTime(paid.getProviderRefundEndTime());
+    }
+    if (paid.hasBalance()) {
+      message.setBalance(paid.getBalance());
     }
     if (paid.hasRefunded()) {
       message.setRefunded(paid.getRefunded());

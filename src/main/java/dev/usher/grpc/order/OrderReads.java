@@ -26,6 +26,7 @@ import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.OpenOrder;
 import dev.usher.seats.proto.OrderPart;
+import dev.usher.seats.purchase.PurchaseReader;
 import dev.usher.ticket.BookingName;
 import java.time.InstantSource;
 import java.util.List;
@@ -59,7 +60,8 @@ record OrderReads(VoucherLookup vouchers, InstantSource clock) {
     var booking =
         call.read(source.eventId(), view -> view.booking(source.eventId(), source.id()))
             .orElse(BookingRecord.getDefaultInstance());
-    var trail = await(call.seats().refundsOf(booking, call.timeout()));
+    var trail =
+        await(PurchaseReader.read(booking, call.seats(), call.timeout())).refundsOf(booking);
     var credit =
         trail.all().stream()
             .filter(share -> share.destination() == RefundTrail.Destination.CREDIT)

@@ -27,6 +27,7 @@ import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.StaffAction;
 import dev.usher.seats.proto.WriteOffSettlement;
+import dev.usher.seats.purchase.Balance;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -108,8 +109,14 @@ public final class SettlementRpcHandler {
     }
     if (found.isEmpty()) {
       // Before cluster version 5 refunds have no numbers.
+      var share = Balance.shareOf(booking);
+      long failed = share.get(Balance.Line.OWED_AFTER_FAILURE);
       return List.of(
-          refund(booking, 0, BookingMoney.owed(booking), BookingMoney.hasFailedRefund(booking)));
+          refund(
+              booking,
+              0,
+              failed > 0 ? failed : share.owed(),
+              BookingMoney.hasFailedRefund(booking)));
     }
     if (BookingMoney.owedByStaff(booking) > 0) {
       found.add(refund(booking, 0, BookingMoney.owedByStaff(booking), true));

@@ -16,7 +16,6 @@ import dev.usher.grpc.Contacts;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.BookingProtoMapper;
-import dev.usher.grpc.booking.PartRefunds;
 import dev.usher.grpc.ledger.LedgerMapper;
 import dev.usher.grpc.order.OrderProtoMapper;
 import dev.usher.seats.SeatGroupView;
@@ -90,7 +89,7 @@ final class BookingHistories {
             .setTelephone(telephone)
             .setBuyerTelephone(savedTelephone.orElse(telephone))
             .setNote(noted.getNote())
-            .setBooking(PartRefunds.add(stored.message(), call))
+            .setBooking(stored.message())
             .setBuyer(people.of(booking, buyerOf(booking)))
             .addAllFailureReasons(FailedRefunds.reasons(booking));
     FailedRefunds.resendable(booking, clock.millis()).stream()

@@ -14,9 +14,9 @@ import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.booking.BookingMessages;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.grpc.booking.OldCodeLookup;
-import dev.usher.grpc.booking.PartRefunds;
 import dev.usher.grpc.booking.TicketCodeService;
 import dev.usher.grpc.report.NameQuery.Fit;
 import dev.usher.seats.SeatGroupView;
@@ -153,7 +153,7 @@ public final class BookingSearch {
             call);
     var response = SearchBookingsResponse.newBuilder();
     var bookings =
-        PartRefunds.messages(hits.stream().map(Hit::status).toList(), sources.seats(), call)
+        BookingMessages.of(hits.stream().map(Hit::status).toList(), sources.seats(), call)
             .iterator();
     for (var hit : hits) {
       var found =

@@ -13,7 +13,6 @@ import dev.usher.grpc.order.OrderProtoMapper;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
-import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.ticket.BookingName;
@@ -110,19 +109,23 @@ public final class OrderSearch {
   public static FoundOrder.Builder summary(StoredOrder order) {
     var terms = order.terms();
     var currency = order.record().getCurrency();
+    var asBooking = OrderProtoMapper.asBooking(order);
     var found =
         FoundOrder.newBuilder()
             .setName(Orders.name(order.id()))
             .setNumber(BookingNumber.of(BookingName.ORDERS, order.id()))
-            .setState(OrderProtoMapper.asBooking(order).getState())
+            .setState(asBooking.getState())
             .setTotal(MoneyCodec.toProto(Orders.totalMinor(terms), currency))
             .setCreateTime(Timestamps.fromMillis(order.record().getCreateTimeMillis()))
             .setGiftCount(terms.getGiftsCount());
     terms
         .getSubscriptionsList()
         .forEach(each -> found.addSeriesDisplayNames(each.getDisplayName()));
-    if (Invoices.open(order.record()) > 0) {
-      found.setPaymentDue(MoneyCodec.toProto(Invoices.open(order.record()), currency));
+    if (asBooking.getCounter().hasPaymentDue()) {
+      found.setPaymentDue(asBooking.getCounter().getPaymentDue());
+    }
+    if (asBooking.hasBalance()) {
+      found.setBalance(asBooking.getBalance());
     }
     return Orders.donationMinor(terms) == 0
         ? found

@@ -17,13 +17,12 @@ import dev.usher.grpc.ledger.EventBookingScan;
 import dev.usher.replica.Replica;
 import dev.usher.seats.CounterView;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.booking.BookingMoney;
-import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.FailedRefunds;
 import dev.usher.seats.counter.CounterItems;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.RefundRecord;
+import dev.usher.seats.purchase.Balance;
 import dev.usher.ticket.BookingName;
 import dev.usher.ticket.BookingNumber;
 import java.util.ArrayList;
@@ -127,20 +126,11 @@ final class OwedReports {
   }
 
   private static Stream<Item> items(BookingRecord booking) {
-    long failedRefunds =
-        BookingMoney.outstanding(booking).stream()
-            .filter(refund -> refund.getState() == RefundRecord.State.STATE_FAILED)
-            .mapToLong(RefundRecord::getAmountMinor)
-            .sum();
-    // Before cluster version 5 refunds have no numbers.
-    long failed =
-        booking.getRefundsCount() == 0 && BookingMoney.hasFailedRefund(booking)
-            ? BookingMoney.owed(booking)
-            : Math.min(
-                BookingMoney.owed(booking), failedRefunds + BookingMoney.owedByStaff(booking));
-    long atCounter = CounterMoney.payoutDue(booking);
+    var share = Balance.shareOf(booking);
+    long failed = share.get(Balance.Line.OWED_AFTER_FAILURE);
+    long atCounter = share.get(Balance.Line.OWED_AT_COUNTER);
     return Stream.of(
-            new Item(booking, Kind.KIND_PENDING, BookingMoney.due(booking) - failed - atCounter),
+            new Item(booking, Kind.KIND_PENDING, share.refundsDue() - failed - atCounter),
             new Item(booking, Kind.KIND_AT_COUNTER, atCounter),
             new Item(booking, Kind.KIND_RETURNED_BY_BANK, failed))
         .filter(item -> item.minor() > 0);

@@ -27,6 +27,7 @@ import dev.usher.grpc.account.NewsletterGrpcService;
 import dev.usher.grpc.account.TheftReports;
 import dev.usher.grpc.admission.Admission;
 import dev.usher.grpc.booking.BookingGrpcService;
+import dev.usher.grpc.booking.BookingMessages;
 import dev.usher.grpc.booking.BuyerRules;
 import dev.usher.grpc.booking.PdfRpcHandler;
 import dev.usher.grpc.booking.SeatWatch;
@@ -138,7 +139,9 @@ final class ServiceHandlers {
    * @throws IllegalStateException unless each method has exactly one handler
    */
   RpcRegistry register(SeatWatch.WatchSettings watchSettings) {
-    var rpcs = new RpcRegistry(authorizer(), new StreamLifetime(drainControl, leaders));
+    var rpcs =
+        new RpcRegistry(authorizer(), new StreamLifetime(drainControl, leaders))
+            .completing(BookingMessages::complete);
     var clock = deps.runtime().clock();
     var auth = new AuthClient(deps.auth(), system);
     var uploads = new UploadCalls(deps.uploads());

@@ -9,6 +9,7 @@ import dev.usher.seats.proto.RefundRecord.State;
 import dev.usher.seats.proto.ReversalRecord;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -110,6 +111,13 @@ public record RefundTrail(BookingRecord booking, Optional<RefundTrail> payer) {
   /** Without its payers: what they have taken over counts as still due. */
   public static RefundTrail alone(BookingRecord booking) {
     return new RefundTrail(booking, Optional.empty());
+  }
+
+  /** Follows a booking's refunds through the members of its purchase. */
+  public static RefundTrail of(BookingRecord booking, Map<BookingRef, BookingRecord> members) {
+    var payer =
+        Optional.ofNullable(leadsOn(booking) ? members.get(Exchanges.payer(booking)) : null);
+    return new RefundTrail(booking, payer.map(each -> of(each, members)));
   }
 
   /** Reads nothing unless a refund leads on to a payer. */

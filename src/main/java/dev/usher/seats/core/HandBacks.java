@@ -7,6 +7,7 @@ import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.AcceptHandBack;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.ExchangeRecord;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.RefundRecord;
@@ -45,6 +46,10 @@ public final class HandBacks {
     return Bookkeeper.addMoney(
             record, payer.hasOrder() ? Method.METHOD_ORDER : Method.METHOD_EXCHANGE, minor, "")
         .setExchangeBooking(Exchanges.name(command.getNewBooking()));
+  }
+
+  public static long stillCarried(ExchangeRecord exchange) {
+    return exchange.getCarriedMinor() - exchange.getHandedBackMinor();
   }
 
   /** Says in a refund whose value it gives back. */

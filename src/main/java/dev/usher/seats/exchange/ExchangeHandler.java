@@ -82,22 +82,6 @@ record ExchangeHandler(
             decide(nowMs, booking, command.getLock(), locked -> SeatResults.done(locked.build())));
   }
 
-  @Override
-  public BookingRecord afterHandBacks(BookingRecord payer, BookingRecord from, long nowMs) {
-    var after = payer.toBuilder();
-    for (var refund : Exchanges.handBacks(from, RefundRecord.State.STATE_DUE)) {
-      Exchanges.find(after, Exchanges.refOf(from))
-          .filter(exchange -> !exchange.getRefundNumbersList().contains(refund.getNumber()))
-          .filter(exchange -> refund.getAmountMinor() <= stillCarried(exchange))
-          .ifPresent(exchange -> HandBacks.accept(after, nowMs, Exchanges.handBack(from, refund)));
-    }
-    return after.build();
-  }
-
-  private static long stillCarried(ExchangeRecord exchange) {
-    return exchange.getCarriedMinor() - exchange.getHandedBackMinor();
-  }
-
   private SeatResult withBooking(
       ExchangeCommand command, Function<BookingRecord, SeatResult> then) {
     var ref = command.getBooking();
@@ -261,7 +245,7 @@ record ExchangeHandler(
       return SeatResults.done(booking);
     }
     long minor = command.getAmountMinor();
-    if (minor <= 0 || minor > stillCarried(exchange)) {
+    if (minor <= 0 || minor > HandBacks.stillCarried(exchange)) {
       return malformed("amount_minor", "more than the exchange has carried");
     }
     var changed = booking.toBuilder();

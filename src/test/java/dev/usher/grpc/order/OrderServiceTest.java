@@ -164,7 +164,8 @@ class OrderServiceTest {
                     ListOrdersRequest.newBuilder(),
                     ListOrdersResponse.getDefaultInstance())
                 .getOrdersList())
-        .containsExactly(order);
+        .containsExactly(
+            order.toBuilder().setBalance(order.getBalance().toBuilder().clearMembers()).build());
     assertThat(bob.refusal("GetOrder", GetOrderRequest.newBuilder().setName(order.getName())))
         .isEqualTo("RESOURCE_NOT_FOUND");
   }

@@ -1,0 +1,116 @@
+package dev.usher.grpc.booking;
+
+import com.google.protobuf.util.Timestamps;
+import com.google.type.Money;
+import dev.usher.api.booking.v1.PurchaseBalance;
+import dev.usher.auth.Role;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.MoneyCodec;
+import dev.usher.grpc.account.BookingAccess;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.StoredOrder;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.purchase.Balance;
+import dev.usher.seats.purchase.Balance.Line;
+import dev.usher.seats.purchase.Purchase;
+import dev.usher.ticket.BookingNumber;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/** Converts balances to messages of the public API, and decides who sees their sums. */
+public final class BalanceMessages {
+  private BalanceMessages() {}
+
+  public static PurchaseBalance.Builder of(Balance balance) {
+    var currency = balance.currency();
+    var message =
+        PurchaseBalance.newBuilder()
+            .setStanding(balance.standing())
+            .setValue(MoneyCodec.toProto(balance.get(Line.VALUE), currency))
+            .setPaid(MoneyCodec.toProto(balance.get(Line.PAID), currency));
+    set(message::setPaidBack, balance.get(Line.PAID_BACK), currency);
+    set(message::setWrittenOff, balance.get(Line.WRITTEN_OFF), currency);
+    set(message::setChargedBack, balance.get(Line.CHARGED_BACK), currency);
+    set(message::setUncredited, balance.uncredited(), currency);
+    set(message::setToPay, balance.toPay(), currency);
+    set(message::setOwed, balance.owed(), currency);
+    set(message::setOwedThroughProvider, balance.get(Line.OWED_THROUGH_PROVIDER), currency);
+    set(message::setOwedToVoucher, balance.get(Line.OWED_TO_VOUCHER), currency);
+    set(message::setOwedAtCounter, balance.get(Line.OWED_AT_COUNTER), currency);
+    set(message::setOwedAfterFailure, balance.get(Line.OWED_AFTER_FAILURE), currency);
+    balance.payByMs().ifPresent(ms -> message.setPayByTime(Timestamps.fromMillis(ms)));
+    return message;
+  }
+
+  /** Sets a field unless its amount is 0. */
+  public static void set(Consumer<Money> field, long minor, String currency) {
+    if (minor != 0) {
+      field.accept(MoneyCodec.toProto(minor, currency));
+    }
+  }
+
+  /** Returns the balance of an order that is the only member of its purchase. */
+  public static Optional<PurchaseBalance.Builder> alone(StoredOrder order) {
+    return Purchase.isLinked(order.record()) || order.record().getCurrency().isEmpty()
+        ? Optional.empty()
+        : Optional.of(of(Balance.shareOf(order)).setPurchase(Orders.name(order.id())));
+  }
+
+  /** Returns the sum of balances. It is empty for none, and for several currencies. */
+  public static Optional<PurchaseBalance.Builder> sum(Stream<Balance> all) {
+    return Optional.of(Balance.sums(all))
+        .filter(sums -> sums.size() == 1)
+        .map(sums -> of(sums.getFirst()));
+  }
+
+  /** Returns a purchase's balance as the caller who has opened one of its members may see it. */
+  static PurchaseBalance seenBy(
+      Purchase purchase, BookingRecord opened, boolean withMembers, CallContext call) {
+    var maySee = membersOpenTo(purchase, opened, call);
+    if (!purchase.isVisible(maySee)) {
+      return PurchaseBalance.newBuilder().setStanding(purchase.balance().standing()).build();
+    }
+    var message = of(purchase.balance()).setPurchase(purchase.name());
+    if (withMembers && purchase.members().size() > 1) {
+      purchase.members().stream()
+          .filter(maySee)
+          .forEach(
+              member ->
+                  message
+                      .addMembersBuilder()
+                      .setName(Exchanges.name(Exchanges.refOf(member)))
+                      .setNumber(BookingNumber.of(member.getEventId(), member.getBookingId())));
+    }
+    return message.build();
+  }
+
+  /**
+   * Matches the members whose money the caller may see. Box office and finance see all within their
+   * key's events. Buyers see their own members and those that have paid for the opened one; with a
+   * link, only those that are mailed to the same address.
+   */
+  public static Predicate<BookingRecord> membersOpenTo(
+      Purchase purchase, BookingRecord opened, CallContext call) {
+    if (call.has(Role.BOX_OFFICE) || call.has(Role.FINANCE)) {
+      var inScope = call.eventsInScope();
+      return member -> inScope.test(member.getEventId());
+    }
+    var openedRef = Exchanges.refOf(opened);
+    if (!call.has(Role.CUSTOMER)) {
+      return member -> Exchanges.refOf(member).equals(openedRef);
+    }
+    var owners = new HashSet<String>();
+    for (var each = Optional.of(opened);
+        each.isPresent();
+        each = purchase.member(Exchanges.payer(each.get()))) {
+      owners.add(each.get().getUserId());
+    }
+    return member ->
+        (owners.contains(member.getUserId()) || member.getUserId().equals(call.userId()))
+            && BookingAccess.reachesPayer(openedRef, Exchanges.refOf(member), call);
+  }
+}

@@ -1,0 +1,143 @@
+package dev.usher.seats.purchase;
+
+import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Invoices;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.RefundTrail;
+import dev.usher.seats.core.HandBacks;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
+import dev.usher.seats.proto.RefundRecord;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * A booking or an order, with its parts and all that was exchanged from it. These are its
+ * <em>members</em>. They form a tree, in which each member's parent is its payer: the order or the
+ * old booking that has paid for it. {@link PurchaseReader} reads purchases.
+ *
+ * <p>A refund travels up that tree in several log entries. Nothing can stop it, so the balance
+ * counts it as having arrived, and is the same before and after each of those entries.
+ */
+public final class Purchase {
+  private final Map<BookingRef, BookingRecord> stored;
+
+  /** The members as they will be once all that is under way between them has arrived. */
+  private final Map<BookingRef, BookingRecord> expected;
+
+  private final Balance balance;
+
+  /** Takes the members by their names, each after its payer. */
+  Purchase(Map<BookingRef, BookingRecord> members) {
+    stored = members;
+    expected =
+        members.values().stream().anyMatch(BookingPayments::awaitsRefund)
+            ? afterHandBacks(members)
+            : members;
+    balance = Balance.sums(expected.values().stream().map(Balance::shareOf)).getFirst();
+  }
+
+  /** Returns the purchase of a booking that is its only member, as a reservation always is. */
+  public static Optional<Purchase> alone(BookingRecord booking) {
+    return isLinked(booking)
+        ? Optional.empty()
+        : Optional.of(new Purchase(Map.of(Exchanges.refOf(booking), booking)));
+  }
+
+  /** Whether the purchase of a booking or order may have further members. */
+  public static boolean isLinked(BookingRecord member) {
+    return hasPayer(member) || member.getExchangesCount() > 0;
+  }
+
+  static boolean hasPayer(BookingRecord member) {
+    return Orders.isPart(member)
+        || member.getCounter().hasOrigin()
+        || (Orders.isPaid(member) && member.getOrder().hasOldTickets());
+  }
+
+  private static Map<BookingRef, BookingRecord> afterHandBacks(
+      Map<BookingRef, BookingRecord> members) {
+    var after = new LinkedHashMap<>(members);
+    for (var ref : List.copyOf(members.keySet()).reversed()) {
+      var from = Objects.requireNonNull(after.get(ref));
+      if (BookingPayments.awaitsRefund(from)) {
+        after.computeIfPresent(Exchanges.payer(from), (any, payer) -> afterHandBacks(payer, from));
+      }
+    }
+    return after;
+  }
+
+  /** Returns a payer as it will be once it has taken over the refunds that are due to it. */
+  public static BookingRecord afterHandBacks(BookingRecord payer, BookingRecord from) {
+    var after = payer.toBuilder();
+    for (var refund : Exchanges.handBacks(from, RefundRecord.State.STATE_DUE)) {
+      Exchanges.find(after, Exchanges.refOf(from))
+          .filter(exchange -> !exchange.getRefundNumbersList().contains(refund.getNumber()))
+          .filter(exchange -> refund.getAmountMinor() <= HandBacks.stillCarried(exchange))
+          .ifPresent(
+              exchange ->
+                  HandBacks.accept(
+                      after, refund.getCreateTimeMillis(), Exchanges.handBack(from, refund)));
+    }
+    return after.build();
+  }
+
+  public Balance balance() {
+    return balance;
+  }
+
+  /** Returns the members as the log has them, each after its payer. */
+  public List<BookingRecord> members() {
+    return List.copyOf(stored.values());
+  }
+
+  /** Returns the booking or order with which the purchase began. */
+  public BookingRecord first() {
+    return stored.values().iterator().next();
+  }
+
+  /** Returns the name of the {@link #first} member, by which the API knows the purchase. */
+  public String name() {
+    return Exchanges.name(Exchanges.refOf(first()));
+  }
+
+  public Optional<BookingRecord> member(BookingRef ref) {
+    return Optional.ofNullable(stored.get(ref));
+  }
+
+  /** Returns the members that have an open invoice, each after its payer. */
+  public List<BookingRecord> debtors() {
+    return expected.values().stream().filter(member -> Invoices.open(member) > 0).toList();
+  }
+
+  /**
+   * Whether a reader of some members may learn the sums. The others must have no money of their
+   * own, as a part that its order has paid has none.
+   */
+  public boolean isVisible(Predicate<BookingRecord> maySee) {
+    return stored.values().stream()
+        .allMatch(member -> maySee.test(member) || isPaidByPayer(member));
+  }
+
+  private static boolean isPaidByPayer(BookingRecord member) {
+    return hasPayer(member)
+        && !Invoices.has(member)
+        && BookingPayments.sum(member, Exchanges.methodOfPayer(member)::equals)
+            == BookingPayments.taken(member);
+  }
+
+  /** Says how far a member's refunds have got. */
+  public RefundTrail refundsOf(BookingRecord member) {
+    return RefundTrail.of(member, stored);
+  }
+
+  /** Says where a member's refunds will end up. */
+  public RefundTrail expectedRefundsOf(BookingRecord member) {
+    return RefundTrail.of(expected.getOrDefault(Exchanges.refOf(member), member), expected);
+  }
+}
