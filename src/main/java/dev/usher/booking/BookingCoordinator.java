@@ -112,8 +112,8 @@ public interface BookingCoordinator {
   }
 
   /**
-   * The payment's outcome is not known yet. The saga continues; repeat the request with the same
-   * request id to learn the result.
+   * The payment's outcome is not known yet, and the seat log has its attempt. The saga continues;
+   * repeat the request with the same request id to learn the result.
    */
   record PaymentUnknown(String eventId, String bookingId) implements Result {}
 

@@ -1,5 +1,6 @@
 package dev.usher.booking;
 
+import com.google.common.collect.Comparators;
 import dev.usher.booking.BookingCoordinator.BookingRequest;
 import dev.usher.booking.BookingCoordinator.Refused;
 import dev.usher.booking.BookingCoordinator.Result;
@@ -13,6 +14,7 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -64,6 +66,8 @@ public final class BookingSaga {
 
   private record StepCompleted(SagaStep next) implements Command {}
 
+  private record DeadlineNear(ActorRef<Result> caller) implements Command {}
+
   private record CallerTimedOut(ActorRef<Result> caller) implements Command {}
 
   private record Suspend() implements Command {}
@@ -96,6 +100,9 @@ public final class BookingSaga {
   /** The most callers that wait for one saga. Further callers are answered with OVERLOADED. */
   static final int MAX_CALLERS = 64;
 
+  /** The end of a caller's time that is kept for recording the attempt, but at most half of it. */
+  private static final Duration RECORDING_TIME = Duration.ofSeconds(2);
+
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
   private final SagaFlow flow;
@@ -104,6 +111,9 @@ public final class BookingSaga {
 
   /** The callers that wait for the result. */
   private final Map<ActorRef<Result>, Book> callers = new LinkedHashMap<>();
+
+  /** Completes when the first caller reaches its {@link #RECORDING_TIME}. */
+  private final CompletableFuture<Boolean> deadlineNear = new CompletableFuture<>();
 
   /** Whether the journal has this saga. */
   private boolean saved;
@@ -144,7 +154,8 @@ public final class BookingSaga {
                         book.order(),
                         book.request().interactive(),
                         book.request().cardUse(),
-                        book.timeout());
+                        book.timeout(),
+                        deadlineNear);
                 addCaller(book, first);
                 yield start(first);
               }
@@ -221,6 +232,7 @@ public final class BookingSaga {
   private Behavior<Command> duringStep(SagaStep step, Command command) {
     switch (command) {
       case Book book -> addCaller(book, step);
+      case DeadlineNear near -> deadlineNear.complete(true);
       case CallerTimedOut(var caller) -> reply(caller, step);
       // A saga that waits for its buyer stays: a suspended one would miss the provider's events.
       case Suspend suspend when step.awaitsBuyer() -> scheduleSuspend();
@@ -295,6 +307,8 @@ public final class BookingSaga {
     if (caller.isAnsweredAt(step)) {
       reply(replyTo, step);
     } else {
+      var recording = Comparators.min(RECORDING_TIME, caller.timeout().dividedBy(2));
+      timers.startSingleTimer(new DeadlineNear(replyTo), caller.timeout().minus(recording));
       timers.startSingleTimer(replyTo, new CallerTimedOut(replyTo), caller.timeout());
     }
   }
@@ -312,6 +326,7 @@ public final class BookingSaga {
     var waiting = callers.remove(caller);
     if (waiting != null) {
       timers.cancel(caller);
+      timers.cancel(new DeadlineNear(caller));
       caller.tell(
           waiting.order().equals(step.order())
               ? step.interim()

@@ -22,6 +22,7 @@ import dev.usher.booking.tender.CardTender;
 import dev.usher.environment.Environment;
 import dev.usher.payment.DeclineLimiter;
 import dev.usher.payment.PaymentProvider.AuthorizationRequest;
+import dev.usher.payment.PaymentProvider.AuthorizeOutcome;
 import dev.usher.payment.PaymentProvider.Authorized;
 import dev.usher.payment.PaymentProvider.CardUse;
 import dev.usher.payment.PaymentProvider.Declined;
@@ -36,12 +37,14 @@ import dev.usher.replica.ProposalOutcome.Reason;
 import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.SeatOutcome.Applied;
 import dev.usher.seats.SeatOutcome.Rejected;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.Refusal;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -57,6 +60,8 @@ import java.util.function.Supplier;
  * check ─→ authorize ─→ commit ─→ capture ─→ end       a card that answers promptly
  *   │          │           └────→ void ─────→ end      the seats were taken meanwhile
  *   │          ├────────────────────────────→ end      declined
+ *   │          ├─→ save ─→ recordAttempt               a caller's deadline is near
+ *   │          │             └─→ awaitProvider         goes on as after authorize
  *   │          └─→ save ─→ recordAttempt               no answer, or 3-D Secure
  *   │                        └─→ query ⇄ awaitBuyer ─→ commit
  *   ├─→ capture, end                                   the booking is in the log
@@ -67,7 +72,7 @@ import java.util.function.Supplier;
  *
  * <p>A saga is saved in the journal only before a step that may take long. If the node dies
  * earlier, a repeated request finds the payment by its key; without one, recovery voids the
- * authorization.
+ * authorization. So a caller gets the booking's name only after the attempt is recorded.
  *
  * <p>A saved saga records its payment attempt in the seat log, which shows it to the buyer, extends
  * the hold, and ends both at a deadline. An authorization is sent again only after the log has said
@@ -151,14 +156,24 @@ public final class SagaFlow {
     return settings;
   }
 
-  /** The first step of a request. */
-  SagaStep check(BookingOrder order, boolean interactive, CardUse cardUse, Duration timeout) {
-    return new Saga(order).check(interactive, cardUse, timeout);
+  /**
+   * The first step of a request.
+   *
+   * @param deadlineNear completes when a caller has just enough time left for the saga to record
+   *     its attempt
+   */
+  SagaStep check(
+      BookingOrder order,
+      boolean interactive,
+      CardUse cardUse,
+      Duration timeout,
+      CompletableFuture<?> deadlineNear) {
+    return new Saga(order, deadlineNear).check(interactive, cardUse, timeout);
   }
 
   /** The first step of a saved saga. */
   SagaStep resume(BookingIntent intent) {
-    return new Saga(intent.order()).resume(intent);
+    return new Saga(intent.order(), new CompletableFuture<>()).resume(intent);
   }
 
   /** Forgets a saga that has ended. */
@@ -202,13 +217,22 @@ public final class SagaFlow {
     private final BookingOrder order;
     private final OrderSteps steps;
     private final RefusalSteps refusals;
+    private final CompletableFuture<?> deadlineNear;
+
+    /** The interim result once the attempt is recorded. It names the booking. */
     private final Result paymentUnknown;
 
-    Saga(BookingOrder order) {
+    /** The interim result until the attempt is recorded. */
+    private final Result unrecorded;
+
+    Saga(BookingOrder order, CompletableFuture<?> deadlineNear) {
+      this.deadlineNear = deadlineNear;
       this.order = order;
       this.steps = new OrderSteps(order, backend);
       this.refusals = new RefusalSteps(steps, card, settings.backoff(), this::repeat);
       this.paymentUnknown = new PaymentUnknown(order.eventId(), order.bookingId());
+      // OrderSaga opens a basket's order in the log before its payment begins.
+      this.unrecorded = Orders.isOrder(order.eventId()) ? paymentUnknown : OUTCOME_UNKNOWN;
     }
 
     private SagaStep refuseUnpaid(Refusal refusal) {
@@ -276,7 +300,7 @@ public final class SagaFlow {
       var authorize = authorize(intent, Reserved.NOTHING, settings.backoff().first());
       return steps.step(
           StepKind.KEEP_HOLD,
-          paymentUnknown,
+          unrecorded,
           Duration.ZERO,
           () -> steps.propose("extend/", order.extendHoldCommand(attemptTtl())),
           outcome ->
@@ -300,13 +324,22 @@ public final class SagaFlow {
 
     /** Saves the saga before a step that may take long. */
     private SagaStep saveBefore(BookingIntent intent, SagaStep slowStep, Duration pause) {
+      return saveBefore(
+          intent,
+          slowStep,
+          pause,
+          () -> saveBefore(intent, slowStep, settings.backoff().next(pause)));
+    }
+
+    private SagaStep saveBefore(
+        BookingIntent intent, SagaStep slowStep, Duration pause, Supplier<SagaStep> ifUnavailable) {
       return journalStep(
           StepKind.SAVE,
           slowStep.interim(),
           pause,
           () -> store.save(SavedSaga.pending(intent)),
           stored -> afterStored(stored, slowStep),
-          () -> saveBefore(intent, slowStep, settings.backoff().next(pause)));
+          ifUnavailable);
     }
 
     /**
@@ -348,10 +381,7 @@ public final class SagaFlow {
     /** The first step of a saved saga, which may have authorized the payment already. */
     SagaStep resume(BookingIntent intent) {
       var open = intent.withHoldExtended();
-      var then =
-          intent.isFree()
-              ? commit(intent)
-              : recordAttempt(open, query(open, Duration.ZERO), Duration.ZERO);
+      var then = intent.isFree() ? commit(intent) : recordAttempt(open, query(open, Duration.ZERO));
       return recheck(intent, Reserved.MAYBE, Duration.ZERO, then);
     }
 
@@ -380,7 +410,8 @@ public final class SagaFlow {
      * Returns the step that authorizes the payment (T3). A card that is declined immediately puts
      * nothing into the seat log (G5).
      *
-     * @param before what earlier requests of this saga may have reserved
+     * @param before what earlier requests of this saga may have reserved; MAYBE only after the
+     *     attempt is recorded
      */
     private SagaStep authorize(BookingIntent intent, Reserved before, Duration backoff) {
       return authorize(intent, intent.firstRequestedMs(), before, backoff);
@@ -390,45 +421,101 @@ public final class SagaFlow {
         BookingIntent intent, long sinceMs, Reserved before, Duration backoff) {
       return steps.step(
           StepKind.AUTHORIZE,
-          paymentUnknown,
+          before == Reserved.NOTHING ? unrecorded : paymentUnknown,
           Duration.ZERO,
-          () -> card.reserve(authorizationRequest(intent, sinceMs)),
-          outcome ->
-              switch (outcome) {
-                case Authorized(var paymentId) -> commit(intent.withPayment(paymentId, ""));
-                case Declined(var code, var message) -> {
-                  declines.recordDecline(order.userId(), order.bookingId());
-                  var refusal = BookingRefusals.declined(order.way(), code, message);
-                  // The provider repeats the decline to every attempt for 24 hours.
-                  yield before == Reserved.NOTHING
-                      ? refusals.restoreHoldBefore(intent, steps.end(new Refused(refusal)))
-                      : refusals.refuse(intent, refusal, Reserved.NOTHING);
-                }
-                case RequestRejected(var code, var message)
-                    when code.equals(OTHER_ORDERS_PAYMENT) && before == Reserved.NOTHING ->
-                    findEarlierPrice(intent, Duration.ZERO);
-                case RequestRejected(var code, var message)
-                    when code.equals(RequestRejected.TOO_OLD)
-                        && ClusterFeature.FINAL_REFUSALS.isOn(steps.clusterVersion()) -> {
-                  var open = intent.withHoldExtended();
-                  yield openBefore(open, checkAge(open, refusalOf(code, message), backoff));
-                }
-                case RequestRejected(var code, var message) ->
-                    refusals.refuse(intent, refusalOf(code, message), before);
-                case RequiresAction(var paymentId, var uri) -> {
-                  var waiting = intent.withPayment(paymentId, uri).withHoldExtended();
-                  yield openBefore(waiting, awaitBuyer(waiting, authenticationEndMs()));
-                }
-                case NotSent(var retryAfter) ->
-                    recheck(intent, before, retryAfter, authorize(intent, before, backoff));
-                case OutcomeUnknown(var message) -> {
-                  steps.logUnknown(StepKind.AUTHORIZE, message);
-                  var open = intent.withHoldExtended();
-                  yield before == Reserved.NOTHING
-                      ? openBefore(open, query(open, backoff))
-                      : query(open, backoff);
-                }
-              });
+          () -> {
+            var answer = card.reserve(authorizationRequest(intent, sinceMs)).toCompletableFuture();
+            var wait =
+                before == Reserved.NOTHING ? CompletableFuture.anyOf(answer, deadlineNear) : answer;
+            return wait.thenApply(
+                over ->
+                    answer.isDone()
+                        ? afterAuthorization(intent, answer.join(), before, backoff)
+                        : openWhileAuthorizing(intent, answer, backoff, Duration.ZERO));
+          },
+          Function.identity());
+    }
+
+    /**
+     * Saves the saga and records its attempt, and then waits for the provider's answer again. It
+     * also waits if the log refuses the order, so that the payment is voided. Once the answer has
+     * come, the saga can do without a journal that fails.
+     */
+    private SagaStep openWhileAuthorizing(
+        BookingIntent intent,
+        CompletableFuture<AuthorizeOutcome> answer,
+        Duration backoff,
+        Duration pause) {
+      var open = intent.withHoldExtended();
+      var record =
+          recordAttempt(
+              open,
+              awaitAuthorization(open, answer, paymentUnknown, Reserved.MAYBE, backoff),
+              refusal ->
+                  awaitAuthorization(
+                      intent, answer, new Refused(refusal), Reserved.NOTHING, backoff),
+              Duration.ZERO);
+      return saveBefore(
+          open,
+          record,
+          pause,
+          () ->
+              answer.isDone()
+                  ? afterAuthorization(intent, answer.join(), Reserved.NOTHING, backoff)
+                  : openWhileAuthorizing(intent, answer, backoff, settings.backoff().next(pause)));
+    }
+
+    private SagaStep awaitAuthorization(
+        BookingIntent intent,
+        CompletionStage<AuthorizeOutcome> answer,
+        Result interim,
+        Reserved before,
+        Duration backoff) {
+      return steps.step(
+          StepKind.AWAIT_PROVIDER,
+          interim,
+          Duration.ZERO,
+          () -> answer,
+          outcome -> afterAuthorization(intent, outcome, before, backoff));
+    }
+
+    private SagaStep afterAuthorization(
+        BookingIntent intent, AuthorizeOutcome outcome, Reserved before, Duration backoff) {
+      return switch (outcome) {
+        case Authorized(var paymentId) -> commit(intent.withPayment(paymentId, ""));
+        case Declined(var code, var message) -> {
+          declines.recordDecline(order.userId(), order.bookingId());
+          var refusal = BookingRefusals.declined(order.way(), code, message);
+          // The provider repeats the decline to every attempt for 24 hours.
+          yield before == Reserved.NOTHING
+              ? refusals.restoreHoldBefore(intent, steps.end(new Refused(refusal)))
+              : refusals.refuse(intent, refusal, Reserved.NOTHING);
+        }
+        case RequestRejected(var code, var message)
+            when code.equals(OTHER_ORDERS_PAYMENT) && before == Reserved.NOTHING ->
+            findEarlierPrice(intent, Duration.ZERO);
+        case RequestRejected(var code, var message)
+            when code.equals(RequestRejected.TOO_OLD)
+                && ClusterFeature.FINAL_REFUSALS.isOn(steps.clusterVersion()) -> {
+          var open = intent.withHoldExtended();
+          yield openBefore(open, checkAge(open, refusalOf(code, message), backoff));
+        }
+        case RequestRejected(var code, var message) ->
+            refusals.refuse(intent, refusalOf(code, message), before);
+        case RequiresAction(var paymentId, var uri) -> {
+          var waiting = intent.withPayment(paymentId, uri).withHoldExtended();
+          yield openBefore(waiting, awaitBuyer(waiting, authenticationEndMs()));
+        }
+        case NotSent(var retryAfter) ->
+            recheck(intent, before, retryAfter, authorize(intent, before, backoff));
+        case OutcomeUnknown(var message) -> {
+          steps.logUnknown(StepKind.AUTHORIZE, message);
+          var open = intent.withHoldExtended();
+          yield before == Reserved.NOTHING
+              ? openBefore(open, query(open, backoff))
+              : query(open, backoff);
+        }
+      };
     }
 
     /**
@@ -467,7 +554,7 @@ public final class SagaFlow {
     private SagaStep findEarlierPrice(BookingIntent intent, Duration pause) {
       return steps.step(
           StepKind.QUERY,
-          paymentUnknown,
+          unrecorded,
           pause,
           () -> steps.findPayments(StepKind.QUERY, intent),
           found -> {
@@ -501,14 +588,23 @@ public final class SagaFlow {
      * card's issuer only after the journal and the log know the payment.
      */
     private SagaStep openBefore(BookingIntent intent, SagaStep slowStep) {
-      return saveBefore(intent, recordAttempt(intent, slowStep, Duration.ZERO), Duration.ZERO);
+      return saveBefore(intent, recordAttempt(intent, slowStep), Duration.ZERO);
     }
 
     /**
      * Returns the step that records the unfinished payment in the seat log. Before cluster version
      * 5 the log knows no attempts, and the step only extends the hold.
      */
-    private SagaStep recordAttempt(BookingIntent intent, SagaStep then, Duration pause) {
+    private SagaStep recordAttempt(BookingIntent intent, SagaStep then) {
+      return recordAttempt(
+          intent, then, refusal -> refusals.refuse(intent, refusal, Reserved.MAYBE), Duration.ZERO);
+    }
+
+    private SagaStep recordAttempt(
+        BookingIntent intent,
+        SagaStep then,
+        Function<Refusal, SagaStep> ifRefused,
+        Duration pause) {
       boolean hasAttempts = ClusterFeature.FINAL_REFUSALS.isOn(steps.clusterVersion());
       if (!hasAttempts && order.holdId().isEmpty()) {
         return then;
@@ -519,20 +615,19 @@ public final class SagaFlow {
               : order.extendHoldCommand(attemptTtl());
       return steps.step(
           StepKind.RECORD_ATTEMPT,
-          paymentUnknown,
+          unrecorded,
           pause,
           () -> steps.propose("extend/", command),
           outcome ->
               switch (outcome) {
                 case Applied(var revision, var done) when done.hasRefusal() ->
-                    refusals.refuse(intent, done.getRefusal(), Reserved.MAYBE);
+                    ifRefused.apply(done.getRefusal());
                 case Applied(var revision, var done) ->
                     done.hasBooking() ? repeat(done.getBooking()) : then;
-                case SeatOutcome.Refused refused ->
-                    refusals.refuse(intent, refused.refusal(), Reserved.MAYBE);
+                case SeatOutcome.Refused refused -> ifRefused.apply(refused.refusal());
                 case Rejected(var reason) when reason == Reason.REQUEST_ID_REUSED -> then;
                 case SeatOutcome undecided ->
-                    recordAttempt(intent, then, settings.backoff().next(pause));
+                    recordAttempt(intent, then, ifRefused, settings.backoff().next(pause));
               });
     }
 

@@ -50,6 +50,8 @@ record SagaStep(StepKind kind, BookingOrder order, Result interim, Duration paus
     RECHECK,
     /** Authorizes the payment (T3). */
     AUTHORIZE,
+    /** Waits for an authorization that was sent before the attempt was recorded. */
+    AWAIT_PROVIDER,
     /** Extends a hold that is about to end, before the payment. */
     KEEP_HOLD,
     /** Records in the seat log that the payment is unfinished, and extends the hold. */

@@ -30,7 +30,7 @@ class CrashMatrixCoverageTest {
       List.of(
           Row.at(1, SagaStep.StepKind.CHECK),
           Row.at(2, SagaStep.StepKind.SAVE, SagaStep.StepKind.RECHECK),
-          Row.at(3, SagaStep.StepKind.AUTHORIZE),
+          Row.at(3, SagaStep.StepKind.AUTHORIZE, SagaStep.StepKind.AWAIT_PROVIDER),
           Row.at(4, SagaStep.StepKind.AUTHORIZE, SagaStep.StepKind.QUERY),
           Row.at(5, SagaStep.StepKind.AUTHORIZE, SagaStep.StepKind.COMMIT),
           Row.at(6, SagaStep.StepKind.COMMIT),

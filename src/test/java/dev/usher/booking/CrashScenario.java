@@ -39,6 +39,8 @@ record CrashScenario(Plot plot, FailingPart failingPart, SagaStep.StepKind step,
     HURRIED,
     /** The buyer pays a hold, and the provider is silent for longer than the hold can last. */
     SILENT,
+    /** The provider authorizes only after the call's deadline. */
+    SLOW,
     /** The buyer wants to keep a new card. */
     NEW_CARD,
     /** The same request reaches two nodes at once. */

@@ -45,6 +45,9 @@ final class CrashScenarioRun {
   /** Everything that the buyer was told about the order. */
   private final List<Result> answers = new ArrayList<>();
 
+  /** The orders whose booking name a buyer was given. */
+  private final Set<BookingOrder> named = new LinkedHashSet<>();
+
   private final BookingOrder order;
   private boolean isCancelled;
   private boolean hasFailed;
@@ -70,7 +73,7 @@ final class CrashScenarioRun {
         switch (scenario.plot()) {
           case HELD, ABANDONED, SILENT -> held(HOLD);
           case HURRIED -> held(Duration.ofSeconds(50));
-          case PLAIN, GONE, RIVAL, DECLINED, AUTHENTICATED, NEW_CARD, TWICE ->
+          case PLAIN, GONE, RIVAL, DECLINED, AUTHENTICATED, NEW_CARD, TWICE, SLOW ->
               order("ann", card(), "a-1");
         };
   }
@@ -174,6 +177,9 @@ final class CrashScenarioRun {
     if (scenario.plot() == Plot.SILENT) {
       system.payments.goDown(SILENCE);
     }
+    if (scenario.plot() == Plot.SLOW) {
+      system.payments.delayAuthorizations(Duration.ofSeconds(7));
+    }
     ask(0, order);
     if (scenario.plot() != Plot.GONE) {
       system.network.after(CLIENT_TIMEOUT, () -> book(survivor(), order));
@@ -189,7 +195,7 @@ final class CrashScenarioRun {
         system.network.after(HOLD.multipliedBy(2), () -> ask(1, rival));
         system.network.after(HOLD.multipliedBy(3), () -> system.fakeProvider.authenticate(true));
       }
-      case PLAIN, GONE, DECLINED, ABANDONED, HURRIED, SILENT, NEW_CARD -> {}
+      case PLAIN, GONE, DECLINED, ABANDONED, HURRIED, SILENT, SLOW, NEW_CARD -> {}
     }
     boolean waits =
         card().equals(FakePaymentProvider.THREE_D_SECURE_CARD) || scenario.plot() == Plot.SILENT;
@@ -204,6 +210,7 @@ final class CrashScenarioRun {
     var unfinished =
         BookingTestData.await(system.seatLog.readStale(view -> view.attemptsOf("ann")));
     assertThat(unfinished).as("unfinished payments").isEmpty();
+    assertThat(named).allMatch(each -> system.visibleState(each).isPresent());
     checkResult(order);
   }
 
@@ -212,7 +219,7 @@ final class CrashScenarioRun {
       case NEW_CARD -> "pm_new";
       case DECLINED, HURRIED -> FakePaymentProvider.DECLINED_CARD;
       case AUTHENTICATED, ABANDONED, HELD -> FakePaymentProvider.THREE_D_SECURE_CARD;
-      case PLAIN, GONE, RIVAL, SILENT, TWICE -> "pm-ann";
+      case PLAIN, GONE, RIVAL, SILENT, SLOW, TWICE -> "pm-ann";
     };
   }
 
@@ -243,7 +250,7 @@ final class CrashScenarioRun {
 
   private void checkPlot(String state) {
     switch (scenario.plot()) {
-      case PLAIN, TWICE, AUTHENTICATED, NEW_CARD -> assertThat(state).isEqualTo("CONFIRMED");
+      case PLAIN, TWICE, AUTHENTICATED, NEW_CARD, SLOW -> assertThat(state).isEqualTo("CONFIRMED");
       case GONE -> assertThat(state).isIn("CONFIRMED", voided());
       case HELD ->
           assertThat(state).isEqualTo(paymentsOf(order) == 0 ? "HOLD_EXPIRED" : "CONFIRMED");
@@ -329,6 +336,10 @@ final class CrashScenarioRun {
         wanted,
         cardUse(),
         result -> {
+          if (!(result instanceof Refused || result instanceof BookingCoordinator.Unavailable)) {
+            named.add(wanted);
+            assertThat(system.visibleState(wanted)).as("%s after %s", result, trace).isPresent();
+          }
           if (wanted.equals(order) && (result instanceof Booked || result instanceof Refused)) {
             answers.add(result);
           }

@@ -84,10 +84,19 @@ class SagaFaultsTest {
 
     var inTime = node.book(order("ann", "r1", "a-1"), BookingFixture.TIMEOUT);
     awaitAuthorizations(1);
-    var timedOut =
-        BookingFixture.await(node.book(order("ann", "r1", "a-1"), Duration.ofMillis(300)));
-    assertThat(timedOut)
-        .isEqualTo(new PaymentUnknown(BookingFixture.EVENT, ResourceIds.bookingId("ann", "r1")));
+    var named = new PaymentUnknown(BookingFixture.EVENT, ResourceIds.bookingId("ann", "r1"));
+    // On a busy machine a call may end before the attempt is recorded.
+    fixture
+        .kit
+        .createTestProbe()
+        .awaitAssert(
+            BookingFixture.TIMEOUT,
+            () ->
+                assertThat(
+                        BookingFixture.await(
+                            node.book(order("ann", "r1", "a-1"), Duration.ofMillis(300))))
+                    .isEqualTo(named));
+    assertThat(fixture.commands()).contains(CommandCase.RECORD_ATTEMPT);
 
     // With the second authorization the provider answers both.
     node.book(order("bob", "r1", "a-2"));
@@ -194,7 +203,7 @@ class SagaFaultsTest {
   }
 
   @Test
-  void aSuspendedSagaLeavesAResult() {
+  void aSagaThatIsSuspendedBeforeItsAttemptIsRecordedGivesNoName() {
     var other =
         fixtures
             .open(
@@ -210,7 +219,7 @@ class SagaFaultsTest {
 
     var result = otherNode.book(order("ann", "r1", "a-1"));
 
-    assertThat(result).isInstanceOf(PaymentUnknown.class);
+    assertThat(result).isEqualTo(SagaFlow.OUTCOME_UNKNOWN);
     assertThat(otherNode.isRunning(ResourceIds.bookingId("ann", "r1"))).isFalse();
   }
 

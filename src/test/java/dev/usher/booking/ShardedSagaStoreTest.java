@@ -122,7 +122,7 @@ class ShardedSagaStoreTest {
     assertThat(stateOf(BookingFixture.await(outside.book(order("ann", "r2", "a-2"), TIMEOUT))))
         .isEqualTo(State.STATE_CONFIRMED);
     assertThat(BookingFixture.await(outside.book(interactive("r3", "a-3"), Duration.ofSeconds(1))))
-        .isInstanceOf(BookingCoordinator.PaymentUnknown.class);
+        .isEqualTo(SagaFlow.OUTCOME_UNKNOWN);
   }
 
   private static BookingCoordinator.BookingRequest interactive(String requestId, String seatId) {

@@ -1,9 +1,11 @@
 package dev.usher.booking;
 
+import dev.usher.api.booking.v1.Booking;
 import dev.usher.booking.audit.BookingInvariantChecker;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryState;
 import dev.usher.directory.AccountDirectoryView;
+import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.house.world.EventLoop;
 import dev.usher.house.world.SimulatedProcess;
 import dev.usher.raft.GroupId;
@@ -19,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -109,6 +112,20 @@ final class SimulatedBookingSystem {
         new SeatGroups(List.of(seatLog)),
         "hold/" + holdId,
         SeatCommand.newBuilder().setCreateHold(hold).build());
+  }
+
+  /** Returns the state that GetBooking gives for the order, or nothing for NOT_FOUND. */
+  Optional<Booking.State> visibleState(BookingOrder order) {
+    return BookingTestData.await(
+        seatLog.readStale(
+            view ->
+                view.booking(order.eventId(), order.bookingId())
+                    .flatMap(BookingProtoMapper::booking)
+                    .or(
+                        () ->
+                            view.attempt(order.eventId(), order.bookingId())
+                                .map(BookingProtoMapper::booking))
+                    .map(Booking::getState)));
   }
 
   private List<String> pendingBookingIds() {

@@ -22,6 +22,7 @@ final class SimulatedPaymentClient implements PaymentProvider {
   private final FakePaymentProvider provider;
   private final SimulatedProcess network;
   private long downUntilMs;
+  private Duration authorizationDelay = Duration.ZERO;
 
   SimulatedPaymentClient(FakePaymentProvider provider, SimulatedProcess network) {
     this.provider = provider;
@@ -30,6 +31,11 @@ final class SimulatedPaymentClient implements PaymentProvider {
 
   void goDown(Duration outage) {
     downUntilMs = network.millis() + outage.toMillis();
+  }
+
+  /** Makes each authorization wait before the provider executes it. */
+  void delayAuthorizations(Duration delay) {
+    authorizationDelay = delay;
   }
 
   private <R> CompletionStage<R> call(Supplier<CompletionStage<R>> send, R noResponse) {
@@ -59,7 +65,13 @@ final class SimulatedPaymentClient implements PaymentProvider {
 
   @Override
   public CompletionStage<AuthorizeOutcome> authorize(AuthorizationRequest authorization) {
-    return call(() -> provider.authorize(authorization), UNKNOWN);
+    var delay = new CompletableFuture<Boolean>();
+    if (authorizationDelay.isZero()) {
+      delay.complete(true);
+    } else {
+      network.after(authorizationDelay, () -> delay.complete(true));
+    }
+    return delay.thenCompose(over -> call(() -> provider.authorize(authorization), UNKNOWN));
   }
 
   @Override
