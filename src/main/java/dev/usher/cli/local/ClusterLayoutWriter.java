@@ -21,7 +21,7 @@ public final class ClusterLayoutWriter {
   /** Marks directories created by this class, the only ones that it deletes. */
   private static final String MARKER = ".usher-local-cluster";
 
-  private static final String PAYMENT_KEY = "data/secrets/payment-key";
+  static final String PAYMENT_KEY = "data/secrets/payment-key";
 
   /** The payment events that a node uses. */
   private static final String WEBHOOK_EVENTS =

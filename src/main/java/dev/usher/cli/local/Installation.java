@@ -36,4 +36,14 @@ public record Installation(Path home) {
     var user = environment.getOrDefault("HOME", System.getProperty("user.home"));
     return (state.isAbsolute() ? state : Path.of(user, ".local", "state")).resolve("usher");
   }
+
+  /**
+   * Returns the local cluster's key file. A checkout prefers a cluster in the current directory.
+   */
+  public Path sandboxKeyFile(Path currentDirectory, Map<String, String> environment) {
+    var here = currentDirectory.resolve(ClusterLayoutWriter.PAYMENT_KEY);
+    return !isPackage() && Files.exists(here)
+        ? here
+        : localClusterDirectory(environment).resolve(ClusterLayoutWriter.PAYMENT_KEY);
+  }
 }

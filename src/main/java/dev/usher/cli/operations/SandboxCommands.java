@@ -196,19 +196,16 @@ public final class SandboxCommands {
     @Option(
         names = "--key-file",
         paramLabel = "FILE",
-        description = "File with the sandbox's secret key (default: ${DEFAULT-VALUE}).")
+        description =
+            "File with the sandbox's secret key (default: the local cluster's"
+                + " data/secrets/payment-key).")
     Path keyFile;
 
     private final CliContext cli;
 
     SandboxCommand(CliContext cli) {
       this.cli = cli;
-      var installation = Installation.current();
-      var base =
-          installation.isPackage()
-              ? installation.localClusterDirectory(cli.environment())
-              : Path.of("");
-      keyFile = base.resolve("data/secrets/payment-key");
+      keyFile = Installation.current().sandboxKeyFile(Path.of(""), cli.environment());
     }
 
     abstract HttpResponse<String> send(SandboxClient sandbox)
