@@ -4,6 +4,7 @@ import dev.usher.cli.client.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,6 +18,35 @@ import java.util.stream.Stream;
 public record NextSteps(
     Installation installation, ClusterLayout layout, Map<String, String> environment) {
   private static final Pattern PLAIN_WORD = Pattern.compile("[\\w@%+:,./-]+");
+
+  /**
+   * Returns the commands that follow {@code usher nodes start}.
+   *
+   * @param node empty if the whole cluster was started
+   * @param isRestart whether that node has run before
+   * @param stopped the members that do not run
+   */
+  public List<String> afterStart(
+      Optional<ProcessSpec> node, boolean isRestart, List<ProcessSpec> stopped) {
+    var commands = new ArrayList<String>();
+    if (!hasMajorityWithout(stopped)) {
+      // Nobody can log in without a majority.
+      stopped.forEach(each -> commands.add(nodes("start", each.name())));
+    }
+    // A joining node may have run before without being added.
+    var joining = node.filter(ProcessSpec::joins);
+    if (!isRestart || joining.isPresent()) {
+      commands.addAll(logIn());
+      commands.add(joining.map(this::addToCluster).orElseGet(this::importVenue));
+    }
+    commands.add(nodes("status"));
+    commands.add(nodes("stop"));
+    return commands;
+  }
+
+  public boolean hasMajorityWithout(List<ProcessSpec> stopped) {
+    return 2 * stopped.size() < layout.memberNodes().size();
+  }
 
   /** Commands that point the command line at this cluster, log in and show the status. */
   public List<String> logIn() {

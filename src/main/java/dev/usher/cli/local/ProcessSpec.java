@@ -44,7 +44,11 @@ public record ProcessSpec(
 
   /** A joining node counts as a member once it has been started for the first time. */
   boolean isMember() {
-    return !joins || Files.isDirectory(dataDir.resolve("log"));
+    return !joins || hasRunBefore();
+  }
+
+  public boolean hasRunBefore() {
+    return Files.isDirectory(dataDir.resolve("log"));
   }
 
   boolean isSandbox() {

@@ -16,7 +16,6 @@ import dev.usher.cli.local.ProcessSpec;
 import dev.usher.cli.term.ProgressDisplay;
 import dev.usher.cli.term.Table;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -117,6 +116,7 @@ public final class NodesCommands {
     @Override
     public Integer call() {
       LocalCluster cluster = cluster();
+      boolean isRestart = node.isPresent() && findNode(cluster, node.get()).hasRunBefore();
       var progress = new ProgressDisplay(cli.terminal(), cli.terminal().err());
       try {
         if (node.isPresent()) {
@@ -127,7 +127,7 @@ public final class NodesCommands {
       } finally {
         progress.clear();
       }
-      cli.terminal().out().print(common.json() ? json(cluster) : text(cluster));
+      cli.terminal().out().print(common.json() ? json(cluster) : text(cluster, isRestart));
       return ExitCode.OK;
     }
 
@@ -138,20 +138,26 @@ public final class NodesCommands {
       progress.done("Started " + what);
     }
 
-    private static void startOne(LocalCluster cluster, String id, ProgressDisplay progress) {
+    private void startOne(LocalCluster cluster, String id, ProgressDisplay progress) {
       ProcessSpec spec = findNode(cluster, id);
       progress.begin("Starting " + spec.name());
       cluster.startNode(spec, progress::update);
-      progress.done(
-          "Started %s. %s"
-              .formatted(
-                  spec.name(),
-                  spec.joins()
-                      ? "If it is new, add it to the cluster as shown below"
-                      : "The cluster is available once a majority of its nodes runs"));
+      var done = "Started " + spec.name();
+      if (spec.joins()) {
+        done += ". If it is new, add it to the cluster as shown below";
+      } else if (!nextSteps(cluster).hasMajorityWithout(stopped(cluster))) {
+        done += ". The cluster is available once a majority of its nodes runs";
+      }
+      progress.done(done);
     }
 
-    private String text(LocalCluster cluster) {
+    private static List<ProcessSpec> stopped(LocalCluster cluster) {
+      return cluster.layout().memberNodes().stream()
+          .filter(each -> cluster.running(each).isEmpty())
+          .toList();
+    }
+
+    private String text(LocalCluster cluster, boolean isRestart) {
       ClusterLayout layout = cluster.layout();
       var table = Table.of("PROCESS", "PID", "ADDRESS", "DATA AND LOG");
       for (ProcessSpec process : layout.processes()) {
@@ -161,24 +167,8 @@ public final class NodesCommands {
             process.clientAddress(),
             process.runDir());
       }
-      var steps = nextSteps(cluster);
-      var commands = new ArrayList<String>();
-      long running =
-          layout.memberNodes().stream().filter(each -> cluster.running(each).isPresent()).count();
-      if (2 * running <= layout.memberNodes().size()) {
-        // Nobody can log in without a majority.
-        layout.memberNodes().stream()
-            .filter(each -> cluster.running(each).isEmpty())
-            .forEach(each -> commands.add(steps.nodes("start", each.name())));
-      }
-      commands.addAll(steps.logIn());
-      commands.add(
-          node.flatMap(layout::node)
-              .filter(ProcessSpec::joins)
-              .map(steps::addToCluster)
-              .orElseGet(steps::importVenue));
-      commands.add(steps.nodes("status"));
-      commands.add(steps.nodes("stop"));
+      var commands =
+          nextSteps(cluster).afterStart(node.flatMap(layout::node), isRestart, stopped(cluster));
       return table.render()
           + layout
               .mailPage()
