@@ -17,13 +17,14 @@ import { houseZone, when } from '../staff/words.js';
 const t = ownWords({
   en: {
     title: 'Outbox',
-    text: 'How far emails to buyers have got, and the newest 100 bookings with one that was given up.',
+    text: 'How far emails to buyers have got, and the bookings with one that was refused or given up.',
     off: 'This cluster sends no email',
     stopped: 'The mail server takes no email. Nothing is lost meanwhile.',
     accepted: 'Sent',
     waiting: 'To be tried later',
     backlog: 'Changes still to mail',
     failed: 'Given up',
+    notYet: 'Not yet; will be tried again',
     none: 'No email has been given up',
     booking: 'Booking',
     waitlist: 'Waiting list',
@@ -35,13 +36,14 @@ const t = ownWords({
   },
   de: {
     title: 'Postausgang',
-    text: 'Wie weit die E-Mails ans Publikum sind, und die letzten 100 Buchungen, bei denen eine gescheitert ist.',
+    text: 'Wie weit die E-Mails ans Publikum sind, und bei welchen Buchungen eine abgelehnt wurde oder gescheitert ist.',
     off: 'Dieser Cluster sendet keine E-Mails',
     stopped: 'Der Mailserver nimmt keine E-Mails an. Dabei geht nichts verloren.',
     accepted: 'Gesendet',
     waiting: 'Zurückgestellt',
     backlog: 'Offene Vorgänge',
     failed: 'Gescheitert',
+    notYet: 'Noch nicht; wird erneut versucht',
     none: 'Keine E-Mail ist gescheitert',
     booking: 'Buchung',
     waitlist: 'Warteliste',
@@ -72,7 +74,7 @@ export function MailPage() {
 }
 
 /** @param {MailStatusJson} status */
-function showStatus({ destination, problem, groups = [], failures = [] }) {
+function showStatus({ destination, problem, groups = [], failures = [], deferrals = [] }) {
   /** @param {'acceptedCount' | 'waitingCount' | 'backlogCount' | 'noticeCount'} key */
   const sum = (key) => groups.reduce((total, group) => total + Number(group[key] ?? 0), 0);
   const figures = [
@@ -84,13 +86,13 @@ function showStatus({ destination, problem, groups = [], failures = [] }) {
   const columns = [
     { title: t.booking, cell: bookingOf },
     { title: t.answer, cell: (mail) => mail.status },
-    { title: t.failed, cell: (mail) => when(mail.failTime, houseZone()) },
+    { title: t.failed, cell: (mail) => (mail.failTime ? when(mail.failTime, houseZone()) : t.notYet) },
   ];
   return html`
     ${!destination && html`<${Note} title=${t.off} />`}
     ${problem && html`<${Note} title=${t.stopped}><p lang="en">${problem}</p><//>`}
     <${Figures} figures=${figures} />
-    <${Table} label=${t.failed} rows=${failures} columns=${columns} empty=${html`<${Empty} title=${t.none} />`} />`;
+    <${Table} label=${t.failed} rows=${[...failures, ...deferrals]} columns=${columns} empty=${html`<${Empty} title=${t.none} />`} />`;
 }
 
 /** @param {UndeliveredMailJson} mail */

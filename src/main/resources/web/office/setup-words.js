@@ -68,6 +68,10 @@ const FINDINGS = {
     'Beheben Sie das, und führen Sie dann aus: usher payment check',
   ],
   PROVIDER_SILENT: ['Der Anbieter antwortet nicht.', 'Prüfen Sie usher.payment.base-url und die Firewall.'],
+  PROVIDER_FAILING: [
+    'Über 5 % der Anfragen an den Anbieter scheitern. Letzter HTTP-Status auf %s.',
+    'Führen Sie aus: usher payment check (docs/runbook.md).',
+  ],
   WEBHOOK_OK: ['Die letzte gültige Nachricht des Anbieters kam vor %s.'],
   WEBHOOK_UNSEEN: [
     'Kein Knoten meldet seit seinem Start eine gültige Nachricht des Anbieters.',
@@ -78,6 +82,34 @@ const FINDINGS = {
   MAIL_UNUSABLE: [
     'E-Mails lassen sich nicht senden: %s.',
     'Prüfen Sie Mailserver und usher.mail.smtp, und dann: usher mail test ADRESSE',
+  ],
+  MAIL_STOPPED: [
+    'E-Mails ans Publikum stehen still auf %s.',
+    'Prüfen Sie das Kontingent des Mailservers, und ob er an jede Adresse sendet (docs/runbook.md). Die E-Mails warten so lange.',
+  ],
+  MAIL_REFUSED: [
+    'Der Mailserver hat eine E-Mail ans Publikum abgelehnt und seit einer halben Stunde keine angenommen. Seine Antwort an %s.',
+    'Sehen Sie in den Postausgang. Stimmt die Adresse der Buchung, prüfen Sie Kontingent und Konto beim Mailserver.',
+  ],
+  MAIL_DELAYED: [
+    'E-Mails sind über eine halbe Stunde im Rückstand, oder über 100 sind zurückgestellt.',
+    'Führen Sie aus: usher mail status (docs/runbook.md).',
+  ],
+  MAIL_FAILING: [
+    'Buchungen, bei denen in der letzten Stunde eine E-Mail gescheitert ist: %s.',
+    'Führen Sie aus: usher mail status (docs/runbook.md).',
+  ],
+  MAIL_QUARANTINED: [
+    'E-Mails, die nicht mehr versucht werden, weil Knoten beim Senden ausgefallen sind: %s.',
+    'Beheben Sie die Ursache (docs/runbook.md), und führen Sie dann aus: usher mail release',
+  ],
+  INTEGRATIONS_BEHIND: [
+    'Webhook-Empfänger, die über eine halbe Stunde im Rückstand sind: %s.',
+    'Führen Sie aus: usher webhook list (docs/runbook.md).',
+  ],
+  INTEGRATIONS_OFF: [
+    'Webhook-Empfänger, die nach drei Tagen mit Fehlern abgeschaltet wurden: %s.',
+    'Löschen Sie den Empfänger, oder reparieren Sie ihn und führen Sie aus: usher webhook resume EMPFÄNGER',
   ],
   SELLER_OK: ['Belege nennen den Verkäufer: %s'],
   SELLER_INCOMPLETE: ['Auf Belegen fehlt: %s.', 'Ergänzen Sie die Einstellungen vor dem ersten Verkauf.'],
@@ -157,7 +189,11 @@ const FINDINGS = {
     'Auf %s sind über 60 % des Heaps belegt. Ab 75 % lehnt ein Knoten neue Daten ab.',
     'Erhöhen Sie -Xmx in /etc/usher/jvm.options, und starten Sie den Knoten neu (docs/runbook.md).',
   ],
-  SETTLEMENTS_OK: ['Kein Einzug, keine Freigabe und keine Erstattung wartet seit einer Stunde.'],
+  SETTLEMENTS_OK: ['Kein Einzug, keine Freigabe und keine Erstattung ist überfällig.'],
+  SETTLEMENTS_LATE: [
+    'Seit über zwei Minuten beim Anbieter nicht ausgeführt: %s.',
+    'Usher versucht es weiter. Führen Sie aus: usher settlement list (docs/runbook.md).',
+  ],
   SETTLEMENTS_STUCK: [
     'Seit über einer Stunde beim Anbieter nicht ausgeführt: %s.',
     'Führen Sie aus: usher settlement list (docs/guides/settlements.md).',
@@ -174,6 +210,6 @@ export function inGerman(finding) {
   const { code = '', detail = '' } = finding;
   if (!FINDINGS[code]) return finding;
   const [message, nextStep] = FINDINGS[code];
-  const parts = detail.split(', ').map((part) => (/_(INCOMPLETE|STUCK)$/.test(code) && FIELDS[part]) || part);
+  const parts = detail.split(', ').map((part) => (/_(INCOMPLETE|LATE|STUCK)$/.test(code) && FIELDS[part]) || part);
   return { ...finding, message: message.replace('%s', () => parts.join(', ')), nextStep };
 }

@@ -40,6 +40,7 @@ import dev.usher.environment.Supervision;
 import dev.usher.environment.trace.CallTracer;
 import dev.usher.grpc.CallAudit;
 import dev.usher.grpc.admission.Admission;
+import dev.usher.grpc.doctor.WorkFindings;
 import dev.usher.grpc.restore.RestoreGrpcService;
 import dev.usher.grpc.service.EdgeServices;
 import dev.usher.grpc.web.WebSettings;
@@ -281,6 +282,10 @@ public final class ApplicationActors implements AutoCloseable {
 
   ProviderConnection provider() {
     return provider;
+  }
+
+  WorkFindings work() {
+    return new WorkFindings(mail::problems, webhooks::problems, provider::requestProblem);
   }
 
   /** Puts off mail and the turns of waiting rooms while buyers wait. */

@@ -19,6 +19,7 @@ import dev.usher.grpc.doctor.FaultMail;
 import dev.usher.grpc.doctor.FaultWatch;
 import dev.usher.grpc.doctor.LoginFindings;
 import dev.usher.grpc.doctor.OwnFindings;
+import dev.usher.grpc.doctor.WorkFindings;
 import dev.usher.grpc.port.ClientPort;
 import dev.usher.grpc.service.EdgeServices;
 import dev.usher.journal.JournalSetup;
@@ -219,7 +220,7 @@ public final class Node {
             services.provider().check()::lastEventMs,
             environment);
     replication.setVitals(vitals);
-    var checkup = checkup(replication, tls);
+    var checkup = checkup(replication, tls, services.work());
     var probes = new SetupProbes(settings, services.provider(), outside);
     var logins =
         new LoginFindings(
@@ -289,7 +290,7 @@ public final class Node {
     }
   }
 
-  private Checkup checkup(ReplicatedGroups replication, NodeTls tls) {
+  private Checkup checkup(ReplicatedGroups replication, NodeTls tls, WorkFindings work) {
     return new Checkup(
         new OwnFindings(
             settings.self(),
@@ -302,6 +303,7 @@ public final class Node {
             Stream.concat(tls.nodes().stream(), tls.clients().stream()).distinct().toList(),
             HeapPressureGuard::usedPercent,
             environment),
+        work,
         replication.clusterControl()::status,
         replication.directory(),
         replication.seats(),

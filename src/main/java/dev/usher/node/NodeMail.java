@@ -14,6 +14,7 @@ import dev.usher.grpc.service.EdgeServices;
 import dev.usher.mail.AccountMails;
 import dev.usher.mail.outbox.JobMailer;
 import dev.usher.mail.outbox.MailPictures;
+import dev.usher.mail.outbox.MailProblems;
 import dev.usher.mail.outbox.MailProgress;
 import dev.usher.mail.outbox.OutboxSender;
 import dev.usher.mail.transport.MailDirectory;
@@ -110,6 +111,10 @@ final class NodeMail implements AutoCloseable {
     return sender.map(OutboxSender::problem).orElse("");
   }
 
+  MailProblems problems() {
+    return sender.map(OutboxSender::problems).orElse(MailProblems.NONE);
+  }
+
   void start(TurnReminders reminders, MeterRegistry metrics) {
     sender.ifPresent(outbox -> outbox.start(reminders));
     Gauge.builder("usher.mail.stopped", () -> problem().isEmpty() ? 0 : 1)
@@ -128,7 +133,7 @@ final class NodeMail implements AutoCloseable {
   }
 
   private int failedInLastHour() {
-    long sinceMs = environment.millis() - Duration.ofHours(1).toMillis();
+    long sinceMs = environment.millis() - MailProblems.FAILURE_WINDOW.toMillis();
     return sum(view -> view.mail().failureCountSince(sinceMs));
   }
 

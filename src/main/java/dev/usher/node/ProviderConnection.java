@@ -88,6 +88,11 @@ final class ProviderConnection {
         : Diagnosis.PROVIDER_TEST_MODE.of();
   }
 
+  /** See {@link StripeProvider#problem}. */
+  String requestProblem() {
+    return stripe.problem();
+  }
+
   Behavior<PaymentActor.Request> actor() {
     return PaymentActor.create(
         stripe, PaymentActor.Limits.ofRate(rates.perEndpoint()), budget, environment);

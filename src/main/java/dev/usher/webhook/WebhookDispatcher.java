@@ -31,12 +31,20 @@ import org.slf4j.LoggerFactory;
  * gives each {@link WebhookLane} that has some a thread, so a slow receiver delays nothing else.
  */
 public final class WebhookDispatcher implements AutoCloseable {
+  /** An endpoint is behind once a record has waited longer, as in the alert rules. */
+  public static final Duration MAX_DELAY = Duration.ofMinutes(30);
+
   static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private static final Logger log = LoggerFactory.getLogger(WebhookDispatcher.class);
   private static final Duration INTERVAL = Duration.ofMillis(500);
   private static final Duration MAX_CLOSE_WAIT = Duration.ofSeconds(2);
   private static final Duration SAMPLE_TIMEOUT = Duration.ofSeconds(1);
+
+  /** The ids of the endpoints that need attention now. They are the same on all nodes. */
+  public record WebhookProblems(List<String> behind, List<String> switchedOff) {
+    public static final WebhookProblems NONE = new WebhookProblems(List.of(), List.of());
+  }
 
   private record LaneId(String endpointId, int group) {}
 
@@ -175,27 +183,45 @@ public final class WebhookDispatcher implements AutoCloseable {
         directory.replica().readStale(AccountDirectoryView::webhookEndpoints), SAMPLE_TIMEOUT);
   }
 
+  /** Reads this node's replicas, and blocks. A dispatcher that was closed has no problems. */
+  public WebhookProblems problems() {
+    if (loop.isClosed()) {
+      return WebhookProblems.NONE;
+    }
+    var behind = new ArrayList<String>();
+    var switchedOff = new ArrayList<String>();
+    for (var endpoint :
+        await(directory.replica().readStale(AccountDirectoryView::webhookEndpoints))) {
+      if (endpoint.getSwitchedOff()) {
+        switchedOff.add(endpoint.getEndpointId());
+      } else if (delayMs(endpoint, TIMEOUT) > MAX_DELAY.toMillis()) {
+        behind.add(endpoint.getEndpointId());
+      }
+    }
+    return new WebhookProblems(behind, switchedOff);
+  }
+
   private double delaySeconds() {
-    long nowMs = environment.millis();
     return localEndpoints().stream()
         .filter(endpoint -> !endpoint.getSwitchedOff())
-        .flatMap(
-            endpoint ->
-                IntStream.range(0, seats.all().size())
-                    .mapToObj(number -> localProgress(endpoint, number)))
-        .mapToDouble(
-            progress -> Math.max(0, nowMs - progress.backlog().sinceMs().orElse(nowMs)) / 1000.0)
+        .mapToDouble(endpoint -> delayMs(endpoint, SAMPLE_TIMEOUT) / 1000.0)
         .max()
         .orElse(0);
   }
 
-  private WebhookProgress localProgress(WebhookState endpoint, int number) {
-    return environment.await(
-        seats
-            .all()
-            .get(number)
-            .readStale(view -> WebhookProgress.of(endpoint, seats, number, view)),
-        SAMPLE_TIMEOUT);
+  private long delayMs(WebhookState endpoint, Duration timeout) {
+    long nowMs = environment.millis();
+    return IntStream.range(0, seats.all().size())
+        .mapToObj(number -> environment.await(localProgress(endpoint, number), timeout))
+        .mapToLong(progress -> nowMs - progress.backlog().sinceMs().orElse(nowMs))
+        .reduce(0, Math::max);
+  }
+
+  private CompletionStage<WebhookProgress> localProgress(WebhookState endpoint, int number) {
+    return seats
+        .all()
+        .get(number)
+        .readStale(view -> WebhookProgress.of(endpoint, seats, number, view));
   }
 
   private void logWaiting(RuntimeException cause) {

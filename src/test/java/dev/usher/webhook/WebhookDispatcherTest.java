@@ -201,6 +201,7 @@ class WebhookDispatcherTest {
     for (int hours = 1; hours <= WebhookLane.MAX_FAILING.toHours(); hours++) {
       assertThat(metrics.get("usher.webhook.switched.off").gauge().value()).isZero();
       assertThat(metrics.get("usher.webhook.delay").gauge().value()).isEqualTo(3600 * (hours - 1));
+      assertThat(node.problems().behind()).hasSize(hours == 1 ? 0 : 1);
       books.advanceTime(Duration.ofHours(1));
       deliver(node);
     }
@@ -214,9 +215,11 @@ class WebhookDispatcherTest {
         .containsOnly(booking.getName());
     assertThat(status().getState()).isEqualTo(WebhookEndpoint.State.STATE_SWITCHED_OFF);
     assertThat(metrics.get("usher.webhook.switched.off").gauge().value()).isOne();
+    assertThat(node.problems().switchedOff()).hasSize(1);
 
     usher("resume CRM");
     deliver(node);
+    assertThat(node.problems()).isEqualTo(WebhookDispatcher.WebhookProblems.NONE);
     assertThat(receiver.messages()).hasSize(2);
     assertThat(status().getState()).isEqualTo(WebhookEndpoint.State.STATE_ACTIVE);
   }

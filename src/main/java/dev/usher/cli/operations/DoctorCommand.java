@@ -19,8 +19,8 @@ import picocli.CommandLine.Command;
       "",
       "Goes through address, certificate, payment provider, its webhook, mail, seller, legal texts,"
           + " the logins of staff, nodes, clocks, disk, backup, the nodes' certificates, heap,"
-          + " settlements and limits, and names the next step for each problem. Makes no payment"
-          + " and sends no mail.",
+          + " webhook endpoints, settlements and limits, and names the next step for each problem."
+          + " Makes no payment and sends no mail.",
       "",
       "Requires the role operator or organizer. Exit code 3: something failed."
     })

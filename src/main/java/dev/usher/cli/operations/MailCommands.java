@@ -64,6 +64,13 @@ public final class MailCommands {
               + quarantined
               + ". Remove the cause, then run usher mail release.");
     }
+    if (status.getDeferralsCount() > 0) {
+      lines.add("\nTo be tried again:");
+      status
+          .getDeferralsList()
+          .forEach(mail -> lines.add("  " + mail.getBooking() + "  " + mail.getStatus()));
+      lines.add("→ If an address is wrong, correct it, then: usher mail resend BOOKING");
+    }
     if (status.getFailuresCount() > 0) {
       lines.add("\nNot delivered, newest first:");
       for (var failure : status.getFailuresList()) {

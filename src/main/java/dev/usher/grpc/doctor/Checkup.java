@@ -26,6 +26,7 @@ import java.util.function.Supplier;
  */
 public record Checkup(
     OwnFindings own,
+    WorkFindings work,
     Supplier<CompletionStage<List<NodeReport>>> nodes,
     Replica<AccountDirectoryView> directory,
     List<Replica<SeatGroupView>> seats,
@@ -47,6 +48,8 @@ public record Checkup(
         problems.add(closed);
       }
     } else {
+      problems.addAll(work.ofNode(own.node()));
+      problems.addAll(work.ofCluster());
       reports.stream()
           .filter(other -> other.status().isPresent() && !other.node().equals(own.node()))
           .forEach(other -> problems.addAll(findings(stored(other.node().value()))));

@@ -73,6 +73,10 @@ public enum Diagnosis {
       STATUS_FAILED,
       "The provider does not answer.",
       "Check usher.payment.base-url and the firewall."),
+  PROVIDER_FAILING(
+      STATUS_WARNING,
+      "Over 5 %% of the requests to the provider fail. Last HTTP status on %s.",
+      "Run: usher payment check (docs/runbook.md)."),
   WEBHOOK_OK(STATUS_OK, "The provider's last valid event arrived %s ago.", ""),
   WEBHOOK_UNSEEN(
       STATUS_WARNING,
@@ -84,6 +88,37 @@ public enum Diagnosis {
       STATUS_FAILED,
       "No mail can be sent: %s.",
       "Check the relay and usher.mail.smtp, then run: usher mail test ADDRESS"),
+  MAIL_STOPPED(
+      STATUS_FAILED,
+      "Mail to buyers has stopped on %s.",
+      "Check the relay's quota, and that it sends to any address (docs/runbook.md). The mail waits"
+          + " meanwhile."),
+  MAIL_REFUSED(
+      STATUS_WARNING,
+      "The relay has refused a buyer's mail, and accepted none in the half hour since. Its answer"
+          + " to %s.",
+      "Run: usher mail status. If that booking's address is right, check the relay's quota and"
+          + " account."),
+  MAIL_DELAYED(
+      STATUS_WARNING,
+      "Mail is over half an hour behind, or over 100 mails are set aside.",
+      "Run: usher mail status (docs/runbook.md)."),
+  MAIL_FAILING(
+      STATUS_WARNING,
+      "Bookings with a mail that was given up in the last hour: %s.",
+      "Run: usher mail status (docs/runbook.md)."),
+  MAIL_QUARANTINED(
+      STATUS_WARNING,
+      "Mails that are not tried again, since nodes died while sending them: %s.",
+      "Remove the cause (docs/runbook.md), then run: usher mail release"),
+  INTEGRATIONS_BEHIND(
+      STATUS_WARNING,
+      "Webhook endpoints that are over half an hour behind: %s.",
+      "Run: usher webhook list (docs/runbook.md)."),
+  INTEGRATIONS_OFF(
+      STATUS_WARNING,
+      "Webhook endpoints that were switched off after three days of failures: %s.",
+      "Delete the endpoint, or repair its receiver and run: usher webhook resume ENDPOINT"),
   SELLER_OK(STATUS_OK, "Receipts name the seller: %s", ""),
   SELLER_INCOMPLETE(
       STATUS_FAILED, "Receipts lack: %s.", "Complete the office's Settings before the first sale."),
@@ -178,7 +213,11 @@ public enum Diagnosis {
       STATUS_WARNING,
       "Over 60 %% of the heap is in use on %s. At 75 %% a node refuses new data.",
       "Raise -Xmx in /etc/usher/jvm.options, and restart the node (docs/runbook.md)."),
-  SETTLEMENTS_OK(STATUS_OK, "No capture, void or refund has waited for an hour.", ""),
+  SETTLEMENTS_OK(STATUS_OK, "No capture, void or refund is late.", ""),
+  SETTLEMENTS_LATE(
+      STATUS_WARNING,
+      "Not made at the provider for over two minutes: %s.",
+      "Usher keeps trying. Run: usher settlement list (docs/runbook.md)."),
   SETTLEMENTS_STUCK(
       STATUS_WARNING,
       "Not made at the provider for over an hour: %s.",
@@ -208,6 +247,14 @@ public enum Diagnosis {
           BACKUP_COPY_SAME_DISK,
           TLS_EXPIRES,
           HEAP_HIGH,
+          PROVIDER_FAILING,
+          MAIL_REFUSED,
+          MAIL_DELAYED,
+          MAIL_FAILING,
+          MAIL_QUARANTINED,
+          INTEGRATIONS_BEHIND,
+          INTEGRATIONS_OFF,
+          SETTLEMENTS_LATE,
           SETTLEMENTS_STUCK,
           LIMITS_NEAR ->
           true;

@@ -23,10 +23,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the doctor's checks once a minute. Each node reports its {@link OwnFindings} to the system
- * group. That group's leader checks the cluster, records the faults there, mails their changes and
- * sends the heartbeat. A mail is repeated only if the leader dies before it has recorded it. While
- * nothing changes, and while the cluster is closed, nothing is written.
+ * Runs the doctor's checks once a minute. Each node reports its {@link OwnFindings} and {@link
+ * WorkFindings} to the system group. That group's leader checks the cluster, records the faults
+ * there, mails their changes and sends the heartbeat. A mail is repeated only if the leader dies
+ * before it has recorded it. While nothing changes, and while the cluster is closed, nothing is
+ * written.
  */
 public final class FaultWatch implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(FaultWatch.class);
@@ -113,7 +114,9 @@ public final class FaultWatch implements AutoCloseable {
   private void report() {
     var node = checkup.own().node().value();
     var problems =
-        checkup.own().problems().stream()
+        Stream.concat(
+                checkup.own().problems().stream(),
+                checkup.work().ofNode(checkup.own().node()).stream())
             .map(problem -> Faults.record(problem.getCode(), problem.getDetail()))
             .toList();
     if (!problems.equals(checkup.stored(node))) {

@@ -35,6 +35,8 @@ final class Faults {
   private static final Set<String> LISTS =
       Set.of(
           Diagnosis.NODES_DOWN.name(),
+          Diagnosis.INTEGRATIONS_BEHIND.name(),
+          Diagnosis.INTEGRATIONS_OFF.name(),
           Diagnosis.SETTLEMENTS_STUCK.name(),
           Diagnosis.LIMITS_NEAR.name());
 

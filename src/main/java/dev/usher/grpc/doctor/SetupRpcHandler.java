@@ -45,10 +45,17 @@ public final class SetupRpcHandler {
     var house = call.readDirectory(view -> view.house().current());
     var probed = probes.run(house.getShopUri());
     var findings = new ArrayList<>(List.of(seller(house), texts(house)));
-    findings.addAll(checkup.run());
-    findings.addAll(await(probed));
+    var checked = checkup.run();
+    findings.addAll(checked);
+    await(probed).stream().filter(probe -> !isContradicted(probe, checked)).forEach(findings::add);
     findings.sort(Diagnosis.ORDER);
     return CheckSetupResponse.newBuilder().addAllFindings(findings).build();
+  }
+
+  /** A server that passes its probe may still refuse the real work. */
+  private static boolean isContradicted(SetupFinding probe, List<SetupFinding> checked) {
+    return probe.getStatus() == SetupFinding.Status.STATUS_OK
+        && checked.stream().anyMatch(work -> work.getSubject().equals(probe.getSubject()));
   }
 
   private static SetupFinding seller(HouseRecord house) {

@@ -15,11 +15,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.LongSupplier;
 
 /** Judges the replicated state: its log time, settlements that are stuck, and full tables. */
 final class StateFindings {
+  /** A settlement is late after this time, as in the alert rules. */
+  static final Duration MAX_SETTLEMENT_DELAY = Duration.ofMinutes(2);
+
   private static final Duration MAX_SETTLEMENT_AGE = Duration.ofHours(1);
   private static final int NEAR_PERCENT = 80;
 
@@ -74,18 +76,23 @@ final class StateFindings {
   }
 
   static SetupFinding settlements(List<Map<SettlementKind, SettlementBacklog>> groups, long nowMs) {
-    var stuck = new TreeSet<String>();
-    for (var group : groups) {
-      group.forEach(
-          (kind, backlog) -> {
-            if (nowMs - backlog.oldestSinceMs() > MAX_SETTLEMENT_AGE.toMillis()) {
-              stuck.add(kind.name().toLowerCase(Locale.ROOT));
-            }
-          });
+    var stuck = kindsDueBefore(nowMs - MAX_SETTLEMENT_AGE.toMillis(), groups);
+    if (!stuck.isEmpty()) {
+      return Diagnosis.SETTLEMENTS_STUCK.of(stuck);
     }
-    return stuck.isEmpty()
-        ? Diagnosis.SETTLEMENTS_OK.of()
-        : Diagnosis.SETTLEMENTS_STUCK.of(List.copyOf(stuck));
+    var late = kindsDueBefore(nowMs - MAX_SETTLEMENT_DELAY.toMillis(), groups);
+    return late.isEmpty() ? Diagnosis.SETTLEMENTS_OK.of() : Diagnosis.SETTLEMENTS_LATE.of(late);
+  }
+
+  private static List<String> kindsDueBefore(
+      long timeMs, List<Map<SettlementKind, SettlementBacklog>> groups) {
+    return groups.stream()
+        .flatMap(group -> group.entrySet().stream())
+        .filter(backlog -> backlog.getValue().oldestSinceMs() < timeMs)
+        .map(backlog -> backlog.getKey().name().toLowerCase(Locale.ROOT))
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   /**

@@ -34,6 +34,7 @@ import dev.usher.seats.proto.ReleaseMail;
 import dev.usher.seats.proto.RetryFailedMail;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SkipMail;
+import dev.usher.seats.proto.WaitingMail;
 import dev.usher.text.EmailAddresses;
 import dev.usher.text.InvalidTextException;
 import dev.usher.ticket.BookingNumber;
@@ -44,6 +45,9 @@ import java.util.function.Supplier;
 /** MailService: the operator's calls are here, those of the box office in {@link HolderMails}. */
 public final class MailGrpcService {
   private static final int MAX_FAILURES = 100;
+
+  /** By this time every waiting mail is due, except the quarantined ones. */
+  private static final long EVER_MS = Long.MAX_VALUE - 1;
 
   /**
    * This node's part in mail.
@@ -157,6 +161,14 @@ public final class MailGrpcService {
             .setProblem(local.problem().get())
             .addAllFailures(
                 failures.stream().limit(MAX_FAILURES).map(MailGrpcService::failure).toList());
+    call
+        .readAll(
+            view -> view.mail().due(EVER_MS, MAX_FAILURES),
+            Comparator.comparingLong(WaitingMail::getNextTryMillis))
+        .stream()
+        .filter(mail -> mail.getTries() > 0)
+        .limit(MAX_FAILURES)
+        .forEach(mail -> status.addDeferrals(undelivered(mail.getJob(), mail.getStatus())));
     for (int i = 0; i < groups.size(); i++) {
       status.addGroups(status(groups.get(i), await(progress).get(i)));
     }
@@ -164,7 +176,12 @@ public final class MailGrpcService {
   }
 
   private static UndeliveredMail failure(FailedMail mail) {
-    var job = mail.getJob();
+    return undelivered(mail.getJob(), mail.getStatus())
+        .setFailTime(Timestamps.fromMillis(mail.getTimeMillis()))
+        .build();
+  }
+
+  private static UndeliveredMail.Builder undelivered(MailJob job, String status) {
     var failure = UndeliveredMail.newBuilder();
     if (job.getForWish()) {
       failure.setBooking(ResourceNames.wish(job.getEventId(), job.getBookingId()));
@@ -175,10 +192,7 @@ public final class MailGrpcService {
           .setBooking(ResourceNames.booking(job.getEventId(), job.getBookingId()))
           .setBookingNumber(BookingNumber.of(job.getEventId(), job.getBookingId()));
     }
-    return failure
-        .setStatus(mail.getStatus())
-        .setFailTime(Timestamps.fromMillis(mail.getTimeMillis()))
-        .build();
+    return failure.setStatus(status);
   }
 
   private static GroupMailStatus status(Replica<SeatGroupView> group, MailProgress progress) {

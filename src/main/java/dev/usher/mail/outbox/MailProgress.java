@@ -50,4 +50,9 @@ public record MailProgress(
         nowMs
             - LongStream.concat(backlogSinceMs.stream(), walkSinceMs.stream()).min().orElse(nowMs));
   }
+
+  boolean isDelayed(long nowMs) {
+    return delayMs(nowMs) > MailProblems.MAX_DELAY.toMillis()
+        || waiting > MailProblems.MAX_SET_ASIDE;
+  }
 }

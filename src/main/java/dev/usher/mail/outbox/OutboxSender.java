@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -74,6 +75,7 @@ public final class OutboxSender implements AutoCloseable {
   private final RushPause rush;
   private volatile BooleanSupplier isRush = () -> false;
   private volatile String problem = "";
+  private volatile String refusal = "";
 
   /** Whether this turn had a full batch of a backlog, so that the next needs its connections. */
   private boolean isBehind;
@@ -121,6 +123,28 @@ public final class OutboxSender implements AutoCloseable {
     return problem;
   }
 
+  /** Reads this node's replicas, and blocks. A sender that was closed has no problems. */
+  public MailProblems problems() {
+    if (loop.isClosed()) {
+      return MailProblems.NONE;
+    }
+    long nowMs = environment.millis();
+    long sinceMs = nowMs - MailProblems.FAILURE_WINDOW.toMillis();
+    var progress = readEach(MailProgress::of);
+    return new MailProblems(
+        problem,
+        progress.stream().anyMatch(group -> group.waiting() > group.quarantined()) ? refusal : "",
+        progress.stream().anyMatch(group -> group.isDelayed(nowMs)),
+        readEach(view -> view.mail().failureCountSince(sinceMs)).stream().reduce(0, Integer::sum),
+        progress.stream().mapToInt(MailProgress::quarantined).sum());
+  }
+
+  private <R> List<R> readEach(Function<SeatGroupView, R> query) {
+    return seats.all().stream()
+        .map(group -> environment.await(group.readStale(query), JobMailer.TIMEOUT))
+        .toList();
+  }
+
   /** Returns the pause before the next turn. */
   private Duration work(TurnReminders reminders) {
     restedAtCpuNanos = cpuNanos();
@@ -156,6 +180,7 @@ public final class OutboxSender implements AutoCloseable {
     if (!isBehind || !relay.takesSeveral()) {
       relay.close();
     }
+    refusal = pause.lastingRefusal();
     report(outage.isEmpty() ? pause.problem() : outage);
     return hasWorked;
   }

@@ -84,7 +84,9 @@ final class RelayConnections {
   private Optional<Delivery> sendBesideOthers(Lane lane, Mail mail) {
     try {
       var delivery = lane.send(mail);
-      if (delivery.verdict() == Verdict.LIMITED || delivery.verdict() == Verdict.UNEXPLAINED) {
+      if (delivery.verdict() == Verdict.LIMITED
+          || delivery.verdict() == Verdict.UNEXPLAINED
+          || delivery.verdict() == Verdict.PROBABLY_REFUSED) {
         beCautious(delivery.status());
       }
       return Optional.of(delivery);

@@ -31,6 +31,8 @@ public interface MailTransport {
     LIMITED,
     /** Not accepted, and only the answers to other mails can show whether this one is the cause. */
     UNEXPLAINED,
+    /** A 5xx at RCPT without a cause. It is final once the relay is known to accept other mail. */
+    PROBABLY_REFUSED,
     /** The address takes no mail. */
     REFUSED
   }

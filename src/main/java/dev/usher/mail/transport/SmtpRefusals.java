@@ -5,28 +5,31 @@ import dev.usher.mail.transport.MailTransport.Verdict;
 import java.util.regex.Pattern;
 
 /**
- * Reads why a relay has not taken a mail, by its enhanced status (RFC 3463) and its words. Relays
- * use the same reply codes for an unknown recipient and for a quota.
+ * Reads why a relay has not taken a mail, by its reply code (RFC 5321, 4.2.1) and enhanced status
+ * (RFC 3463). Relays use the same reply codes for an unknown recipient and for a quota, so some
+ * verdicts leave the decision to the outbox, which sees the answers to other mails.
  */
 final class SmtpRefusals {
   private static final Pattern ENHANCED = Pattern.compile("^\\d{3}[ -]#?([45](\\.\\d{1,3}){2})");
   private static final Pattern ADDRESS = Pattern.compile("\\S*@\\S*");
 
-  /** X.1.7 and X.1.8 are about the sender. */
-  private static final Pattern OF_RECIPIENT = Pattern.compile(".\\.(1\\.([0-6]|10)|2\\.1)");
+  /** The reply code for a missing login (RFC 4954, 6). */
+  private static final int LOGIN_REQUIRED = 530;
+
+  /** X.1.0 is left out, because it does not say which address is wrong. */
+  private static final Pattern OF_RECIPIENT = Pattern.compile(".\\.(1\\.([1-6]|10)|2\\.1)");
+
+  /** The sender's address is refused, or the mail system is congested. */
+  private static final Pattern OF_ACCOUNT = Pattern.compile(".\\.(1\\.[78]|4\\.5)");
 
   private static final Pattern FULL_MAILBOX = Pattern.compile(".\\.2\\.2");
   private static final Pattern OF_CONTENT = Pattern.compile(".\\.(2\\.3|3\\.4|6\\.\\d+)");
-  private static final Pattern ACCOUNT_WORDS =
-      Pattern.compile(
-          "(?i)quota|throttl|\\b(limit|too many|authenticat|sender|client host|relaying|relay"
-              + " access)");
 
-  /** For servers that give no enhanced status. */
-  private static final Pattern UNKNOWN_RECIPIENT_WORDS =
-      Pattern.compile(
-          "(?i)(no such|unknown|invalid|unroute?able) (user|mailbox|recipient|address)"
-              + "|(user|mailbox|recipient) (unknown|not found|does not exist)");
+  /**
+   * SMTP has no code for a sender's quota. These words count only after the relay has accepted the
+   * recipient, and can only make mail wait.
+   */
+  private static final Pattern QUOTA = Pattern.compile("(?i)quota|throttl|\\blimit");
 
   private SmtpRefusals() {}
 
@@ -47,17 +50,16 @@ final class SmtpRefusals {
         || (isToRecipient && FULL_MAILBOX.matcher(enhanced).matches())) {
       return Verdict.DEFERRED;
     }
-    if (ACCOUNT_WORDS.matcher(text).find()) {
+    if (code == LOGIN_REQUIRED || OF_ACCOUNT.matcher(enhanced).matches()) {
       return Verdict.LIMITED;
     }
-    boolean namesRecipient =
-        enhanced.isEmpty()
-            ? UNKNOWN_RECIPIENT_WORDS.matcher(text).find()
-            : OF_RECIPIENT.matcher(enhanced).matches();
-    if (isToRecipient && namesRecipient) {
+    if (!isToRecipient) {
+      return QUOTA.matcher(text).find() ? Verdict.LIMITED : Verdict.UNEXPLAINED;
+    }
+    if (OF_RECIPIENT.matcher(enhanced).matches()) {
       return code >= 500 ? Verdict.REFUSED : Verdict.DEFERRED;
     }
-    return Verdict.UNEXPLAINED;
+    return code >= 500 ? Verdict.PROBABLY_REFUSED : Verdict.UNEXPLAINED;
   }
 
   static String withoutAddresses(String text) {

@@ -78,6 +78,7 @@ final class StripeHttpClient implements AutoCloseable {
   private final RequestBudget budget;
   private final Environment environment;
   private final StripeTransport transport;
+  private final RecentRequests recent = new RecentRequests();
   private long nextReadLogNanos;
 
   StripeHttpClient(
@@ -293,6 +294,11 @@ final class StripeHttpClient implements AutoCloseable {
    */
   private void record(Request request, String status, Timer.Sample started) {
     started.stop(timers.computeIfAbsent(new Series(resource(request), status), this::timer));
+    recent.add(status, environment.monotonicMillis());
+  }
+
+  String problem() {
+    return recent.problem(environment.monotonicMillis());
   }
 
   private Timer timer(Series series) {

@@ -141,6 +141,11 @@ public final class StripeProvider implements PaymentProvider, AutoCloseable {
         new StripeAuthorizations(http, queries, settings.returnUrl(), environment);
   }
 
+  /** See {@link RecentRequests#problem}. */
+  public String problem() {
+    return http.problem();
+  }
+
   StripeHttpClient http() {
     return http;
   }

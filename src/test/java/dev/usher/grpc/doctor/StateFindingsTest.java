@@ -17,14 +17,15 @@ import org.junit.jupiter.api.Test;
 
 class StateFindingsTest {
   @Test
-  void aSettlementIsStuckAfterAnHour() {
+  void aSettlementIsLateAfterTwoMinutesAndStuckAfterAnHour() {
     var groups =
         List.of(
             Map.of(SettlementKind.REFUND, new SettlementBacklog(2, 0)),
             Map.of(SettlementKind.CAPTURE, new SettlementBacklog(1, 1)));
 
+    assertThat(StateFindings.settlements(groups, 120_000)).isEqualTo(Diagnosis.SETTLEMENTS_OK.of());
     assertThat(StateFindings.settlements(groups, 3_600_000))
-        .isEqualTo(Diagnosis.SETTLEMENTS_OK.of());
+        .isEqualTo(Diagnosis.SETTLEMENTS_LATE.of("capture, refund"));
     assertThat(StateFindings.settlements(groups, 3_600_001))
         .isEqualTo(Diagnosis.SETTLEMENTS_STUCK.of("refund"));
   }

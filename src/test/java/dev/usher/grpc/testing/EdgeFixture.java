@@ -39,6 +39,7 @@ import dev.usher.grpc.booking.SeatWatch;
 import dev.usher.grpc.booking.TicketCodeService;
 import dev.usher.grpc.doctor.Checkup;
 import dev.usher.grpc.doctor.OwnFindings;
+import dev.usher.grpc.doctor.WorkFindings;
 import dev.usher.grpc.limit.LimitSettings;
 import dev.usher.grpc.mail.MailGrpcService;
 import dev.usher.grpc.port.ClientPort;
@@ -47,6 +48,7 @@ import dev.usher.grpc.service.EdgeServices;
 import dev.usher.grpc.web.WebSettings;
 import dev.usher.mail.AccountMails;
 import dev.usher.mail.TestInbox;
+import dev.usher.mail.outbox.MailProblems;
 import dev.usher.payment.DeclineLimiter;
 import dev.usher.payment.HouseWays;
 import dev.usher.payment.PaymentActor;
@@ -80,6 +82,7 @@ import dev.usher.seats.storage.ScratchFile;
 import dev.usher.ticket.WayToPay;
 import dev.usher.upload.Uploads;
 import dev.usher.webhook.AddressRule;
+import dev.usher.webhook.WebhookDispatcher.WebhookProblems;
 import dev.usher.webhook.WebhookPoster;
 import io.grpc.Status;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -372,6 +375,7 @@ public final class EdgeFixture implements AutoCloseable {
                         List.of(),
                         () -> 0,
                         environment),
+                    new WorkFindings(() -> MailProblems.NONE, () -> WebhookProblems.NONE, () -> ""),
                     cluster::status,
                     directory.replica(),
                     theSeats.all(),

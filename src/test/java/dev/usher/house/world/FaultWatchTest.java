@@ -8,10 +8,12 @@ import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.environment.Waiting;
 import dev.usher.grpc.doctor.Diagnosis;
+import dev.usher.mail.outbox.MailProblems;
 import dev.usher.mail.transport.Mail;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.NodeId;
 import dev.usher.replica.Replica;
+import dev.usher.webhook.WebhookDispatcher.WebhookProblems;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -185,6 +187,46 @@ class FaultWatchTest {
 
           assertThat(doctor.mails()).containsExactly("Fault: Memory", "Fault: Nodes");
           assertThat(doctor.relay.accepted().getLast().text()).contains("Memory: not mended yet");
+        });
+  }
+
+  @Test
+  void mailThatHasStoppedOnAFollowerStopsTheHeartbeatAlthoughTheProbePasses() {
+    doctor.probed = List.of(Diagnosis.MAIL_OK.of("the relay"));
+    play(
+        () -> {
+          doctor.mailProblems.put(follower(), new MailProblems("554", "", false, 0, 0));
+          pass(1);
+          int heartbeats = doctor.heartbeats;
+          pass(4);
+          assertThat(doctor.heartbeats).isEqualTo(heartbeats);
+          assertThat(doctor.relay.accepted().getFirst().text()).contains(follower() + ": 554");
+
+          doctor.mailProblems.clear();
+          pass(5);
+          assertThat(doctor.mails()).containsExactly("Fault: Email", "Mended: Email");
+          assertThat(doctor.heartbeats).isGreaterThan(heartbeats);
+        });
+  }
+
+  @Test
+  void theWorkersOtherProblemsAreMailedAndTheHeartbeatGoesOn() {
+    play(
+        () -> {
+          doctor.mailProblems.put(leader(), new MailProblems("", "", false, 4, 0));
+          pass(4);
+          assertThat(doctor.mails()).as("a few mistyped addresses").isEmpty();
+
+          doctor.mailProblems.put(leader(), new MailProblems("", "550", true, 5, 1));
+          doctor.webhookProblems = new WebhookProblems(List.of("crm"), List.of("books"));
+          doctor.providerProblem = "503";
+          pass(4);
+
+          assertThat(doctor.mails())
+              .containsExactly("Fault: Payment provider, Email, Integrations");
+          assertThat(gauge(follower(), "mail")).isEqualTo(4);
+          assertThat(gauge(follower(), "integrations")).isEqualTo(2);
+          assertThat(doctor.heartbeats).isEqualTo(9);
         });
   }
 

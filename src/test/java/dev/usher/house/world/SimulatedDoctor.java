@@ -8,13 +8,16 @@ import dev.usher.grpc.doctor.Checkup;
 import dev.usher.grpc.doctor.FaultMail;
 import dev.usher.grpc.doctor.FaultWatch;
 import dev.usher.grpc.doctor.OwnFindings;
+import dev.usher.grpc.doctor.WorkFindings;
 import dev.usher.mail.AccountMails;
+import dev.usher.mail.outbox.MailProblems;
 import dev.usher.mail.transport.Mail;
 import dev.usher.raft.NodeId;
 import dev.usher.replica.NodeStatus;
 import dev.usher.replica.Replica;
 import dev.usher.replica.cluster.ClusterControl.NodeReport;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.webhook.WebhookDispatcher.WebhookProblems;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.nio.file.Path;
@@ -33,6 +36,9 @@ final class SimulatedDoctor {
   final SimulatedRelay relay;
   final Map<String, MeterRegistry> metrics = new HashMap<>();
   final Map<String, Integer> heapPercents = new HashMap<>();
+  final Map<String, MailProblems> mailProblems = new HashMap<>();
+  WebhookProblems webhookProblems = WebhookProblems.NONE;
+  String providerProblem = "";
   List<SetupFinding> probed = List.of();
   boolean isClosed;
   boolean isWatched = true;
@@ -72,6 +78,10 @@ final class SimulatedDoctor {
     new FaultWatch(
             new Checkup(
                 own,
+                new WorkFindings(
+                    () -> mailProblems.getOrDefault(name, MailProblems.NONE),
+                    () -> webhookProblems,
+                    () -> providerProblem),
                 () ->
                     CompletableFuture.completedStage(
                         nodes.values().stream().map(this::status).toList()),

@@ -78,6 +78,8 @@ class CrashGuardTest {
 
     assertThat(inbox.to(TO_ALICE)).hasSize(2);
     assertThat(box.status().getGroupsList()).map(GroupMailStatus::getQuarantinedCount).contains(1);
+    assertThat(survivor.problems().quarantined()).isOne();
+    assertThat(box.status().getDeferralsList()).isEmpty();
     assertThat(box.status().getFailuresList())
         .singleElement()
         .matches(failure -> failure.getBooking().equals(OutboxFixture.name(3)))

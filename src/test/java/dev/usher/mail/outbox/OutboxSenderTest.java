@@ -85,7 +85,9 @@ class OutboxSenderTest {
     assertThat(box.progress().backlog()).isEqualTo(2);
     assertThat(box.progress().delayMs(box.group.time())).isEqualTo(2_000);
 
+    assertThat(sender.problems().isDelayed()).isFalse();
     box.group.advanceTime(Duration.ofDays(10));
+    assertThat(sender.problems().isDelayed()).isTrue();
     server.start();
     drain(sender);
 
@@ -415,7 +417,7 @@ class OutboxSenderTest {
   void aQuotaPausesTheOutboxAndDropsNothingHoweverLongItLasts() {
     var sender = box.sender(proxy.relay());
     drain(sender);
-    proxy.refuse(TO_ALICE, "554 5.7.1 Recipient address rejected: daily quota used up");
+    proxy.refuse(TO_ALICE, "550 5.4.5 daily quota used up");
     IntStream.rangeClosed(3, 5).forEach(seat -> box.sell(ALICE, seat));
 
     sender.takeTurn();
@@ -424,7 +426,7 @@ class OutboxSenderTest {
       box.group.advanceTime(Duration.ofDays(4));
       drain(sender);
     }
-    assertThat(sender.problem()).contains("554 5.7.1", "quota");
+    assertThat(sender.problem()).contains("550 5.4.5", "quota");
     assertThat(box.status().getFailuresList()).isEmpty();
 
     proxy.answers.clear();
@@ -461,5 +463,55 @@ class OutboxSenderTest {
 
     assertThat(sender.spacing()).hasSeconds(5);
     assertThat(server.messages()).hasSize(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "550 Kontingent verbraucht",
+        "554 5.7.1 Recipient address rejected: daily quota used up"
+      })
+  void aRelayThatRefusesEverybodyForDaysStopsMailAndLosesNone(String answer) {
+    var sender = withBacklog(proxy.relay(), 4);
+    IntStream.rangeClosed(1, 4).forEach(n -> proxy.refuse("buyer-" + n + "@example.org", answer));
+    for (int i = 0; i < 3; i++) {
+      drain(sender);
+      assertThat(sender.problems().stop()).contains("refuses all mail");
+      box.group.advanceTime(Duration.ofDays(4));
+    }
+
+    proxy.answers.clear();
+    drain(sender);
+
+    assertEachBuyerHasOneMail(4);
+    assertThat(sender.problems()).isEqualTo(MailProblems.NONE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"550 invalid DNS MX or A/AAAA resource record", "550 5.7.1 relaying denied"})
+  void aMistypedDomainNamesItsBookingStopsNothingAndFailsOnceAnotherMailIsAccepted(String answer) {
+    var sender = box.sender(proxy.relay());
+    proxy.refuse(TO_ALICE, answer);
+    box.sell(ALICE, 1);
+    drain(sender);
+    assertThat(sender.problems()).isEqualTo(MailProblems.NONE);
+    assertThat(box.status().getDeferralsList())
+        .extracting(UndeliveredMail::getBooking)
+        .containsExactly(OutboxFixture.name(1));
+
+    box.group.advanceTime(Duration.ofMinutes(31));
+    drain(sender);
+    assertThat(sender.problems().stop()).isEmpty();
+    assertThat(sender.problems().refusal()).startsWith("550");
+
+    box.sell(BOB, 3);
+    box.group.advanceTime(Duration.ofMinutes(2));
+    drain(sender);
+    assertThat(box.status().getDeferralsList()).isEmpty();
+    assertThat(box.status().getFailuresList())
+        .extracting(UndeliveredMail::getBooking)
+        .containsExactly(OutboxFixture.name(1));
+    assertThat(sender.problems()).isEqualTo(new MailProblems("", "", false, 1, 0));
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.mail.transport.MailTransport.Delivery;
 import dev.usher.mail.transport.MailTransport.Verdict;
+import dev.usher.seats.proto.MailOutcome.Result;
 import java.time.Instant;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -43,5 +44,48 @@ class RelayPauseTest {
     now = now.plusSeconds(300);
 
     assertThat(pause.problem()).isEmpty();
+  }
+
+  private Result refuseAtRcpt(String address) {
+    return pause.resultOf(address, new Delivery(Verdict.PROBABLY_REFUSED, "554"));
+  }
+
+  @Test
+  void aRefusalIsFinalOnlyWhenItIsRepeatedAfterAnAcceptedMail() {
+    pause.resultOf("before", Delivery.ACCEPTED);
+    for (int i = 0; i < 5; i++) {
+      assertThat(refuseAtRcpt("typo")).isEqualTo(Result.RESULT_DEFERRED);
+    }
+    pause.resultOf("after", Delivery.ACCEPTED);
+
+    assertThat(refuseAtRcpt("typo")).isEqualTo(Result.RESULT_FAILED);
+  }
+
+  @Test
+  void aRollingQuotaMakesNoRefusalFinalAndPausesAgain() {
+    refuse(Verdict.PROBABLY_REFUSED, "a", "b", "c", "d");
+    pause.resultOf("lucky", Delivery.ACCEPTED);
+    assertThat(refuseAtRcpt("a")).isEqualTo(Result.RESULT_DEFERRED);
+
+    pause.resultOf("a", Delivery.ACCEPTED);
+    refuse(Verdict.PROBABLY_REFUSED, "b", "c");
+    assertThat(refuseAtRcpt("d")).isEqualTo(Result.RESULT_POSTPONED);
+  }
+
+  @Test
+  void anAnswerThatAGoodAddressHasGotTooIsNotFinal() {
+    refuse(Verdict.PROBABLY_REFUSED, "a", "b");
+    pause.resultOf("a", Delivery.ACCEPTED);
+
+    assertThat(refuseAtRcpt("b")).isEqualTo(Result.RESULT_DEFERRED);
+  }
+
+  @Test
+  void aRefusalIsNotFinalWhileNewRecipientsAreRefusedToo() {
+    refuseAtRcpt("a");
+    pause.resultOf("b", Delivery.ACCEPTED);
+    refuseAtRcpt("c");
+
+    assertThat(refuseAtRcpt("a")).isEqualTo(Result.RESULT_DEFERRED);
   }
 }

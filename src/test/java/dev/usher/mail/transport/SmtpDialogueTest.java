@@ -79,14 +79,17 @@ class SmtpDialogueTest {
           550 5.1.1 <quota@example.org>: not in relay recipient table | REFUSED
           550 5.2.1 disabled | REFUSED
           556 5.1.10 null MX | REFUSED
-          550 Unknown user | REFUSED
+          550 Unknown user | PROBABLY_REFUSED
+          550 invalid DNS MX or A/AAAA resource record | PROBABLY_REFUSED
           450 4.1.2 domain not found | DEFERRED
           552 5.2.2 over quota | DEFERRED
-          554 5.7.1 Recipient address rejected: quota | LIMITED
-          550 5.1.0 sender rejected | LIMITED
+          554 5.7.1 Recipient address rejected: quota | PROBABLY_REFUSED
+          550 5.1.0 sender rejected | PROBABLY_REFUSED
           530 5.7.0 Authentication required | LIMITED
-          550 5.1.8 access denied | UNEXPLAINED
-          550 Tageskontingent verbraucht | UNEXPLAINED
+          550 5.1.8 access denied | LIMITED
+          550 Tageskontingent verbraucht | PROBABLY_REFUSED
+          550 5.4.5 Tageskontingent verbraucht | LIMITED
+          451 unknown user | UNEXPLAINED
           (30 seconds) | UNEXPLAINED
           """)
   void onlyARefusalOfTheRecipientIsFinal(String answer, Verdict verdict) throws Exception {
