@@ -44,6 +44,10 @@ public final class RefusingProxy implements AutoCloseable {
     answers.put("RCPT TO:<" + address + ">", answer);
   }
 
+  public int port() {
+    return listener.getLocalPort();
+  }
+
   public SmtpRelay relay() {
     var host = listener.getInetAddress().getHostAddress();
     return new SmtpRelay(

@@ -160,7 +160,11 @@ class PaymentSettingsTest {
   void theShippedSettingsTakeCardsOnceThePublishableKeyIsEntered(String kind) throws IOException {
     var shipped = Files.readString(Path.of("dist", kind, "node.conf"));
     var host = "\nHOSTNAME = " + (kind.equals("deb") ? "node-1" : "usher-0") + "\n";
-    var edited = shipped.replace("publishable-key = \"\"", "publishable-key = \"pk_live_1\"");
+    var edited =
+        shipped
+            .replace("publishable-key = \"\"", "publishable-key = \"pk_live_1\"")
+            .replace("/run/secrets/usher/smtp-password", "\"" + secret + "\"")
+            .replace("/run/secrets/usher/sheet.txt", "\"\"");
     var node =
         NodeSettings.load(
             Files.writeString(dir.resolve("node.conf"), edited + host + secretFiles()));
