@@ -18,8 +18,12 @@ const FIELDS = {
 /** @type {Record<string, [message: string, nextStep?: string]>} */
 const FINDINGS = {
   SALES_CLOSED: [
-    'Nach einer Wiederherstellung ist der Verkauf geschlossen, und es gehen keine E-Mails hinaus.',
+    'Nach einer Wiederherstellung oder einem Rechnerwechsel ist der Verkauf geschlossen, und Käufer erhalten keine E-Mails.',
     'Lesen Sie docs/operating/restore.md, und führen Sie dann aus: usher cluster open',
+  ],
+  SALES_OTHER_MACHINE: [
+    'Ein Knoten ist geschlossen gestartet, weil seine Daten von einem anderen Rechner stammen. Er ist ein Klon, oder seine Hardware hat sich geändert.',
+    'Auf einem Klon zum Ausprobieren ist nichts zu tun: Der Shop bleibt geöffnet. Soll dieser Rechner der Shop sein, stoppen Sie den alten, und führen Sie aus: usher cluster open',
   ],
   SALES_BEHIND: [
     'Der Verkauf auf %s ist geschlossen, weil die laufende Kopie Änderungen enthält, die den Daten dort fehlen. Vermutlich wurde die Festplatte zurückgesetzt, und Plätze würden doppelt verkauft.',
@@ -126,6 +130,10 @@ const FINDINGS = {
     'Jede Person richtet ihn in ihrem Konto ein, oder führt aus: usher user enable-totp',
   ],
   NODES_OK: ['Alle antworten: %s.'],
+  NODES_NO_MACHINE_ID: [
+    'Dieser Rechner hat keine Kennung. Ein Klon würde geöffnet starten und könnte diesen Shop schließen oder Plätze doppelt verkaufen.',
+    'Starten Sie keinen Klon, oder setzen Sie usher.node.machine-id-file (docs/operating/second-machine.md).',
+  ],
   NODES_DOWN: ['Ohne Antwort und daher nicht geprüft: %s.', 'Führen Sie dort aus: journalctl -u usher'],
   NODES_OLDER: [
     'Im Start oder mit älterer Version und daher nicht geprüft: %s.',

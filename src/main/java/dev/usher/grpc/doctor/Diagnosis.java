@@ -17,8 +17,15 @@ import java.util.Locale;
 public enum Diagnosis {
   SALES_CLOSED(
       STATUS_FAILED,
-      "The cluster is closed after a restore: it sells nothing, and sends no mail.",
+      "The cluster is closed after a restore or a change of machine: it sells nothing, and sends"
+          + " buyers no mail.",
       "Read docs/operating/restore.md, then run: usher cluster open"),
+  SALES_OTHER_MACHINE(
+      STATUS_FAILED,
+      "A node has started closed, because its data comes from another machine. It is a clone, or"
+          + " its hardware has changed.",
+      "On a clone for a trial, do nothing: the shop stays open. If this machine is to be the shop,"
+          + " stop the old one, and run: usher cluster open"),
   SALES_BEHIND(
       STATUS_FAILED,
       "The shop is closed on %s, because the continuous copy has changes that its data lacks. Its"
@@ -139,6 +146,11 @@ public enum Diagnosis {
       "Accounts of staff without a second factor: %s.",
       "Each person adds one in their account, or runs: usher user enable-totp"),
   NODES_OK(STATUS_OK, "All answer: %s.", ""),
+  NODES_NO_MACHINE_ID(
+      STATUS_WARNING,
+      "This machine has no id. A clone of it would start open, and could close this shop or sell"
+          + " its seats again.",
+      "Start no clone, or set usher.node.machine-id-file (docs/operating/second-machine.md)."),
   NODES_DOWN(STATUS_FAILED, "No answer, and so not checked: %s.", "Run there: journalctl -u usher"),
   NODES_OLDER(
       STATUS_WARNING,

@@ -23,6 +23,9 @@ import java.util.stream.Collectors;
  * @param administrator {@code usher.doctor.email}
  */
 public record FaultMail(AccountMails mails, Optional<String> administrator) {
+  /** The word with which the ids of these mails begin. */
+  public static final String KIND = "doctor";
+
   private static final int MAX_RECIPIENTS = 20;
   private static final Delivery UNSENT = new Delivery(Verdict.DEFERRED, "");
 
@@ -41,7 +44,7 @@ public record FaultMail(AccountMails mails, Optional<String> administrator) {
             Faults.findings(changed.stream().filter(fault -> !Faults.lasts(fault)).toList()),
             Faults.findings(lasting));
     var deliveries =
-        recipients(operators).stream().map(to -> mails.send("doctor", to, news::letter)).toList();
+        recipients(operators).stream().map(to -> mails.send(KIND, to, news::letter)).toList();
     boolean isAccepted = false;
     for (var delivery : deliveries) {
       isAccepted |= Waiting.awaitOrElse(delivery, UNSENT).verdict() == Verdict.ACCEPTED;
