@@ -52,6 +52,12 @@ public final class OfflineExport {
    * @throws Disk.DirectoryInUseException if the node runs
    */
   public static List<ExportedGroup> export(Path dataDir, BackupWriter target) throws IOException {
+    return export(dataDir, "", target);
+  }
+
+  /** Exports with the cluster's name, which the data directory does not have. */
+  static List<ExportedGroup> export(Path dataDir, String cluster, BackupWriter target)
+      throws IOException {
     Path directory = dataDir.resolve("log");
     if (!Files.isDirectory(directory)) {
       throw new IOException(
@@ -62,7 +68,7 @@ public final class OfflineExport {
     SnapshotStore snapshots = SnapshotStore.open(disk, directory);
     List<ExportedGroup> exported = new ArrayList<>();
     for (Map.Entry<GroupId, RecoveredState> group : log.entrySet()) {
-      exported.add(export(group.getKey(), group.getValue(), snapshots, target));
+      exported.add(export(group.getKey(), group.getValue(), snapshots, cluster, target));
     }
     if (exported.isEmpty()) {
       throw new IOException(directory + " has no groups: use the data of another node");
@@ -71,7 +77,11 @@ public final class OfflineExport {
   }
 
   private static ExportedGroup export(
-      GroupId group, RecoveredState log, SnapshotStore snapshots, BackupWriter target)
+      GroupId group,
+      RecoveredState log,
+      SnapshotStore snapshots,
+      String cluster,
+      BackupWriter target)
       throws IOException {
     StateMachineHost<?> host = new StateMachineHost<>(emptyState(group, target.scratchFiles()));
     AppliedPosition snapshot = restoreNewest(host, snapshots, group);
@@ -81,7 +91,7 @@ public final class OfflineExport {
           "the node has no data for group " + group + ": use the data of another node");
     }
     var state = new StateExport(group, end, host.timeMs(), host.snapshot());
-    for (var parts = new SnapshotExportIterator("", state); parts.hasNext(); ) {
+    for (var parts = new SnapshotExportIterator(cluster, state); parts.hasNext(); ) {
       target.write(parts.next());
     }
     return new ExportedGroup(

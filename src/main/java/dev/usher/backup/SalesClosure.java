@@ -1,10 +1,14 @@
 package dev.usher.backup;
 
+import dev.usher.backup.proto.WitnessNote;
 import dev.usher.environment.BackgroundLoop;
 import dev.usher.environment.Environment;
 import dev.usher.environment.Waiting;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +25,10 @@ public final class SalesClosure implements AutoCloseable {
     OPEN,
     /** The node has just started, and compares its data with the copy's target. */
     COMPARING,
-    /** The node was restored from a backup, and waits for an operator to open it. */
+    /**
+     * The node was restored or {@linkplain ClonedData cloned}, and waits for an operator to open
+     * it.
+     */
     RESTORED,
     /** The target has changes that the node's data lacks. This state is final. */
     BEHIND,
@@ -32,6 +39,12 @@ public final class SalesClosure implements AutoCloseable {
       return this == BEHIND || this == REPLACED;
     }
   }
+
+  /** The file of the {@link WitnessNote} in the data directory. */
+  public static final String WITNESS_FILE = "witness";
+
+  /** The reason with which a way out refuses while the node {@linkplain #isSilent is silent}. */
+  public static final String SILENT = "this machine is closed, and changes nothing outside";
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
@@ -73,6 +86,30 @@ public final class SalesClosure implements AutoCloseable {
 
   public boolean isClosed() {
     return state() != State.OPEN;
+  }
+
+  /** Whether the node must change nothing outside, because another machine may be the house. */
+  public boolean isSilent() {
+    return awaitsOpening() || ended.isDone();
+  }
+
+  /** Whether a single node with this data is silent, or will be at its start. */
+  public static boolean isSilent(Path dataDir, MachineNote machine) throws IOException {
+    var witness = dataDir.resolve(WITNESS_FILE);
+    return machine.namesAnotherMachine()
+        || Files.exists(RestoreMarker.fileIn(dataDir))
+        || (Files.exists(witness)
+            && WitnessNote.parseFrom(Files.readAllBytes(witness)).getVerdict()
+                != WitnessNote.Verdict.VERDICT_UNSPECIFIED);
+  }
+
+  /** Returns an action that does nothing while the node is silent. */
+  public Runnable unlessSilent(Runnable action) {
+    return () -> {
+      if (!isSilent()) {
+        action.run();
+      }
+    };
   }
 
   public boolean awaitsOpening() {

@@ -458,7 +458,8 @@ public final class ApiErrors {
       case RESTORED ->
           of(
               ErrorReason.CLOSED_AFTER_RESTORE,
-              "This cluster was restored from a backup, and is closed until an operator opens it.");
+              "This cluster was restored from a backup or comes from another machine, and is closed"
+                  + " until an operator opens it.");
       case BEHIND ->
           of(
               ErrorReason.CLOSED_AFTER_RESTORE,

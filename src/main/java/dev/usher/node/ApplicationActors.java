@@ -133,7 +133,7 @@ public final class ApplicationActors implements AutoCloseable {
     this.onFatal = onFatal;
     this.system = system;
     this.settings = settings;
-    this.outside = surroundings.silencedBy(replication.closure());
+    this.outside = surroundings.silencedBy(replication.closure(), settings.doctor().email());
     this.environment = outside.environment();
     this.metrics = metrics;
     this.declines = new DeclineLimiter(environment::monotonicMillis);

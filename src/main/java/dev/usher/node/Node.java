@@ -18,6 +18,7 @@ import dev.usher.grpc.doctor.Checkup;
 import dev.usher.grpc.doctor.FaultMail;
 import dev.usher.grpc.doctor.FaultWatch;
 import dev.usher.grpc.doctor.LoginFindings;
+import dev.usher.grpc.doctor.MachineFindings;
 import dev.usher.grpc.doctor.OwnFindings;
 import dev.usher.grpc.doctor.WorkFindings;
 import dev.usher.grpc.port.ClientPort;
@@ -228,6 +229,8 @@ public final class Node {
             outside.passwords(),
             settings.operator().email(),
             operatorPassword);
+    var machine =
+        new MachineFindings(replication.machine(), checkup, () -> replication.peers().isEmpty());
     var edge =
         edge(
             tls.clientPort(),
@@ -239,7 +242,7 @@ public final class Node {
                     replication.memberControl(),
                     metrics::scrapeLater,
                     checkup,
-                    logins.besides(probes),
+                    machine.besides(logins.besides(probes)),
                     vitals::recordBackup),
                 new CallAudit(audit, environment),
                 tracer),
@@ -270,9 +273,13 @@ public final class Node {
     stops.push(recovery::close);
     var doctor = settings.doctor();
     var faultMail = new FaultMail(services.accountMails(), doctor.email());
-    var watch = new FaultWatch(checkup, probes, faultMail, doctor::sendHeartbeat);
+    var watch =
+        new FaultWatch(
+            checkup, probes, faultMail, replication.closure().unlessSilent(doctor::sendHeartbeat));
     watch.start(metrics.registry());
     stops.push(watch::close);
+    machine.start(faultMail);
+    stops.push(machine::close);
     var quiet =
         new QuietWork(
             replication.node()::appliedEntries,

@@ -42,6 +42,7 @@ import org.slf4j.LoggerFactory;
 public record NodeSettings(
     NodeId self,
     Path dataDir,
+    Optional<Path> machineIdFile,
     String clusterName,
     List<Member> members,
     PortSettings ports,
@@ -136,6 +137,9 @@ public record NodeSettings(
     return new NodeSettings(
         self,
         Path.of(usher.getString("node.data-dir")),
+        Optional.of(usher.getString("node.machine-id-file"))
+            .filter(text -> !text.isEmpty())
+            .map(Path::of),
         usher.getString("cluster.name"),
         members,
         PortSettings.read(usher, self, member(self, members).ports()),

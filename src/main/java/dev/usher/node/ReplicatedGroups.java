@@ -1,7 +1,10 @@
 package dev.usher.node;
 
+import dev.usher.backup.ClonedData;
+import dev.usher.backup.MachineNote;
 import dev.usher.backup.RestoreMarker;
 import dev.usher.backup.SalesClosure;
+import dev.usher.backup.SnapshotRestore;
 import dev.usher.backup.copy.CheckProcess;
 import dev.usher.backup.copy.ContinuousCopy;
 import dev.usher.backup.copy.CopyStore;
@@ -10,6 +13,7 @@ import dev.usher.backup.copy.ObjectStore;
 import dev.usher.directory.AccountDirectoryState;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.environment.Environment;
+import dev.usher.error.FailureText;
 import dev.usher.node.cluster.ClusteredSystem;
 import dev.usher.node.cluster.PekkoRemotingTls;
 import dev.usher.raft.NodeId;
@@ -64,6 +68,7 @@ public final class ReplicatedGroups implements NodeGroups {
   private final ReplicaNode replicaNode;
   private final Replica<AccountDirectoryView> directory;
   private final List<Replica<SeatGroupView>> seats;
+  private final MachineNote machine;
   private final SalesClosure closure;
   private final Optional<ContinuousCopy> copy;
   private volatile @Nullable ClusteredSystem clustered;
@@ -78,6 +83,8 @@ public final class ReplicatedGroups implements NodeGroups {
       Consumer<Throwable> onFatal) {
     this.settings = settings;
     this.uptimeSeconds = uptimeSeconds;
+    this.machine = new MachineNote(settings.dataDir(), settings.machineIdFile());
+    closeIfCloned(settings, machine);
     var marker = RestoreMarker.read(settings.dataDir());
     var queue = new EntryQueue(Environment.system()::monotonicMillis);
     var directorySpec = copied(AccountDirectoryState.group(), queue);
@@ -98,11 +105,43 @@ public final class ReplicatedGroups implements NodeGroups {
     this.seats = seatSpecs.stream().map(replicaNode::replica).toList();
     this.closure = new SalesClosure(marker, seats, Environment.system());
     this.copy = settings.copy().map(target -> copyTo(target, queue));
-    // If it stays, a restarted node is closed until it has applied the opening again.
-    closure.whenOpen(RestoreMarker.fileIn(settings.dataDir()).toFile()::delete);
+    if (marker.isPresent()) {
+      closure.whenOpen(this::recordOpening);
+    }
     if (copy.isEmpty()) {
       var unused = settings.dataDir().resolve(RestoreMarker.UNCHECKED_FILE).toFile().delete();
     }
+  }
+
+  private static void closeIfCloned(NodeSettings settings, MachineNote machine) {
+    var alone =
+        new SnapshotRestore.NewCluster(
+            settings.clusterName(),
+            settings.self(),
+            new TreeSet<>(Set.of(settings.self())),
+            settings.seatGroups(),
+            settings.segmentBytes(),
+            settings.dataDir());
+    try {
+      ClonedData.closeOrAdopt(alone, machine);
+    } catch (IOException e) {
+      throw new UncheckedIOException(
+          "cannot take over the data of another machine in "
+              + settings.dataDir()
+              + ": "
+              + FailureText.describe(e),
+          e);
+    }
+  }
+
+  private void recordOpening() {
+    machine.recordOpening();
+    // If the marker stays, a restarted node is closed until it has applied the opening again.
+    var unused = RestoreMarker.fileIn(settings.dataDir()).toFile().delete();
+  }
+
+  MachineNote machine() {
+    return machine;
   }
 
   private <V> GroupSpec<V> copied(GroupSpec<V> spec, EntryQueue queue) {

@@ -3,13 +3,19 @@ package dev.usher.node;
 import dev.usher.auth.PasswordHasher;
 import dev.usher.backup.SalesClosure;
 import dev.usher.chat.Languages;
+import dev.usher.directory.proto.WebhookState;
 import dev.usher.document.pdf.PdfPrinter;
 import dev.usher.environment.Environment;
+import dev.usher.grpc.doctor.FaultMail;
+import dev.usher.mail.transport.Mail;
 import dev.usher.mail.transport.MailTransport;
 import dev.usher.payment.stripe.StripeTransport;
 import dev.usher.upload.Uploads;
+import dev.usher.webhook.AddressRule;
+import dev.usher.webhook.WebhookMessage;
 import dev.usher.webhook.WebhookTransport;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -31,34 +37,65 @@ public record Surroundings(
     Languages languages,
     PdfPrinter printer,
     Uploads uploads) {
-  private static final String CLOSED = "the cluster is closed after a restore";
-
   /**
-   * Provider and relay get no write before an opening, so that a trial restore harms nobody. A node
-   * that is closed for good moves no money either, but can mail its operators.
+   * Returns surroundings in which a {@linkplain SalesClosure#isSilent() silent} node only reads at
+   * the provider, posts no webhook, and sends only the doctor's mail.
+   *
+   * @param administrator the only recipient of that mail; if empty, the operators get it
    */
-  Surroundings silencedBy(SalesClosure closure) {
-    if (!closure.isClosed()) {
-      return this;
-    }
-    StripeTransport reading =
+  Surroundings silencedBy(SalesClosure closure, Optional<String> administrator) {
+    StripeTransport guardedProvider =
         request -> {
-          if ((closure.awaitsOpening() || closure.state().isFinal())
-              && !request.method().equals("GET")) {
-            throw new IOException(CLOSED);
+          if (closure.isSilent() && !request.method().equals("GET")) {
+            throw new IOException(SalesClosure.SILENT);
           }
           return provider.send(request);
         };
-    Optional<MailTransport> waiting =
-        mail.map(
-            relay ->
-                () -> {
-                  if (closure.awaitsOpening()) {
-                    throw new MailTransport.RelayException(CLOSED);
-                  }
-                  return relay.open();
-                });
+    Optional<MailTransport> guardedMail =
+        mail.map(relay -> () -> new GuardedConnection(relay.open(), closure, administrator));
     return new Surroundings(
-        environment, reading, waiting, webhooks, passwords, languages, printer, uploads);
+        environment,
+        guardedProvider,
+        guardedMail,
+        new GuardedWebhooks(webhooks, closure),
+        passwords,
+        languages,
+        printer,
+        uploads);
+  }
+
+  private record GuardedConnection(
+      MailTransport.Connection relay, SalesClosure closure, Optional<String> administrator)
+      implements MailTransport.Connection {
+    @Override
+    public MailTransport.Delivery send(Mail mail) throws MailTransport.RelayException {
+      boolean tellsAdministrator =
+          mail.id().startsWith(FaultMail.KIND + ".")
+              && administrator.map(mail.to()::equalsIgnoreCase).orElse(true);
+      if (closure.isSilent() && !tellsAdministrator) {
+        throw new MailTransport.RelayException(SalesClosure.SILENT);
+      }
+      return relay.send(mail);
+    }
+
+    @Override
+    public void close() {
+      relay.close();
+    }
+  }
+
+  private record GuardedWebhooks(WebhookTransport receivers, SalesClosure closure)
+      implements WebhookTransport {
+    @Override
+    public AddressRule rule() {
+      return receivers.rule();
+    }
+
+    @Override
+    public Optional<String> post(WebhookState endpoint, WebhookMessage message, Duration timeout) {
+      return closure.isSilent()
+          ? Optional.of(SalesClosure.SILENT)
+          : receivers.post(endpoint, message, timeout);
+    }
   }
 }

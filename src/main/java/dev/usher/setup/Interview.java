@@ -2,6 +2,7 @@ package dev.usher.setup;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
+import dev.usher.backup.RestoreMarker;
 import dev.usher.backup.copy.CopyStore;
 import dev.usher.backup.copy.RecoverySheet;
 import dev.usher.error.FailureText;
@@ -9,6 +10,8 @@ import dev.usher.mail.transport.Mail;
 import dev.usher.mail.transport.MailTransport;
 import dev.usher.node.MailSettings;
 import dev.usher.payment.stripe.StripeAccount;
+import dev.usher.raft.log.HistoryIdFile;
+import dev.usher.raft.log.ReadOnlyDisk;
 import dev.usher.text.EmailAddresses;
 import dev.usher.text.TimeReader;
 import java.io.IOException;
@@ -22,6 +25,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -246,22 +250,7 @@ final class Interview {
     }
     var sheet = sheetFor(target, present);
     if (!present.equals(Optional.of(sheet)) || !hadCopy || !machine.hasData()) {
-      var store = new CopyStore(sheet);
-      store.probe().ifPresent(prompter::tell);
-      boolean isOwn =
-          machine.hasData()
-              && present.filter(old -> old.target().equals(sheet.target())).isPresent();
-      if (!isOwn && !store.histories().isEmpty()) {
-        throw new IOException(
-            "the target has a copy already. To rebuild its house, run `usher setup --restore"
-                + " SHEET`; for a new house, give another folder");
-      }
-      if (!isOwn && sheet.isDirectory()) {
-        requireOwnDisk(Path.of(sheet.target()));
-      }
-      if (!sheet.isOnDiskOf(machine.path("/var/lib/usher"))) {
-        prompter.tell("The target works.");
-      }
+      tryTarget(sheet);
     }
     if (present.equals(Optional.of(sheet))) {
       // An unchanged sheet is not rewritten: its text names the release, and a changed file
@@ -270,6 +259,29 @@ final class Interview {
     } else {
       files.setSheet(sheet);
     }
+  }
+
+  private void tryTarget(RecoverySheet sheet) throws IOException {
+    var store = new CopyStore(sheet);
+    if (!files.isClosed()) {
+      store.probe().ifPresent(prompter::tell);
+    }
+    var history = HistoryIdFile.open(new ReadOnlyDisk(), machine.dataDir().resolve("log")).id();
+    if (store.isForeign(
+        history.value(), RestoreMarker.read(machine.dataDir()).isPresent(), Instant.now())) {
+      throw new IOException(
+          "the target has a copy already. To rebuild its house, run `usher setup --restore"
+              + " SHEET`; for a new house, give another folder");
+    }
+    if (sheet.isDirectory()) {
+      var directory = Path.of(sheet.target());
+      requireOwnDisk(directory);
+      if (store.histories().isEmpty()
+          && !List.of("lost+found").containsAll(Machine.list(directory))) {
+        throw new IOException(directory + " is not empty; create a directory in it, and give that");
+      }
+    }
+    prompter.tell(files.isClosed() ? "The target can be read." : "The target works.");
   }
 
   /** Returns a bucket's region, or empty if the target's URL does not show it. */
@@ -326,9 +338,6 @@ final class Interview {
     if (HIDDEN.stream().anyMatch(real::startsWith) || !directory.toString().matches("[\\w./-]+")) {
       throw new IOException("the node cannot use " + directory + "; take one such as /mnt/usher");
     }
-    if (!List.of("lost+found").containsAll(Machine.list(directory))) {
-      throw new IOException(directory + " is not empty; create a directory in it, and give that");
-    }
   }
 
   private void heartbeat() throws IOException {
@@ -345,6 +354,9 @@ final class Interview {
     }
     if (!url.matches("https?://\\S+")) {
       throw new IllegalArgumentException("give an address that begins with https://");
+    }
+    if (files.isClosed()) {
+      return;
     }
     var request = HttpRequest.newBuilder(URI.create(url)).timeout(TIMEOUT).build();
     try (var client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {

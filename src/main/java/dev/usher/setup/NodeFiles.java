@@ -7,6 +7,8 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.parser.ConfigDocument;
 import com.typesafe.config.parser.ConfigDocumentFactory;
+import dev.usher.backup.MachineNote;
+import dev.usher.backup.SalesClosure;
 import dev.usher.backup.copy.RecoverySheet;
 import dev.usher.cli.command.CliException;
 import dev.usher.environment.Directories;
@@ -39,6 +41,9 @@ final class NodeFiles {
   static final String WEBHOOK_ID = "webhook-id";
   static final String SMTP_PASSWORD = "smtp-password";
   static final String SHEET = "sheet.txt";
+
+  /** The file whose content {@code usher.service} passes to the node as the machine's id. */
+  private static final String HARDWARE_ID = "/sys/class/dmi/id/product_uuid";
 
   private static final String NODE = "node-1";
   private static final int MAX_FILE_BYTES = 1 << 20;
@@ -202,6 +207,14 @@ final class NodeFiles {
 
   void setSheet(RecoverySheet sheet) {
     setSecret(SHEET, sheet.text().strip(), "backup.sheet-file");
+  }
+
+  /** Whether this machine is closed, so that the set-up must change nothing outside it. */
+  boolean isClosed() throws IOException {
+    var setting = get("node.machine-id-file");
+    var idFile = setting.isEmpty() ? machine.path(HARDWARE_ID) : Path.of(setting);
+    return SalesClosure.isSilent(
+        machine.dataDir(), new MachineNote(machine.dataDir(), Optional.of(idFile)));
   }
 
   boolean hasCopy() {

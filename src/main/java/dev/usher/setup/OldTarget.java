@@ -1,5 +1,6 @@
 package dev.usher.setup;
 
+import dev.usher.backup.SalesClosure;
 import dev.usher.backup.copy.CopyStore;
 import dev.usher.backup.copy.RecoverySheet;
 import dev.usher.environment.Environment;
@@ -24,13 +25,26 @@ final class OldTarget {
    * Notes the move at the old target. Call it after the node has restarted.
    *
    * @param now the new recovery sheet; empty if the node has no copy any more
-   * @return a message for the operator; empty if the target has not changed
+   * @param isClosed whether the machine is closed, and so must leave no note
+   * @return a message for the operator; empty if neither the target nor its credentials have
+   *     changed
    */
-  static Optional<String> leave(RecoverySheet old, Optional<RecoverySheet> now) {
+  static Optional<String> leave(RecoverySheet old, Optional<RecoverySheet> now, boolean isClosed) {
     if (now.filter(sheet -> sheet.target().equals(old.target())).isPresent()) {
-      return Optional.empty();
+      return now.filter(
+              sheet ->
+                  !sheet.accessKeyId().equals(old.accessKeyId())
+                      || !sheet.secretKey().equals(old.secretKey()))
+          .map(
+              any ->
+                  "Warning: once the bucket's old key is revoked, an older snapshot of this machine"
+                      + " cannot read the copy, and would sell seats twice. Delete those"
+                      + " snapshots.");
     }
     try {
+      if (isClosed) {
+        throw new IOException(SalesClosure.SILENT);
+      }
       noteMove(old, now.orElseThrow(() -> new IOException("there is no new target")));
       return Optional.of(
           "%s now closes older snapshots of this machine. Keep it for as long as you keep those."

@@ -1,6 +1,5 @@
 package dev.usher.setup;
 
-import dev.usher.backup.RestoreMarker;
 import dev.usher.backup.copy.RecoverySheet;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.ExitCode;
@@ -12,6 +11,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -103,11 +103,12 @@ record Services(Machine machine) {
     // The node must not write into the mount point of a share that is not mounted.
     var onOwnDisk = files.targetOnOwnDisk();
     boolean isMountPoint = onOwnDisk.isPresent() && Machine.list(onOwnDisk.get()).isEmpty();
-    // A restored node that is closed may be a trial. The target may then belong to a node that
-    // still sells, and must keep its owner.
-    boolean isClosed = Files.exists(RestoreMarker.fileIn(machine.dataDir()));
-    if (directory.isPresent() && restart && !isMountPoint && !isClosed) {
+    // The target of a closed machine may belong to a node that still sells, and must keep its
+    // owner.
+    if (directory.isPresent() && restart && !isMountPoint && !files.isClosed()) {
       Machine.run("chown", "usher:", directory.get().target());
+      // Root may have brought a copy here. A share's own folders may refuse, which does no harm.
+      Machine.attempt("chown", "-R", "--from=root", "usher:", directory.get().target());
     }
     Machine.run("systemctl", "daemon-reload");
     Machine.run("systemctl", "enable", "usher");
@@ -140,7 +141,11 @@ record Services(Machine machine) {
     }
   }
 
-  void startProxy(NodeFiles files) throws IOException {
+  /**
+   * Starts nginx with a certificate. On a closed machine a failure is only returned as a note,
+   * since the shop's name may lead to another machine.
+   */
+  Optional<String> startProxy(NodeFiles files) throws IOException {
     Machine.run("systemctl", "enable", "--now", "nginx");
     var output =
         Machine.attempt(
@@ -151,12 +156,18 @@ record Services(Machine machine) {
             "--no-eff-email",
             "--email",
             files.get("doctor.email"));
-    if (output.code() != 0) {
-      throw new CliException(
-          ExitCode.FAILED,
-          "the node runs, but HTTPS was not set up. Check the DNS record and that ports 80 and 443"
-              + " are open, and run `usher setup` again.\n"
-              + output.text());
+    if (output.code() == 0) {
+      return Optional.empty();
     }
+    if (files.isClosed()) {
+      return Optional.of(
+          "HTTPS was not set up, which a drill does not need. Once %s leads to this machine, run `usher setup`.\n%s"
+              .formatted(files.domain(), output.text()));
+    }
+    throw new CliException(
+        ExitCode.FAILED,
+        "the node runs, but HTTPS was not set up. Check the DNS record and that ports 80 and 443"
+            + " are open, and run `usher setup` again.\n"
+            + output.text());
   }
 }

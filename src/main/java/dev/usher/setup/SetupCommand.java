@@ -260,6 +260,11 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
     installPrograms();
     addWebhook(files).ifPresent(cli.terminal().err()::println);
     start(files, save(files), sheetBefore.filter(sheet -> hasCopied));
+    if (files.isClosed()) {
+      runChecks(files, List.of("doctor"));
+      print(files, "This machine is set up, and closed. It has changed nothing outside.");
+      return;
+    }
     runChecks(files, List.of("payment", "check"), List.of("doctor"));
     printResult(files, isFirst, isFirst || !files.sheet().equals(sheetBefore));
   }
@@ -281,10 +286,11 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
       rebuild.restoreData(files);
     }
     start(files, true, Optional.empty());
-    runChecks(files, List.of("cluster", "open", "--dry-run"));
+    // Without --force, a drill beside a shop that sells would get a refusal instead of the report.
+    runChecks(files, List.of("cluster", "open", "--dry-run", "--force"));
     print(
         files,
-        "https://%s is back, and closed. Unless this is a trial, stop the old machine, and run:\n%s"
+        "https://%s is back, and closed. A drill ends here. If the old machine is lost or stopped, run:\n%s"
             .formatted(
                 files.domain(), Rebuild.openingCommands(machine, files.sheet().orElseThrow())));
   }
@@ -301,6 +307,11 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
    * secret without an endpoint id means that the endpoint was added by hand; it is left alone.
    */
   static Optional<String> addWebhook(NodeFiles files) throws IOException {
+    if (files.isClosed()) {
+      return Optional.of(
+          "Stripe's webhook stays as it is, because this machine is closed. If you open it, run"
+              + " `usher setup` again.");
+    }
     var id = files.secret(NodeFiles.WEBHOOK_ID);
     var secret = files.secret(NodeFiles.WEBHOOK_SECRET);
     var url = "https://" + files.domain() + "/webhooks/stripe";
@@ -348,9 +359,10 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
     progress(restart ? "Starting the node" : "The node's files are up to date");
     services.startNode(files, restart);
     var now = files.sheet().filter(sheet -> files.hasCopy());
-    copiedTo.flatMap(old -> OldTarget.leave(old, now)).ifPresent(this::progress);
+    boolean isClosed = files.isClosed();
+    copiedTo.flatMap(old -> OldTarget.leave(old, now, isClosed)).ifPresent(this::progress);
     progress("Setting up HTTPS");
-    services.startProxy(files);
+    services.startProxy(files).ifPresent(this::progress);
   }
 
   /**

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.usher.backup.MachineNote;
+import dev.usher.backup.RestoreMarker;
+import dev.usher.backup.SalesClosure;
 import dev.usher.backup.copy.Generation;
 import dev.usher.backup.copy.RecoverySheet;
+import dev.usher.backup.proto.WitnessNote;
 import dev.usher.cli.client.JumpingClock;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
@@ -39,6 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /** From the answers to the node's files. {@code bin/check-setup} runs the whole command. */
@@ -308,6 +313,49 @@ class InterviewTest {
     flags.put("--backup", machine.path("/mnt/copy").toString());
 
     assertThatThrownBy(this::setUp).hasMessageContaining("usher setup --restore");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"restored", "cloned", "replaced"})
+  void aClosedMachineLeavesWebhookAndHeartbeatAlone(String how) throws IOException {
+    setUp();
+    startNode();
+    var id = Files.createDirectories(machine.path("/sys/class/dmi/id")).resolve("product_uuid");
+    new MachineNote(machine.dataDir(), Optional.of(Files.writeString(id, "a"))).recordOpening();
+    var files = NodeFiles.open(machine);
+    assertThat(files.isClosed()).isFalse();
+    switch (how) {
+      case "restored" -> Files.createFile(RestoreMarker.fileIn(machine.dataDir()));
+      case "cloned" -> Files.writeString(id, "b");
+      default ->
+          Files.write(
+              machine.dataDir().resolve(SalesClosure.WITNESS_FILE),
+              WitnessNote.newBuilder()
+                  .setVerdict(WitnessNote.Verdict.VERDICT_REPLACED)
+                  .build()
+                  .toByteArray());
+    }
+    // A call of this address would fail the interview.
+    flags.put("--heartbeat", sandbox.baseUrl() + "/unknown");
+    files.setSecret(NodeFiles.WEBHOOK_ID, "we_unknown");
+
+    new Interview(machine, files, new Prompter(TestTerminal.piped("").terminal(), flags, false))
+        .run(Optional.empty());
+
+    assertThat(SetupCommand.addWebhook(files).orElseThrow()).contains("is closed");
+    assertThat(files.secret(NodeFiles.WEBHOOK_ID)).isEqualTo("we_unknown");
+  }
+
+  @Test
+  void newCredentialsAndAClosedMachinesNewTargetWarnOfOlderSnapshots() {
+    var old = RecoverySheet.create(sandbox.baseUrl() + "/tickets", "auto", "id", "secret");
+    var newKey = old.withTarget(old.target(), "auto", "id2", "secret2");
+    var moved = old.withTarget(machine.path("/mnt/copy").toString(), "", "", "");
+
+    assertThat(OldTarget.leave(old, Optional.of(old), false)).isEmpty();
+    assertThat(OldTarget.leave(old, Optional.of(newKey), false).orElseThrow())
+        .contains("Delete those snapshots");
+    assertThat(OldTarget.leave(old, Optional.of(moved), true).orElseThrow()).contains("is closed");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.usher.backup.copy;
 
+import dev.usher.backup.RestoreMarker;
 import dev.usher.backup.SalesClosure;
 import dev.usher.environment.BackgroundLoop;
 import dev.usher.environment.Backoff;
@@ -14,7 +15,6 @@ import dev.usher.replica.Proposal;
 import dev.usher.replica.Replica;
 import dev.usher.replica.statemachine.StateExport;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.ledger.ReceiptNumbers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -32,9 +32,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a copy of this node's replicas at a target. It begins a {@link Generation} at its start,
- * daily, after entries were dropped, and if the target has lost the base. Each generation is read
- * back from the target, and only then are old generations deleted. Its {@link CopyWitness} closes a
- * node whose data is out of date. A target that fails stops no sale. Safe for any thread.
+ * daily, after entries were dropped, and if the target has lost a part of it. Each generation is
+ * read back from the target, and only then are old generations deleted. Its {@link CopyWitness}
+ * closes a node whose data is out of date. A target that fails stops no sale. Safe for any thread.
  */
 public final class ContinuousCopy implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ContinuousCopy.class);
@@ -53,8 +53,6 @@ public final class ContinuousCopy implements AutoCloseable {
    * a wrong date must not prune each time.
    */
   private static final Duration FIRST_PRUNING = Duration.ofHours(1);
-
-  private static final Duration BASE_LOOKUP_INTERVAL = Duration.ofMinutes(1);
 
   /**
    * How long a lost base is reported as a problem. The node stores a new base by itself, but the
@@ -103,6 +101,14 @@ public final class ContinuousCopy implements AutoCloseable {
     }
   }
 
+  /**
+   * The changes that the copy has and a backup lacks.
+   *
+   * @param count the number of log entries; see {@link LogPosition#countLacking}
+   * @param endMs the log time of the last change in the copy
+   */
+  public record Surplus(long count, long endMs) {}
+
   private final Original original;
   private final EntryQueue queue;
   private final CopyStore store;
@@ -117,7 +123,6 @@ public final class ContinuousCopy implements AutoCloseable {
   private volatile long checkDeadlineMs = Long.MAX_VALUE;
   private volatile long lossReportEndMs = Long.MIN_VALUE;
   private long nextGenerationMs;
-  private long nextLookupMs;
   private long nextPruningMs;
 
   private volatile @Nullable Instant checked;
@@ -125,19 +130,19 @@ public final class ContinuousCopy implements AutoCloseable {
   private volatile String checkFailure = "";
   private volatile List<String> missingFiles = List.of();
   private volatile String pruningFailure = "";
-  private @Nullable Generation current;
+  private volatile @Nullable Generation current;
   private int failedBases;
   private int failedChecks;
 
   public ContinuousCopy(
-      Original original, CopyStore store, ReadBack readBack, Environment environment) {
+      Original original, CopyStore target, ReadBack readBack, Environment environment) {
     this.original = original;
     this.queue = original.queue();
-    this.store = store;
+    this.store = target.silencedBy(original.closure());
     this.readBack = readBack;
     this.environment = environment;
     this.shipper = new EntryShipper(store, queue, original.groups(), environment);
-    this.witness = new CopyWitness(original, store, environment);
+    this.witness = new CopyWitness(original, store, this::lastSent, this::beginAgain, environment);
     this.loop = new BackgroundLoop(environment, "copy-base");
   }
 
@@ -203,7 +208,7 @@ public final class ContinuousCopy implements AutoCloseable {
     if (nowMs < lossReportEndMs) {
       return Optional.of(
           "the target has lost this node's copy, and perhaps the earlier days too; it was emptied,"
-              + " swapped or is not mounted. "
+              + " set back, swapped or is not mounted. "
               + (queue.hasBase()
                   ? "A new copy has been stored there"
                   : "A new copy is being stored there"));
@@ -230,17 +235,25 @@ public final class ContinuousCopy implements AutoCloseable {
     return witness.salesOnOldData();
   }
 
-  /** Asks the target now whether this node has to close. Blocks. */
-  public void compare() throws IOException {
-    witness.compare();
+  /**
+   * Returns the changes that opening this restore would drop. Closes a node that has been replaced
+   * meanwhile. Blocks.
+   */
+  public Surplus changesBeyond(RestoreMarker marker) throws IOException {
+    return witness.changesBeyond(marker);
   }
 
-  /**
-   * Returns when a cluster from before a restore last wrote to the target; 0 if none did. Writes
-   * that are dated after the limit are left out. Blocks.
-   */
-  public long lastWriteMsOfOthers(long limitMs) throws IOException {
-    return store.lastWriteMsOfOthers(original.history().get().value(), limitMs);
+  private Optional<EntryShipper.Shipped> lastSent() {
+    return shipper
+        .shipped()
+        .filter(last -> last.generation().equals(current) && queue.isCurrent(last.generation()));
+  }
+
+  private void beginAgain() {
+    log.warn(
+        "copy={} base=lost; the target was emptied, set back, swapped or is not mounted", current);
+    lossReportEndMs = environment.monotonicMillis() + LOSS_REPORT_TIME.toMillis();
+    queue.drop();
   }
 
   private Duration step() {
@@ -253,7 +266,9 @@ public final class ContinuousCopy implements AutoCloseable {
       return POLL_INTERVAL;
     }
     if (current != null && queue.hasBase() && nowMs < nextGenerationMs) {
-      lookAfter(current, nowMs);
+      if (checkFailure.isEmpty() && nowMs >= nextPruningMs) {
+        prune(current, nowMs);
+      }
       return POLL_INTERVAL;
     }
     var generation = Generation.create(history.value(), original.node().value(), environment);
@@ -278,7 +293,6 @@ public final class ContinuousCopy implements AutoCloseable {
   private void storeBase(Generation generation) throws IOException {
     // A starting node applies its old log again, which must not be copied: it has erased addresses.
     original.groups().forEach(group -> Waiting.await(group.read(view -> true, GROUP_TIMEOUT)));
-    requireOwnTarget(generation.history());
     queue.begin(generation);
     var states = original.groups().stream().map(this::export).toList();
     int logObjects = awaitEntries(generation);
@@ -295,25 +309,6 @@ public final class ContinuousCopy implements AutoCloseable {
     missingFiles = original.files().stream().flatMap(path -> base.addFiles(path).stream()).toList();
     base.finish(logObjects);
     queue.baseIsStored(generation);
-  }
-
-  /**
-   * Fails if this cluster began empty and the target has the copy of another cluster. A node that
-   * has lost its data starts an empty cluster, whose copy would look like the newest and would
-   * prune the real one.
-   */
-  private void requireOwnTarget(String history) throws IOException {
-    var series =
-        Waiting.await(
-            original.seats().getFirst().readStale(view -> view.ledger().lastReceipt().getSeries()));
-    boolean isRestored = !series.equals(ReceiptNumbers.firstSeries(0));
-    if (!isRestored
-        && !store.histories().contains(history)
-        && lastWriteMsOfOthers(Long.MAX_VALUE) > 0) {
-      throw new IOException(
-          "it has the copy of an earlier cluster, and this one began empty; restore that copy, or"
-              + " use another folder");
-    }
   }
 
   private StateExport export(Replica<?> group) {
@@ -357,29 +352,6 @@ public final class ContinuousCopy implements AutoCloseable {
     checkDeadlineMs =
         environment.monotonicMillis() + GENERATION_TIME.plus(MAX_CHECK_TIME).toMillis();
     return "";
-  }
-
-  /**
-   * Checks each minute that the target still has the base, and prunes old generations once a day.
-   */
-  private void lookAfter(Generation generation, long nowMs) {
-    if (nowMs < nextLookupMs) {
-      return;
-    }
-    nextLookupMs = nowMs + BASE_LOOKUP_INTERVAL.toMillis();
-    try {
-      if (!store.hasWhole(generation)) {
-        log.warn(
-            "copy={} base=lost; the target was emptied, swapped or is not mounted", generation);
-        lossReportEndMs = nowMs + LOSS_REPORT_TIME.toMillis();
-        queue.drop();
-      } else if (checkFailure.isEmpty() && nowMs >= nextPruningMs) {
-        prune(generation, nowMs);
-      }
-    } catch (IOException | RuntimeException e) {
-      // The witness reports a target that cannot be listed.
-      log.debug("copy={} lookup=failed cause={}", generation, FailureText.describe(e));
-    }
   }
 
   private void prune(Generation generation, long nowMs) {

@@ -187,7 +187,7 @@ final class CopyReplay implements Closeable {
             .setIndex(applied)
             .setTerm(group.term)
             .setTimeMillis(group.host.timeMs());
-    if (OwnPast.contradict(entry, last.build())) {
+    if (LogPosition.contradict(entry, last.build())) {
       throw new OtherPastException(
           object + " continues an older state of the cluster, as after a disk was set back");
     }

@@ -2,6 +2,7 @@ package dev.usher.backup.copy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.usher.backup.SalesClosure;
 import dev.usher.backup.proto.CopyBatch;
 import dev.usher.backup.proto.CopyEntry;
 import dev.usher.backup.proto.CopyMove;
@@ -18,14 +19,17 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.crypto.AEADBadTagException;
@@ -67,6 +71,51 @@ public final class CopyStore {
    */
   private static final int MAX_PRUNED_DAYS = 2;
 
+  /**
+   * How many of each node's newest generations are compared. One is not enough: a clock that was
+   * behind can make the newest generation look like the one before.
+   */
+  private static final int COMPARED_PER_NODE = 2;
+
+  /** How many log objects are searched backwards for the last entry of an idle group. */
+  private static final int MAX_SEARCHED_OBJECTS = 50;
+
+  /** How many names a bucket lists in one request. */
+  private static final int NAMES_PER_LIST = 1_000;
+
+  /** Refuses writes and deletions while the node is silent. */
+  private record GuardedStore(ObjectStore target, SalesClosure closure) implements ObjectStore {
+    @Override
+    public void put(String name, byte[] content) throws IOException {
+      writable().put(name, content);
+    }
+
+    @Override
+    public void delete(String name) throws IOException {
+      writable().delete(name);
+    }
+
+    @Override
+    public Optional<byte[]> get(String name) throws IOException {
+      return target.get(name);
+    }
+
+    @Override
+    public List<String> list(String folder) throws IOException {
+      return target.list(folder);
+    }
+
+    private ObjectStore writable() throws IOException {
+      if (closure.isSilent()) {
+        throw new IOException(SalesClosure.SILENT);
+      }
+      return target;
+    }
+  }
+
+  /** The successions that have been read, by the object's name. They never change. */
+  private final Map<String, List<String>> knownSuccessions = new ConcurrentHashMap<>();
+
   private final ObjectStore objects;
   private final SecretKeySpec key;
   private final SecureRandom random;
@@ -84,9 +133,18 @@ public final class CopyStore {
    * @param key as in {@link RecoverySheet}
    */
   public CopyStore(ObjectStore objects, String key, SecureRandom random) {
+    this(objects, new SecretKeySpec(HexFormat.of().parseHex(key), "AES"), random);
+  }
+
+  private CopyStore(ObjectStore objects, SecretKeySpec key, SecureRandom random) {
     this.objects = objects;
-    this.key = new SecretKeySpec(HexFormat.of().parseHex(key), "AES");
+    this.key = key;
     this.random = random;
+  }
+
+  /** Returns a store that only reads while the node is silent. */
+  public CopyStore silencedBy(SalesClosure closure) {
+    return new CopyStore(new GuardedStore(objects, closure), key, random);
   }
 
   /**
@@ -95,7 +153,7 @@ public final class CopyStore {
    * @return a note for the operator, if the bucket's lock has kept the object
    */
   public Optional<String> probe() throws IOException {
-    var target = hurried();
+    var target = hurried().objects;
     var name = "probe-" + HexFormat.of().toHexDigits(random.nextLong());
     var content = name.getBytes(UTF_8);
     try {
@@ -112,8 +170,11 @@ public final class CopyStore {
     }
   }
 
-  private ObjectStore hurried() {
-    return objects instanceof BucketStore bucket ? bucket.hurried() : objects;
+  /** Returns a store that fails within seconds if the target is down. */
+  CopyStore hurried() {
+    return objects instanceof BucketStore bucket
+        ? new CopyStore(bucket.hurried(), key, random)
+        : this;
   }
 
   private static Optional<String> deleteProbe(ObjectStore target, String name) throws IOException {
@@ -193,12 +254,78 @@ public final class CopyStore {
     var found = new ArrayList<Generation>();
     if (HISTORY.matcher(history).matches()) {
       for (var node : objects.list(history + "/")) {
-        var folder = history + "/" + node + "/";
-        objects.list(folder).forEach(id -> Generation.parse(folder + id).ifPresent(found::add));
+        found.addAll(generationsOf(history, node));
       }
     }
     found.sort(Comparator.comparing(Generation::id));
     return found;
+  }
+
+  /** Returns the generations of one node, oldest first. */
+  List<Generation> generationsOf(String history, String node) throws IOException {
+    var folder = history + "/" + node + "/";
+    return objects.list(folder).stream()
+        .sorted()
+        .flatMap(id -> Generation.parse(folder + id).stream())
+        .toList();
+  }
+
+  /**
+   * Returns the newest generations of each node, newest first. A generation that a wrong clock has
+   * dated in the future is returned too, and does not count towards its node's limit.
+   */
+  static List<Generation> newestOfEachNode(List<Generation> oldestFirst, Instant now) {
+    var counts = new HashMap<String, Integer>();
+    var newest = new ArrayList<Generation>();
+    for (var each : oldestFirst.reversed()) {
+      if (each.began().isAfter(now)
+          || counts.merge(each.node(), 1, Integer::sum) <= COMPARED_PER_NODE) {
+        newest.add(each);
+      }
+    }
+    return newest;
+  }
+
+  /**
+   * Returns the last entries of the histories, without their commands. It looks for an entry of
+   * each group, but may miss a group that has been idle for long.
+   *
+   * @param groups the number of groups
+   */
+  List<CopyEntry> lastEntries(List<String> histories, int groups, Instant now) throws IOException {
+    var entries = new ArrayList<CopyEntry>();
+    for (var history : histories) {
+      entries.addAll(moveOf(history).getEntriesList());
+      var seen = new HashSet<String>();
+      int searched = 0;
+      for (var generation : newestOfEachNode(generationsOf(history), now)) {
+        for (int number = lastLogNumber(generation); number > 0; number--) {
+          var last = lastEntriesIn(generation, number);
+          entries.addAll(last.values());
+          seen.addAll(last.keySet());
+          if (seen.size() >= groups || ++searched >= MAX_SEARCHED_OBJECTS) {
+            break;
+          }
+        }
+      }
+    }
+    return entries;
+  }
+
+  /**
+   * Whether the target has the copy of another house. It is for the set-up, which cannot read the
+   * log of a running node; the node finds out at its start whether the target is ahead.
+   *
+   * @param history the history of the machine's data; empty without data
+   * @param isRestored whether the data waits for its opening, and so has no copy under its own
+   *     history
+   */
+  public boolean isForeign(String history, boolean isRestored, Instant now) throws IOException {
+    var histories = histories();
+    var entries = lastEntries(histories, 1, now);
+    boolean hasAnotherKey = entries.isEmpty() && !histories.isEmpty();
+    var copied = new LogPosition.Copied(entries, isRestored || histories.contains(history), 0);
+    return hasAnotherKey || LogPosition.EMPTY.compare(copied) == LogPosition.Standing.FOREIGN;
   }
 
   /**
@@ -207,11 +334,15 @@ public final class CopyStore {
   Map<String, List<String>> successions() throws IOException {
     var found = new TreeMap<String, List<String>>();
     for (var name : objects.list("")) {
-      var content = name.endsWith(SUCCESSION) ? findReadable(name) : Optional.<byte[]>empty();
-      if (content.isPresent()) {
-        found.put(
-            name.substring(0, name.length() - SUCCESSION.length()),
-            CopySuccession.parseFrom(content.get()).getReplacedList());
+      if (name.endsWith(SUCCESSION) && !knownSuccessions.containsKey(name)) {
+        var content = findReadable(name);
+        if (content.isPresent()) {
+          knownSuccessions.put(name, CopySuccession.parseFrom(content.get()).getReplacedList());
+        }
+      }
+      var replaced = knownSuccessions.get(name);
+      if (replaced != null) {
+        found.put(name.substring(0, name.length() - SUCCESSION.length()), replaced);
       }
     }
     return found;
@@ -229,7 +360,7 @@ public final class CopyStore {
    * this target is down.
    *
    * @param successor the store at the new target
-   * @return the name of the note; empty if the new target has no entries yet
+   * @return the name of the note; empty if the node has not written to the new target yet
    */
   public Optional<String> noteMove(String target, CopyStore successor) throws IOException {
     var generations = successor.generations();
@@ -237,18 +368,20 @@ public final class CopyStore {
       return Optional.empty();
     }
     var newest = generations.getLast();
-    var last = new TreeMap<String, CopyEntry>();
-    successor
-        .readableBatch(newest, successor.lastLogNumber(newest))
-        .orElse(CopyBatch.getDefaultInstance())
-        .getEntriesList()
-        .forEach(entry -> last.put(entry.getGroup(), entry.toBuilder().clearContent().build()));
-    if (last.isEmpty()) {
+    var last = successor.lastEntriesIn(newest, successor.lastLogNumber(newest));
+    // The new target may have begun with a duplicate of this copy, or with an earlier part of it.
+    var old = hurried();
+    long endMs =
+        old.lastEntries(old.latestHistories(), 1, Instant.MAX).stream()
+            .mapToLong(CopyEntry::getTimeMillis)
+            .max()
+            .orElse(0);
+    if (last.values().stream().noneMatch(entry -> entry.getTimeMillis() > endMs)) {
       return Optional.empty();
     }
     var name = newest.history() + MOVE;
     var move = CopyMove.newBuilder().setTarget(target).addAllEntries(last.values()).build();
-    hurried().put(name, seal(name, move.toByteArray()));
+    old.put(name, move.toByteArray());
     return Optional.of(name);
   }
 
@@ -311,9 +444,27 @@ public final class CopyStore {
     return Stream.concat(Stream.of(history), earlier).toList();
   }
 
-  /** Whether the target still has the generation's head, base and log. */
-  boolean hasWhole(Generation generation) throws IOException {
-    return objects.list(generation + "/").containsAll(List.of("head", "base", "log"));
+  /**
+   * Returns how many of the generation's log objects the target has without a gap; 0 if the head is
+   * lost. A target that is set back loses the newest objects, so those before {@code confirmed} are
+   * not looked up again.
+   *
+   * @param confirmed the result of the last call; 0 at the first
+   * @param sent the number of objects that were stored
+   */
+  int keptObjects(Generation generation, int confirmed, int sent) throws IOException {
+    if (sent > confirmed && objects.get(generation.head()).isEmpty()) {
+      return 0;
+    }
+    boolean isListCheaper = sent - confirmed > sent / NAMES_PER_LIST;
+    var listed = isListCheaper ? Set.copyOf(objects.list(generation + "/log/")) : Set.<String>of();
+    for (int number = Math.max(confirmed, 1); number <= sent; number++) {
+      if (!listed.contains(Integer.toString(number))
+          && objects.get(generation.log(number)).isEmpty()) {
+        return number - 1;
+      }
+    }
+    return sent;
   }
 
   /**
@@ -337,29 +488,16 @@ public final class CopyStore {
     return CopyBatch.parseFrom(get(generation.log(number)));
   }
 
-  /** Returns empty if the object is missing, is damaged or has another key. */
-  Optional<CopyBatch> readableBatch(Generation generation, int number) throws IOException {
-    var content = findReadable(generation.log(number));
-    return content.isEmpty() ? Optional.empty() : Optional.of(CopyBatch.parseFrom(content.get()));
-  }
-
   /**
-   * Returns when a node of another history last wrote entries with this key, by its clock; 0 if
-   * none did. Writes that are dated after the limit are left out.
+   * Returns the last entry of each group in a log object, without its command. Returns none if the
+   * object is missing, is damaged or has another key.
    */
-  long lastWriteMsOfOthers(String ownHistory, long limitMs) throws IOException {
-    var seen = new HashSet<List<String>>();
-    long lastMs = 0;
-    for (var each : generations().reversed()) {
-      if (!each.history().equals(ownHistory)
-          && each.began().toEpochMilli() <= limitMs
-          && seen.add(List.of(each.history(), each.node()))
-          && hasOurKey(each)) {
-        long writtenMs = batch(each, lastLogNumber(each)).getTimeMillis();
-        lastMs = Math.max(lastMs, writtenMs <= limitMs ? writtenMs : 0);
-      }
-    }
-    return lastMs;
+  Map<String, CopyEntry> lastEntriesIn(Generation generation, int number) throws IOException {
+    var last = new TreeMap<String, CopyEntry>();
+    CopyBatch.parseFrom(findReadable(generation.log(number)).orElse(new byte[0]))
+        .getEntriesList()
+        .forEach(entry -> last.put(entry.getGroup(), entry.toBuilder().clearContent().build()));
+    return last;
   }
 
   /**

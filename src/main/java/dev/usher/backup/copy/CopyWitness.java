@@ -3,6 +3,9 @@ package dev.usher.backup.copy;
 import dev.usher.backup.RestoreMarker;
 import dev.usher.backup.SalesClosure;
 import dev.usher.backup.SalesClosure.State;
+import dev.usher.backup.copy.EntryShipper.Shipped;
+import dev.usher.backup.copy.LogPosition.Copied;
+import dev.usher.backup.copy.LogPosition.Standing;
 import dev.usher.backup.proto.CopyEntry;
 import dev.usher.backup.proto.WitnessNote;
 import dev.usher.backup.proto.WitnessNote.Verdict;
@@ -21,8 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,9 +38,6 @@ import org.slf4j.LoggerFactory;
 final class CopyWitness implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(CopyWitness.class);
 
-  /** The file of the {@link WitnessNote} in the data directory. */
-  private static final String NOTE = "witness";
-
   /** A starting node waits this long for a target that does not answer, and then sells. */
   private static final Duration MAX_FIRST_WAIT = Duration.ofSeconds(20);
 
@@ -45,11 +45,10 @@ final class CopyWitness implements AutoCloseable {
   private static final Duration RETRY = Duration.ofSeconds(3);
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-  /**
-   * How many of each node's newest generations are compared. One is not enough: a clock that was
-   * behind can make the newest generation look like the one before.
-   */
-  private static final int WATCHED_PER_NODE = 2;
+  /** A node that has lost its data starts empty, and its copy would in time prune the real one. */
+  private static final String FOREIGN =
+      "it has the copy of an earlier cluster, and this one began empty; restore that copy, or use"
+          + " another folder";
 
   /**
    * The last log object of a generation that has been read.
@@ -64,7 +63,13 @@ final class CopyWitness implements AutoCloseable {
   private final CopyStore store;
   private final Environment environment;
   private final BackgroundLoop loop;
-  private final Map<Generation, Tail> tails = new ConcurrentHashMap<>();
+  private final Map<Generation, Tail> tails = new HashMap<>();
+  private final Supplier<Optional<Shipped>> sent;
+  private final Runnable onLoss;
+
+  /** The last sent object that the target has been seen to keep. */
+  private Optional<Shipped> confirmed = Optional.empty();
+
   private WitnessNote note;
   private volatile boolean hasAnswered;
   private volatile boolean agrees;
@@ -74,7 +79,18 @@ final class CopyWitness implements AutoCloseable {
   private volatile long failingSinceMs = Long.MAX_VALUE;
   private long nextRoundMs = Long.MIN_VALUE;
 
-  CopyWitness(ContinuousCopy.Original original, CopyStore store, Environment environment) {
+  /**
+   * @param sent returns the last stored object of the current generation, if that has its base
+   * @param onLoss runs if the target has lost a part of that generation
+   */
+  CopyWitness(
+      ContinuousCopy.Original original,
+      CopyStore store,
+      Supplier<Optional<Shipped>> sent,
+      Runnable onLoss,
+      Environment environment) {
+    this.sent = sent;
+    this.onLoss = onLoss;
     this.original = original;
     this.closure = original.closure();
     this.past = original.queue().past();
@@ -82,9 +98,12 @@ final class CopyWitness implements AutoCloseable {
     this.environment = environment;
     this.loop = new BackgroundLoop(environment, "copy-witness");
     try {
-      this.note = WitnessNote.parseFrom(original.dataDir().get(NOTE).orElse(new byte[0]));
+      this.note =
+          WitnessNote.parseFrom(
+              original.dataDir().get(SalesClosure.WITNESS_FILE).orElse(new byte[0]));
     } catch (IOException e) {
-      throw new UncheckedIOException("cannot read the file " + NOTE + " in the data directory", e);
+      throw new UncheckedIOException(
+          "cannot read the file " + SalesClosure.WITNESS_FILE + " in the data directory", e);
     }
     note.getTermStartsList().forEach(past::addTermStart);
     closure.beginComparison();
@@ -136,13 +155,7 @@ final class CopyWitness implements AutoCloseable {
         && (nowMs >= nextRoundMs || (isSuccessionDue && failure.isEmpty()))) {
       saveTermStarts();
       try {
-        compare();
-        if (!closure.state().isFinal() && !closure.awaitsOpening()) {
-          recordSuccession();
-        }
-        agrees = !closure.state().isFinal() && !note().getSuccessionDue();
-        failure = "";
-        failingSinceMs = Long.MAX_VALUE;
+        round();
         nextRoundMs = nowMs + INTERVAL.toMillis();
       } catch (IOException | RuntimeException e) {
         fail(FailureText.describe(e));
@@ -158,44 +171,107 @@ final class CopyWitness implements AutoCloseable {
     failingSinceMs = Math.min(failingSinceMs, environment.monotonicMillis());
   }
 
-  /** Closes the node if the target says so. Writes nothing to the target. Blocks. */
-  void compare() throws IOException {
+  /** Compares the node with the target once, and acts on the result. */
+  private void round() throws IOException {
     var history = original.history().get().value();
     var successions = store.successions();
-    if (successions.values().stream().anyMatch(replaced -> replaced.contains(history))) {
+    if (isReplaced(history, successions)) {
       closeNode(Verdict.VERDICT_REPLACED);
       return;
     }
     boolean isUnchecked = original.dataDir().get(RestoreMarker.UNCHECKED_FILE).isPresent();
-    var watched = new ArrayList<Generation>();
-    var copied = new ArrayList<CopyEntry>();
-    for (var each : isUnchecked ? store.latestHistories() : List.of(history)) {
-      watched.addAll(newestOfEachNode(each));
-      copied.addAll(store.moveOf(each).getEntriesList());
-    }
-    tails.keySet().retainAll(Set.copyOf(watched));
-    for (var generation : watched) {
-      copied.addAll(readTail(generation).entries().values());
-    }
+    var lastSent = sent.get();
+    var copied = readTarget(history, isUnchecked, lastSent);
     hasAnswered = true;
     // The groups are read after the target, so they have all that any node had copied by then.
-    for (var group : original.groups()) {
-      var entries =
-          copied.stream().filter(e -> e.getGroup().equals(group.group().value())).toList();
-      if (!entries.isEmpty()
-          && lastEntry(group).filter(last -> lacksAny(entries, last)).isPresent()) {
-        long sales = past.forkTimeMs(copied).stream().map(this::salesSince).sum();
-        change(changed -> changed.setSalesOnOldData(sales));
-        closeNode(Verdict.VERDICT_BEHIND);
-        return;
-      }
+    var own =
+        new LogPosition(
+            lastEntries(copied), past.termStarts(), lastSent.map(Shipped::number).orElse(0));
+    if (loop.isClosed()) {
+      return;
     }
-    if (!loop.isClosed()) {
-      closure.endComparison();
-      if (isUnchecked) {
-        original.dataDir().delete(RestoreMarker.UNCHECKED_FILE);
-      }
+    var standing = own.compare(copied);
+    if (standing == Standing.AHEAD) {
+      long sales = own.forkTimeMs(copied.entries()).stream().map(this::salesSince).sum();
+      change(changed -> changed.setSalesOnOldData(sales));
+      closeNode(Verdict.VERDICT_BEHIND);
+      return;
     }
+    closure.endComparison();
+    if (standing == Standing.FOREIGN) {
+      fail(FOREIGN);
+      return;
+    }
+    if (standing == Standing.BEHIND) {
+      onLoss.run();
+    }
+    confirmed = lastSent;
+    if (isUnchecked) {
+      original.dataDir().delete(RestoreMarker.UNCHECKED_FILE);
+    }
+    if (!closure.isSilent()) {
+      recordSuccession(successions);
+    }
+    agrees = !note().getSuccessionDue();
+    failure = "";
+    failingSinceMs = Long.MAX_VALUE;
+  }
+
+  private static boolean isReplaced(String history, Map<String, List<String>> successions) {
+    return successions.values().stream().anyMatch(replaced -> replaced.contains(history));
+  }
+
+  /**
+   * @param isUnchecked see {@link RestoreMarker#UNCHECKED_FILE}
+   */
+  private Copied readTarget(String history, boolean isUnchecked, Optional<Shipped> lastSent)
+      throws IOException {
+    var entries = new ArrayList<CopyEntry>();
+    // Once this node copies, only a twin with its name can get ahead of it. Its peers watch for
+    // their own twins.
+    var generations =
+        lastSent.isPresent()
+            ? store.generationsOf(history, original.node().value())
+            : store.generationsOf(history);
+    if (lastSent.isEmpty()) {
+      entries.addAll(store.moveOf(history).getEntriesList());
+    }
+    var watched = CopyStore.newestOfEachNode(generations, environment.instant());
+    tails.keySet().retainAll(Set.copyOf(watched));
+    for (var generation : watched) {
+      entries.addAll(readTail(generation).entries().values());
+    }
+    int kept = lastSent.isPresent() ? keptObjects(lastSent.get()) : 0;
+    // The opening of a closed restore compares it with the other histories.
+    if (!entries.isEmpty() || note().getSuccessionDue()) {
+      return new Copied(entries, true, kept);
+    }
+    return new Copied(lastEntriesOfOthers(history), isUnchecked, kept);
+  }
+
+  private int keptObjects(Shipped last) throws IOException {
+    var before = confirmed.filter(object -> object.generation().equals(last.generation()));
+    return store.keptObjects(
+        last.generation(), before.map(Shipped::number).orElse(0), last.number());
+  }
+
+  private List<CopyEntry> lastEntriesOfOthers(String history) throws IOException {
+    var others = new ArrayList<>(store.latestHistories());
+    others.remove(history);
+    others.removeAll(note().getReplacedList());
+    return store.lastEntries(others, original.groups().size(), environment.instant());
+  }
+
+  /** See {@link ContinuousCopy#changesBeyond}. */
+  ContinuousCopy.Surplus changesBeyond(RestoreMarker marker) throws IOException {
+    var history = original.history().get().value();
+    if (isReplaced(history, store.successions())) {
+      closeNode(Verdict.VERDICT_REPLACED);
+    }
+    var copied = lastEntriesOfOthers(history);
+    return new ContinuousCopy.Surplus(
+        LogPosition.of(marker).countLacking(copied),
+        copied.stream().mapToLong(CopyEntry::getTimeMillis).max().orElse(0));
   }
 
   private long salesSince(long timeMs) {
@@ -217,8 +293,13 @@ final class CopyWitness implements AutoCloseable {
     return note().getSalesOnOldData();
   }
 
-  private boolean lacksAny(List<CopyEntry> entries, CopyEntry last) {
-    return entries.stream().anyMatch(entry -> past.lacks(entry, last));
+  /** Returns this node's last entry of each group that the target has entries of. */
+  private List<CopyEntry> lastEntries(Copied copied) {
+    var names = copied.entries().stream().map(CopyEntry::getGroup).toList();
+    return original.groups().stream()
+        .filter(group -> names.contains(group.group().value()))
+        .flatMap(group -> lastEntry(group).stream())
+        .toList();
   }
 
   /** Waits for the group as long as it takes. Returns empty only if the node stops meanwhile. */
@@ -235,22 +316,6 @@ final class CopyWitness implements AutoCloseable {
   }
 
   /**
-   * Returns the newest generations of each node. A generation that a wrong clock has dated in the
-   * future is returned too, and does not count towards its node's limit.
-   */
-  private List<Generation> newestOfEachNode(String history) throws IOException {
-    var counts = new HashMap<String, Integer>();
-    var newest = new ArrayList<Generation>();
-    for (var each : store.generationsOf(history).reversed()) {
-      if (each.began().isAfter(environment.instant())
-          || counts.merge(each.node(), 1, Integer::sum) <= WATCHED_PER_NODE) {
-        newest.add(each);
-      }
-    }
-    return newest;
-  }
-
-  /**
    * Finds the last object in steps that double and then halve. Listing a day's objects each minute
    * would take dozens of requests, and this takes one while the generation is idle.
    */
@@ -258,14 +323,12 @@ final class CopyWitness implements AutoCloseable {
     var tail = tails.getOrDefault(generation, new Tail(0, Map.of()));
     boolean isBounded = false;
     for (int step = 1; step > 0; step = isBounded ? step / 2 : step * 2) {
-      var batch = store.readableBatch(generation, tail.number() + step);
-      if (batch.isEmpty()) {
+      var found = store.lastEntriesIn(generation, tail.number() + step);
+      if (found.isEmpty()) {
         isBounded = true;
       } else {
         var last = new HashMap<>(tail.entries());
-        for (var entry : batch.get().getEntriesList()) {
-          last.put(entry.getGroup(), entry.toBuilder().clearContent().build());
-        }
+        last.putAll(found);
         tail = new Tail(tail.number() + step, last);
         tails.put(generation, tail);
       }
@@ -277,12 +340,12 @@ final class CopyWitness implements AutoCloseable {
    * Writes to the target which earlier histories this one replaces. It does so after an opening,
    * and again if the target has lost that list.
    */
-  private void recordSuccession() throws IOException {
+  private void recordSuccession(Map<String, List<String>> successions) throws IOException {
     var history = original.history().get();
     if (!history.isKnown() || (!note().getSuccessionDue() && note().getReplacedCount() == 0)) {
       return;
     }
-    var stored = store.successions().get(history.value());
+    var stored = successions.get(history.value());
     var replaced =
         stored != null
             ? stored
@@ -329,9 +392,12 @@ final class CopyWitness implements AutoCloseable {
     if (!changed.build().equals(note)) {
       note = changed.build();
       try {
-        original.dataDir().put(NOTE, note.toByteArray());
+        original.dataDir().put(SalesClosure.WITNESS_FILE, note.toByteArray());
       } catch (IOException e) {
-        log.warn("cannot write the file {}: cause={}", NOTE, FailureText.describe(e));
+        log.warn(
+            "cannot write the file {}: cause={}",
+            SalesClosure.WITNESS_FILE,
+            FailureText.describe(e));
       }
     }
   }

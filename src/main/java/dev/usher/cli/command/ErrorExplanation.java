@@ -38,7 +38,8 @@ public record ErrorExplanation(
           Map.entry("CLOSED_AFTER_RESTORE", "Only an operator can end this: usher doctor"),
           Map.entry(
               "OLD_CLUSTER_ACTIVE",
-              "Stop the old cluster and restore again, or: usher cluster open --force"),
+              "Stop the old cluster and restore again, or see --drop-changes and --force: usher"
+                  + " cluster open --help"),
           Map.entry("TICKET_NOT_RESTORED", "Send the visitor to the box office"),
           Map.entry("EVENT_CLOSED", "Create a new event: usher event create"),
           Map.entry(

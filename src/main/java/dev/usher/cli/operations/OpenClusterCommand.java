@@ -6,6 +6,7 @@ import dev.usher.api.restore.v1.RestoreServiceGrpc;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CliException;
+import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
@@ -17,7 +18,7 @@ import picocli.CommandLine.Option;
 
 @Command(
     name = "open",
-    header = "Open a cluster that was restored with --closed.",
+    header = "Open a cluster that was restored with --closed, or whose data is on another machine.",
     description = {
       "",
       "Shows the provider's payments that the backup lacks, and asks for confirmation. Then blocks"
@@ -34,17 +35,34 @@ final class OpenClusterCommand extends ApiCommand {
 
   @Option(
       names = "--force",
-      description = "Open even if the old cluster has been active since the restore.")
+      description =
+          "Open even if the old cluster has made a payment since the restore, or the continuous"
+              + " copy cannot be read.")
   boolean force;
+
+  @Option(
+      names = "--drop-changes",
+      paramLabel = "COUNT",
+      description =
+          "Give up the changes that only the continuous copy has. COUNT is their number, as"
+              + " --dry-run shows it.")
+  long dropChanges;
 
   @Override
   protected int run(UsherClient client) {
     if (dryRun || !yes) {
       var preview = open(client, true);
+      boolean lacksConsent =
+          preview.getDroppedChangeCount() > 0 && preview.getDroppedChangeCount() != dropChanges;
+      var text = findings(preview) + (lacksConsent ? choices(preview) : "");
       if (dryRun || preview.getAlreadyOpen()) {
-        return print(preview, () -> findings(preview) + "Nothing was changed.");
+        return print(preview, () -> text + "Nothing was changed.");
       }
-      cli.terminal().err().println(findings(preview));
+      cli.terminal().err().println(text);
+      if (lacksConsent) {
+        throw new CliException(
+            ExitCode.REFUSED, "nothing was changed, since the copy has later changes");
+      }
       if (!cli.terminal()
           .confirm(
               "Opening closes the old cluster for good, if that uses the same continuous copy. Is"
@@ -65,7 +83,11 @@ final class OpenClusterCommand extends ApiCommand {
     return forLongCall(client)
         .call(
             RestoreServiceGrpc.getOpenClusterMethod(),
-            OpenClusterRequest.newBuilder().setValidateOnly(validateOnly).setForce(force).build());
+            OpenClusterRequest.newBuilder()
+                .setValidateOnly(validateOnly)
+                .setForce(force)
+                .setDropChangeCount(dropChanges)
+                .build());
   }
 
   private static String findings(OpenClusterResponse report) {
@@ -74,7 +96,7 @@ final class OpenClusterCommand extends ApiCommand {
     }
     return """
     The backup ends at %s.
-    Later sales at the counter, free tickets, uses of vouchers, scans and edits have left no trace.
+    %s
 
     Lost payments: %d
     %sLost refunds and disputes: %d
@@ -82,6 +104,7 @@ final class OpenClusterCommand extends ApiCommand {
     """
         .formatted(
             Times.exact(Times.instant(report.getBackupTime())),
+            laterChanges(report),
             report.getLostPaymentCount(),
             payments(report),
             report.getLostReversalCount(),
@@ -91,6 +114,23 @@ final class OpenClusterCommand extends ApiCommand {
             list(
                 "These purchases are complete, but may get a second receipt",
                 report.getSecondReceiptsList()));
+  }
+
+  private static String laterChanges(OpenClusterResponse report) {
+    return report.getDroppedChangeCount() == 0
+        ? "Later sales at the counter, free tickets, uses of vouchers, scans and edits have left no"
+              + " trace."
+        : "Later changes in the continuous copy, which opening drops: %d, the last at %s."
+            .formatted(
+                report.getDroppedChangeCount(), Times.exact(Times.instant(report.getCopyTime())));
+  }
+
+  private static String choices(OpenClusterResponse preview) {
+    return """
+    → To keep the later changes, stop the old machine, and rebuild this one (docs/operating/install.md).
+    → To drop them: usher cluster open --drop-changes %d
+    """
+        .formatted(preview.getDroppedChangeCount());
   }
 
   private static String payments(OpenClusterResponse report) {

@@ -15,6 +15,7 @@ import dev.usher.api.restore.v1.RestoreServiceGrpc;
 import dev.usher.backup.RestoreMarker;
 import dev.usher.backup.SalesClosure;
 import dev.usher.backup.copy.ContinuousCopy;
+import dev.usher.backup.copy.ContinuousCopy.Surplus;
 import dev.usher.booking.audit.PaymentReconciliation;
 import dev.usher.directory.Contact;
 import dev.usher.environment.Environment;
@@ -45,6 +46,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /** Opens a restored cluster, and serves its lost payments (docs/operating/restore.md). */
 public final class RestoreGrpcService {
@@ -55,6 +57,9 @@ public final class RestoreGrpcService {
    */
   public record RestoreBackend(SalesClosure closure, Optional<ContinuousCopy> copy) {}
 
+  /** The result of reading the copy, or why there is none. */
+  private record Reading(Optional<Surplus> surplus, String failure) {}
+
   /**
    * The number of random hex digits in a new series of receipts. A restore that does not close the
    * node uses fewer, so the two kinds of series never collide.
@@ -63,11 +68,8 @@ public final class RestoreGrpcService {
 
   private static final int MIN_SKIPPED_VOUCHER_NUMBERS = 100_000;
 
-  /**
-   * How far in the future a write to the copy may be dated. A later date comes from a wrong clock,
-   * and not from a cluster that runs.
-   */
-  private static final Duration MAX_CLOCK_LEAD = Duration.ofMinutes(10);
+  /** An opening waits this long for the copy's target, whose reads are repeated for minutes. */
+  private static final Duration MAX_COPY_WAIT = Duration.ofSeconds(45);
 
   private final RestoreBackend backend;
   private final PaymentProvider payments;
@@ -94,10 +96,19 @@ public final class RestoreGrpcService {
       return OpenClusterResponse.newBuilder().setAlreadyOpen(true).build();
     }
     var gap = findGap(marker, call);
-    if (!in.getForce()) {
-      requireOldClusterStopped(marker, gap);
+    var findings = gap.report().setBackupTime(Timestamps.fromMillis(marker.newestMs()));
+    var surplus = readSurplus(marker, in.getForce());
+    requireNotOutdated();
+    if (surplus.isPresent()) {
+      requireConsent(surplus.get(), in);
+      findings
+          .setDroppedChangeCount(surplus.get().count())
+          .setCopyTime(Timestamps.fromMillis(surplus.get().endMs()));
     }
-    var report = gap.report().setBackupTime(Timestamps.fromMillis(marker.newestMs())).build();
+    if (!in.getForce()) {
+      requireNoLaterPayment(marker, gap);
+    }
+    var report = findings.build();
     if (in.getValidateOnly()) {
       return report;
     }
@@ -157,32 +168,55 @@ public final class RestoreGrpcService {
     }
   }
 
-  private void requireOldClusterStopped(RestoreMarker marker, RestoreGap gap) {
-    try {
-      long copiedMs = 0;
-      if (backend.copy().isPresent()) {
-        backend.copy().get().compare();
-        requireNotOutdated();
-        copiedMs =
-            backend
-                .copy()
-                .get()
-                .lastWriteMsOfOthers(environment.millis() + MAX_CLOCK_LEAD.toMillis());
-      }
-      long lastMs = Math.max(copiedMs, gap.lastPaymentMs());
-      if (lastMs > marker.restoredMs()) {
-        throw ApiErrors.of(
-            ErrorReason.OLD_CLUSTER_ACTIVE,
-            "Another cluster has %s at %s, after this one was restored. Two clusters would sell the same seats."
-                .formatted(
-                    lastMs == copiedMs ? "written to the copy" : "made a payment",
-                    Instant.ofEpochSecond(lastMs / 1000)));
-      }
-    } catch (IOException e) {
+  /**
+   * Returns the changes that only the copy has; empty if there are none, or if a forced opening
+   * cannot read the copy.
+   */
+  private Optional<Surplus> readSurplus(RestoreMarker marker, boolean isForced) {
+    var copy = backend.copy().orElse(null);
+    if (copy == null) {
+      return Optional.empty();
+    }
+    var reading =
+        CompletableFuture.supplyAsync(
+            () -> {
+              try {
+                return new Reading(Optional.of(copy.changesBeyond(marker)), "");
+              } catch (IOException e) {
+                return new Reading(Optional.empty(), FailureText.describe(e));
+              }
+            },
+            environment.virtualThreads());
+    var read =
+        await(
+            environment.orElseAfter(
+                reading,
+                MAX_COPY_WAIT,
+                new Reading(Optional.empty(), "the target does not answer")));
+    if (read.surplus().isEmpty() && !isForced) {
       throw ApiErrors.of(
           ErrorReason.OLD_CLUSTER_ACTIVE,
-          "Cannot tell whether the old cluster still writes to the copy: "
-              + FailureText.describe(e));
+          "Cannot tell whether the copy has changes that this cluster lacks: " + read.failure());
+    }
+    return read.surplus().filter(surplus -> surplus.count() > 0);
+  }
+
+  private static void requireConsent(Surplus surplus, OpenClusterRequest in) {
+    if (!in.getValidateOnly() && in.getDropChangeCount() != surplus.count()) {
+      throw ApiErrors.of(
+          ErrorReason.OLD_CLUSTER_ACTIVE,
+          "The copy has changes that this cluster lacks: %d, the last at %s. Opening would drop them, and their seats could be sold again."
+              .formatted(surplus.count(), Instant.ofEpochSecond(surplus.endMs() / 1000)));
+    }
+  }
+
+  /** A payment shows an old cluster that still sells, even if it has no copy that works. */
+  private static void requireNoLaterPayment(RestoreMarker marker, RestoreGap gap) {
+    if (gap.lastPaymentMs() > marker.restoredMs()) {
+      throw ApiErrors.of(
+          ErrorReason.OLD_CLUSTER_ACTIVE,
+          "Another cluster has made a payment at %s, after this one was restored. Two clusters would sell the same seats."
+              .formatted(Instant.ofEpochSecond(gap.lastPaymentMs() / 1000)));
     }
   }
 

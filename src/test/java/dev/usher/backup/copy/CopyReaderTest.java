@@ -20,6 +20,7 @@ import dev.usher.seats.storage.ScratchFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -156,12 +157,32 @@ class CopyReaderTest {
 
   @ParameterizedTest
   @CsvSource({"a1-7 A1-2 A2~4, 4", "a1-7 A1-5 B2-3, 5", "a1-7 A1-3 B2-6, 6"})
-  void theLastWriteOfAnotherClusterIsThatOfAnyOfItsNodes(String generations, int last)
+  void theLastEntryOfAnotherClusterIsThatOfAnyOfItsNodes(String generations, int last)
       throws IOException {
     write(generations);
 
-    assertThat(store.lastWriteMsOfOthers(OWN, timeMs(9))).isEqualTo(timeMs(last));
-    assertThat(store.lastWriteMsOfOthers(OWN, timeMs(0))).as("a wrong clock's writes").isZero();
+    assertThat(LogPosition.EMPTY.countLacking(store.lastEntries(List.of(OTHER), 1, Instant.MAX)))
+        .isEqualTo(last);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a1-3, false, false",
+    "A1-3 a3-4, false, false",
+    "A1-3, false, true",
+    "A1-3, true, false"
+  })
+  void theSetUpKnowsItsOwnCopyAtAnyAddress(
+      String generations, boolean isRestored, boolean isForeign) throws IOException {
+    write(generations);
+
+    assertThat(store.isForeign(OWN, isRestored, Instant.MAX)).isEqualTo(isForeign);
+    assertThat(store.isForeign("", false, Instant.MAX)).as("without data").isTrue();
+    assertThat(
+            new CopyStore(bucket, "08".repeat(32), new SecureRandom())
+                .isForeign(OWN, isRestored, Instant.MAX))
+        .as("with another key")
+        .isTrue();
   }
 
   @Test

@@ -95,7 +95,6 @@ public final class HouseFaults {
   private final Duration longestPause;
   private final Duration maxClockError;
   private boolean isOn;
-  private long latestReadingMs;
   private Duration largestClockError = Duration.ZERO;
 
   /** The next node that reaches one of these steps crashes there. */
@@ -186,11 +185,6 @@ public final class HouseFaults {
         .sum();
   }
 
-  /** Whether a clock has been ahead by so much that the right time has not passed its reading. */
-  boolean wasAClockAhead() {
-    return loop.millis() - Duration.ofMinutes(2).toMillis() < latestReadingMs;
-  }
-
   /** Of any node, since the faults last began. */
   Duration largestClockError() {
     return largestClockError;
@@ -244,9 +238,6 @@ public final class HouseFaults {
         var error = loop.between(maxClockError.negated(), maxClockError);
         cluster.nodes().forEach(each -> each.process().setClockError(Duration.ZERO));
         largestClockError = Collections.max(List.of(largestClockError, error.abs()));
-        if (error.isPositive()) {
-          latestReadingMs = Math.max(latestReadingMs, loop.millis() + error.toMillis());
-        }
         on(node, "wrong clock", error, () -> node.process().setClockError(error));
       }
       case TARGET -> failTarget(loop.millis() + time.toMillis());

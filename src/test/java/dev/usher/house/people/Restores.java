@@ -15,7 +15,6 @@ import dev.usher.backup.SalesClosure;
 import dev.usher.backup.copy.Generation;
 import dev.usher.house.model.Expect;
 import dev.usher.house.model.ModelPayer;
-import dev.usher.house.world.Excuse;
 import dev.usher.house.world.SimulatedCluster;
 import java.io.IOException;
 import java.time.Duration;
@@ -51,6 +50,7 @@ record Restores(SimulatedHouse house, Operators operators, Auditor auditor, ApiC
     }
     var report = restoreAndOpen(preview -> {});
     Expect.equal(report.getPausedEventsList(), List.of(), "what is paused after a loss of nothing");
+    Expect.equal(report.getDroppedChangeCount(), 0L, "what is dropped after a loss of nothing");
     house.count(Reached.DISKS_ARE_LOST_IN_MID_SALE);
   }
 
@@ -122,7 +122,8 @@ record Restores(SimulatedHouse house, Operators operators, Auditor auditor, ApiC
     whileClosed.accept(preview);
     long endedBeforeMs = house.holdsEndedMs;
     house.holdsEndedMs = house.loop.millis();
-    var report = open(OpenClusterRequest.newBuilder());
+    var report =
+        open(OpenClusterRequest.newBuilder().setDropChangeCount(preview.getDroppedChangeCount()));
     // A repeated call may find that an earlier one has ended holds.
     if (preview.getLostPaymentCount() + report.getLostPaymentCount() == 0
         && !report.getAlreadyOpen()) {
@@ -153,25 +154,17 @@ record Restores(SimulatedHouse house, Operators operators, Auditor auditor, ApiC
     }
   }
 
-  /**
-   * What a node with a wrong clock has written looks like the work of a cluster that still runs.
-   */
+  /** Tries again while the target does not answer. */
   private OpenClusterResponse open(OpenClusterRequest.Builder request) {
     while (true) {
       try {
         return operators.caller().call(request, "OLD_CLUSTER_ACTIVE");
       } catch (CallRefused refused) {
-        if (refused.getMessage().contains("Cannot tell")) {
-          house.sleep(Duration.ofSeconds(2));
-        } else {
-          Expect.that(
-              !request.getForce()
-                  && house.faults.wasAClockAhead()
-                  && house.story.excuses(Excuse.WRONG_CLOCK),
-              "the opening is refused: %s",
-              refused.getMessage());
-          request.setForce(true);
-        }
+        Expect.that(
+            refused.getMessage().contains("Cannot tell"),
+            "the opening is refused: %s",
+            refused.getMessage());
+        house.sleep(Duration.ofSeconds(2));
       }
     }
   }

@@ -36,6 +36,7 @@ import dev.usher.api.restore.v1.LostPayment;
 import dev.usher.api.restore.v1.OpenClusterRequest;
 import dev.usher.api.restore.v1.OpenClusterResponse;
 import dev.usher.api.restore.v1.ResolveLostPaymentRequest;
+import dev.usher.backup.SavedSnapshot;
 import dev.usher.backup.copy.MemoryBucket;
 import dev.usher.grpc.policy.ClosedCalls;
 import dev.usher.grpc.policy.MethodPolicy;
@@ -112,13 +113,28 @@ class RestoreSimulationTest {
     return fetch(target.bucket);
   }
 
+  private static long entriesIn(Path backup) throws IOException {
+    return SavedSnapshot.readAll(backup).stream()
+        .mapToLong(group -> group.meta().lastIndex())
+        .sum();
+  }
+
   private void restore(Path backup) throws IOException {
     cluster.restore(backup);
     stage.recover();
   }
 
+  private OpenClusterResponse preview() {
+    return stage.operator().call(OpenClusterRequest.newBuilder().setValidateOnly(true));
+  }
+
   private OpenClusterResponse open() {
-    OpenClusterResponse report = stage.operator().call(OpenClusterRequest.newBuilder());
+    OpenClusterResponse report =
+        stage
+            .operator()
+            .call(
+                OpenClusterRequest.newBuilder()
+                    .setDropChangeCount(preview().getDroppedChangeCount()));
     clock.sleep(Duration.ofSeconds(1));
     return report;
   }
@@ -195,8 +211,7 @@ class RestoreSimulationTest {
               "the refund", () -> stage.providerSummary().at("/refunded/count").asInt() == 1);
 
           restore(backup);
-          OpenClusterResponse preview =
-              stage.operator().call(OpenClusterRequest.newBuilder().setValidateOnly(true));
+          var preview = preview();
           assertThat(tryToHold(LEAR + "/seats/floor-a-50")).isEqualTo("CLOSED_AFTER_RESTORE");
           assertThat(open()).isEqualTo(preview);
 
@@ -360,15 +375,35 @@ class RestoreSimulationTest {
   }
 
   @Test
-  void itDoesNotOpenWhileTheOldClusterWritesToTheCopy() {
+  void changesInTheCopyAreDroppedOnlyByTheirCount() {
     play(
         () -> {
           var backup = backUp();
-          // What a node with this clock writes looks as if it came after the restore.
-          cluster.nodes().getFirst().process().setClockError(Duration.ofMinutes(1));
           shop.hold(ann, LEAR, 1);
-          backUp();
+          shop.hold(ann, SWANS, 1);
+          long later = entriesIn(backUp()) - entriesIn(backup);
           restore(backup);
+
+          assertThat(preview().getDroppedChangeCount()).isPositive().isEqualTo(later);
+          var request = OpenClusterRequest.newBuilder();
+          assertThat(
+                  List.of(
+                      request,
+                      request.clone().setForce(true),
+                      request.clone().setDropChangeCount(later - 1),
+                      request.clone().setDropChangeCount(later + 1)))
+              .map(each -> stage.operator().refusal(each))
+              .containsOnly("OLD_CLUSTER_ACTIVE");
+          assertThat(stage.operator().refusal(request.setDropChangeCount(later))).isEmpty();
+        });
+  }
+
+  @Test
+  void onlyForceOpensWhileTheCopyCannotBeRead() {
+    play(
+        () -> {
+          restore(backUp());
+          target.fail(SimulatedTarget.Trouble.ERROR, Long.MAX_VALUE);
 
           assertThat(stage.operator().refusal(OpenClusterRequest.newBuilder()))
               .isEqualTo("OLD_CLUSTER_ACTIVE");

@@ -172,7 +172,12 @@ class ContinuousCopyTest {
     if (isClosed) {
       marker =
           Optional.of(
-              new RestoreMarker(Map.of("seats-0", seatGroup.lastIndex()), 0, 0, 0, "house"));
+              new RestoreMarker(
+                  Map.of("seats-0", seatGroup.lastIndex(), "system", systemGroup.lastIndex()),
+                  0,
+                  loop.millis(),
+                  0,
+                  "house"));
     } else {
       dataDir.put(RestoreMarker.UNCHECKED_FILE, new byte[0]);
     }
@@ -399,7 +404,11 @@ class ContinuousCopyTest {
   void aClusterThatBeganEmptyLeavesTheCopyOfAnotherAlone() {
     play(
         () -> {
+          var empty = snapshotOfTheDisk();
+          changeAndWait();
+          empty.run();
           history = new UUID(0, 2).toString();
+          bootAndExpect(OPEN);
           pass(Duration.ofDays(40));
 
           assertThat(copy.problem().orElseThrow()).contains("this one began empty");
@@ -580,6 +589,10 @@ class ContinuousCopyTest {
           var old = target;
           target = new SimulatedTarget(scratch);
           assertThat(old.bucket.store().noteMove("/new", target.bucket.store())).isEmpty();
+          target.bucket.objects().putAll(old.bucket.objects());
+          assertThat(old.bucket.store().noteMove("/new", target.bucket.store()))
+              .as("a duplicate has no entry that an older disk lacks")
+              .isEmpty();
           bootAndExpect(OPEN);
           // This stands for the entry with which a real leader begins its term.
           changeAndWait();
@@ -699,6 +712,72 @@ class ContinuousCopyTest {
               .contains("has lost this node's copy", "has been stored");
           pass(Duration.ofHours(1));
           assertThat(copy.problem()).isEmpty();
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0", "0, 3", "2, 0", "2, 3"})
+  void aTargetThatIsSetBackGetsANewBaseAndIsReported(int minutesBefore, int changesAfter) {
+    play(
+        () -> {
+          changeAndWait();
+          var earlier = Set.copyOf(target.bucket.objects().keySet());
+          changeAndWait();
+          node.sleep(Duration.ofMinutes(minutesBefore));
+          target.bucket.objects().keySet().retainAll(earlier);
+          for (int i = 0; i < changesAfter; i++) {
+            changeAndWait();
+          }
+          node.sleep(Duration.ofSeconds(70));
+
+          assertThat(closure.state()).isEqualTo(OPEN);
+          assertThat(restore(Long.MAX_VALUE).venues()).isEqualTo(changes);
+          assertThat(copy.problem().orElseThrow()).contains("set back", "has been stored");
+          pass(Duration.ofHours(1));
+          assertThat(copy.problem()).isEmpty();
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 7})
+  void aRestoreCountsTheLaterChangesOfAllGroups(int later) {
+    play(
+        () -> {
+          changeAndWait();
+          var backup = snapshotOfTheDisk();
+          for (int i = 0; i < later; i++) {
+            changeAndWait();
+          }
+          for (int i = 0; i < later; i++) {
+            Waiting.await(system.propose(Proposal.idempotent(Bytes.EMPTY), Duration.ofSeconds(5)));
+            Waiting.await(copy.catchUp());
+          }
+          backup.run();
+          restoreInPlace(true);
+          bootAndExpect(RESTORED);
+
+          assertThat(copy.changesBeyond(marker.orElseThrow()).count()).isEqualTo(2L * later);
+        });
+  }
+
+  /** The figures are in docs/operating/buckets.md. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aQuietMinuteTakesTwoListsAndThreeReads(boolean wasRestored) {
+    play(
+        () -> {
+          if (wasRestored) {
+            restoreInPlace(true);
+            bootAndExpect(RESTORED);
+            open();
+          }
+          passDays(2);
+          target.lists = 0;
+          target.reads = 0;
+
+          pass(Duration.ofMinutes(1));
+
+          assertThat(List.of(target.lists, target.reads)).containsExactly(2, 3);
         });
   }
 }

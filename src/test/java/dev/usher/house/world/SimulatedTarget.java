@@ -39,6 +39,11 @@ public final class SimulatedTarget implements AutoCloseable {
   public final MemoryBucket bucket = new MemoryBucket();
   public final Path scratch;
 
+  /** The numbers of requests that the nodes have made. */
+  int lists;
+
+  int reads;
+
   private final Map<SimulatedProcess, Connection> connections = new HashMap<>();
 
   /** The last stored index of each group, by generation. */
@@ -175,11 +180,13 @@ public final class SimulatedTarget implements AutoCloseable {
 
     @Override
     public Optional<byte[]> get(String name) throws IOException {
+      reads++;
       return send(() -> bucket.get(name));
     }
 
     @Override
     public List<String> list(String folder) throws IOException {
+      lists++;
       return send(() -> bucket.list(folder));
     }
 
