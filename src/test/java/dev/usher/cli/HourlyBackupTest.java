@@ -2,6 +2,7 @@ package dev.usher.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.backup.RestoreMarker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,6 +90,14 @@ class HourlyBackupTest {
     Files.move(backups.resolve(kept().getLast()), backups.resolve("usher-2004.usnap"));
 
     assertThat(run(5, "operator@usher.local", "true")).isZero();
+  }
+
+  @Test
+  void aClosedMachineCopiesNothing() throws Exception {
+    Files.createFile(RestoreMarker.fileIn(home.resolve("data")));
+
+    assertThat(run(2, "nothing", "touch copied")).isZero();
+    assertThat(home.resolve("copied")).doesNotExist();
   }
 
   private int run(int keep, String failingStep, String copy) throws Exception {
