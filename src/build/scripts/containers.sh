@@ -111,9 +111,11 @@ boot() {
   on "$1" update-ca-certificates &> /dev/null
 }
 
-# power_on MACHINE [OPTION OF SYSTEMD-NSPAWN]...
+# power_on MACHINE [OPTION OF SYSTEMD-NSPAWN]...: the file /run/hardware-id has its name, and is not on its disk.
 power_on() {
-  systemd-nspawn --directory "$1" --boot --register=no --keep-unit --console=passive --resolv-conf=copy-host "${@:2}" &> "$1.log" &
+  echo "$1" > "$1.id"
+  systemd-nspawn --directory "$1" --boot --register=no --keep-unit --console=passive --resolv-conf=copy-host \
+    --bind-ro "$scratch/$1.id:/run/hardware-id" "${@:2}" &> "$1.log" &
   await has_booted "$1" $!
 }
 
