@@ -36,8 +36,8 @@ final class OpenClusterCommand extends ApiCommand {
   @Option(
       names = "--force",
       description =
-          "Open even if the old cluster has made a payment since the restore, or the continuous"
-              + " copy cannot be read.")
+          "Open whatever the old cluster has done since the backup, and even if the continuous copy"
+              + " cannot be read. This can drop sales.")
   boolean force;
 
   @Option(
@@ -53,7 +53,9 @@ final class OpenClusterCommand extends ApiCommand {
     if (dryRun || !yes) {
       var preview = open(client, true);
       boolean lacksConsent =
-          preview.getDroppedChangeCount() > 0 && preview.getDroppedChangeCount() != dropChanges;
+          !force
+              && preview.getDroppedChangeCount() > 0
+              && preview.getDroppedChangeCount() != dropChanges;
       var text = findings(preview) + (lacksConsent ? choices(preview) : "");
       if (dryRun || preview.getAlreadyOpen()) {
         return print(preview, () -> text + "Nothing was changed.");
@@ -119,7 +121,7 @@ final class OpenClusterCommand extends ApiCommand {
   private static String laterChanges(OpenClusterResponse report) {
     return report.getDroppedChangeCount() == 0
         ? "Later sales at the counter, free tickets, uses of vouchers, scans and edits have left no"
-              + " trace."
+            + " trace."
         : "Later changes in the continuous copy, which opening drops: %d, the last at %s."
             .formatted(
                 report.getDroppedChangeCount(), Times.exact(Times.instant(report.getCopyTime())));

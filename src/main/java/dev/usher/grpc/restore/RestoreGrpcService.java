@@ -202,7 +202,8 @@ public final class RestoreGrpcService {
   }
 
   private static void requireConsent(Surplus surplus, OpenClusterRequest in) {
-    if (!in.getValidateOnly() && in.getDropChangeCount() != surplus.count()) {
+    boolean dropsAny = in.getForce() && in.getDropChangeCount() == 0;
+    if (!in.getValidateOnly() && !dropsAny && in.getDropChangeCount() != surplus.count()) {
       throw ApiErrors.of(
           ErrorReason.OLD_CLUSTER_ACTIVE,
           "The copy has changes that this cluster lacks: %d, the last at %s. Opening would drop them, and their seats could be sold again."

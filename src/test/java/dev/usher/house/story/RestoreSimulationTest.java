@@ -389,12 +389,28 @@ class RestoreSimulationTest {
           assertThat(
                   List.of(
                       request,
-                      request.clone().setForce(true),
+                      request.clone().setForce(true).setDropChangeCount(later - 1),
                       request.clone().setDropChangeCount(later - 1),
                       request.clone().setDropChangeCount(later + 1)))
               .map(each -> stage.operator().refusal(each))
               .containsOnly("OLD_CLUSTER_ACTIVE");
           assertThat(stage.operator().refusal(request.setDropChangeCount(later))).isEmpty();
+        });
+  }
+
+  @Test
+  void forceDropsAnyChangesAndReportsTheirCount() {
+    play(
+        () -> {
+          var backup = backUp();
+          shop.hold(ann, LEAR, 1);
+          backUp();
+          restore(backup);
+
+          OpenClusterResponse report =
+              stage.operator().call(OpenClusterRequest.newBuilder().setForce(true));
+
+          assertThat(report.getDroppedChangeCount()).isPositive();
         });
   }
 
