@@ -37,7 +37,6 @@ import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
-import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.BookingRecord;
@@ -48,6 +47,7 @@ import dev.usher.seats.proto.RefusalDetail;
 import dev.usher.seats.proto.ReturnTickets;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeriesRecord;
+import dev.usher.seats.purchase.PurchaseReader;
 import dev.usher.text.PromoCodeKeys;
 import dev.usher.ticket.BookingName;
 import dev.usher.ticket.WayToPay;
@@ -250,25 +250,26 @@ public record ActionExecutor(
   private CompletionStage<List<OwnBooking>> readBookings(
       String userId, long nowMs, Duration timeout) {
     var newest = UserBookingsQuery.newest(userId, MAX_BOOKINGS);
-    Function<SeatGroupView, List<OwnBooking>> read =
+    Function<SeatGroupView, List<Listed>> read =
         view -> view.bookingsOf(newest).stream().map(one -> ownBooking(one, view, nowMs)).toList();
     return seats
-        .readAll(read, Comparator.comparing(OwnBooking::booking, newest.order()), timeout)
-        .thenCompose(all -> withRefunds(all.stream().limit(MAX_BOOKINGS).toList(), timeout));
+        .readAll(read, Comparator.comparing(Listed::booking, newest.order()), timeout)
+        .thenCompose(all -> withPurchases(all.stream().limit(MAX_BOOKINGS).toList(), timeout));
   }
 
-  private CompletionStage<List<OwnBooking>> withRefunds(List<OwnBooking> all, Duration timeout) {
-    var done = CompletableFuture.completedStage(Stream.<OwnBooking>builder());
-    for (var own : all) {
-      done =
-          done.thenCombine(
-              seats.refundsOf(own.booking(), timeout),
-              (before, refunds) -> before.add(new OwnBooking(refunds, own.event(), own.terms())));
+  /** What a booking's own group knows about it. */
+  private record Listed(BookingRecord booking, Optional<Event> event, CancellationTerms terms) {
+    OwnBooking in(PurchaseReader purchases) {
+      return new OwnBooking(booking, purchases.of(booking), event, terms);
     }
-    return done.thenApply(found -> found.build().toList());
   }
 
-  private static OwnBooking ownBooking(BookingRecord booking, SeatGroupView view, long nowMs) {
+  private CompletionStage<List<OwnBooking>> withPurchases(List<Listed> all, Duration timeout) {
+    return PurchaseReader.read(all.stream().map(Listed::booking).toList(), seats, timeout)
+        .thenApply(purchases -> all.stream().map(own -> own.in(purchases)).toList());
+  }
+
+  private static Listed ownBooking(BookingRecord booking, SeatGroupView view, long nowMs) {
     var all =
         ReturnTickets.newBuilder()
             .setEventId(booking.getEventId())
@@ -291,7 +292,7 @@ public record ActionExecutor(
       refundMinor = BookingPayments.shareOfProvider(booking);
     }
     var terms = new CancellationTerms(refusal, refundMinor, credit.getKeptFeeMinor());
-    return new OwnBooking(RefundTrail.alone(booking), view.event(booking.getEventId()), terms);
+    return new Listed(booking, view.event(booking.getEventId()), terms);
   }
 
   /** Reads the user's unfinished payments, and what has become of the conversation's hold. */

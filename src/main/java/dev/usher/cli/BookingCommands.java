@@ -33,6 +33,7 @@ import dev.usher.cli.seat.BestSeatsOptions;
 import dev.usher.cli.seat.KindOption;
 import dev.usher.cli.seat.NamedSeatsOptions;
 import dev.usher.cli.term.Amounts;
+import dev.usher.cli.term.BalanceText;
 import dev.usher.cli.term.BookingState;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
@@ -445,7 +446,7 @@ final class BookingCommands {
             seats.of(booking.getSeatsList(), ","),
             price(booking.getTotal()),
             Amounts.text(booking.getCaptured()),
-            Amounts.text(booking.getRefunded()),
+            Amounts.text(BalanceText.refunded(booking)),
             clock.text(booking.getCreateTime(), booking.getName()),
             BookingState.of(booking));
       }
@@ -508,7 +509,7 @@ final class BookingCommands {
               .formatted(
                   line,
                   Amounts.text(booking.getCaptured()),
-                  Amounts.text(booking.getRefunded()),
+                  Amounts.text(BalanceText.refunded(booking)),
                   remarks(booking));
     }
   }

@@ -2,6 +2,7 @@ package dev.usher.cli;
 
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.cli.term.Amounts;
+import dev.usher.cli.term.BalanceText;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
 import java.util.ArrayList;
@@ -54,7 +55,8 @@ final class BookingText {
                   Amounts.text(refund.getAmount()),
                   ShortNames.label(refund.getState())));
     }
-    return String.join("\n", lines);
+    lines.add(BalanceText.line(booking.getBalance()));
+    return String.join("\n", lines).stripTrailing();
   }
 
   /** How to finish or end an unfinished payment. */

@@ -241,7 +241,11 @@ final class CreditCommands {
     }
     return BookingCommands.isFree(booking.getCaptured())
         ? "; nothing was captured"
-        : " of " + Amounts.text(credit.getAmount()) + "; the rest has gone back before";
+        : " of "
+            + Amounts.text(credit.getAmount())
+            + (booking.getCounter().hasInvoiceDueTime()
+                ? "; the rest was not paid"
+                : "; the rest has gone back before");
   }
 
   private static String left(Booking booking, SeatTexts seats) {

@@ -6,16 +6,16 @@ import dev.usher.directory.HouseSettings;
 import dev.usher.directory.proto.ReceiptBuyer;
 import dev.usher.document.receipt.ReceiptParties;
 import dev.usher.seats.CustomerBill;
-import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.purchase.Balance;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * What the mail and the letter about a bill both say.
@@ -184,8 +184,9 @@ public record BillPapers(
   /** Price and number, and the deadline unless the whole bill has the same. */
   private List<String> terms(List<BookingPapers> dates) {
     var first = dates.getFirst();
-    long minor = dates.stream().mapToLong(date -> CounterMoney.paymentDue(date.booking())).sum();
-    var price = first.money(minor) + " · " + words.say("booking") + " " + first.number();
+    var balances = dates.stream().map(date -> Balance.ofReserved(date.booking()));
+    var price =
+        BalanceWording.toPay(words, balances) + " · " + words.say("booking") + " " + first.number();
     var earliest =
         Collections.min(
             dates, Comparator.comparingLong(date -> date.booking().getCounter().getPayByMillis()));
@@ -214,13 +215,10 @@ public record BillPapers(
   }
 
   private String total() {
-    var byCurrency = new TreeMap<String, Long>();
-    parts.forEach(
-        part ->
-            byCurrency.merge(
-                part.booking().getCurrency(), CounterMoney.paymentDue(part.booking()), Long::sum));
-    bill.extrasOfLetter()
-        .forEach(each -> byCurrency.merge(each.currency(), each.totalMinor(), Long::sum));
-    return words.money(byCurrency);
+    return BalanceWording.toPay(
+        words,
+        Stream.concat(
+            bill.items().stream().map(Balance::of),
+            bill.extrasOfLetter().stream().map(Balance::of)));
   }
 }

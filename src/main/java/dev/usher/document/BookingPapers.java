@@ -2,7 +2,6 @@ package dev.usher.document;
 
 import dev.usher.directory.HouseTranslations;
 import dev.usher.document.receipt.ReceiptDocument;
-import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.ReturnRight;
 import dev.usher.seats.plan.PlanHistory;
 import dev.usher.seats.proto.BookingRecord;
@@ -10,6 +9,7 @@ import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.PlanSeat;
 import dev.usher.seats.proto.TicketLine;
+import dev.usher.seats.purchase.Balance;
 import dev.usher.ticket.BookingNumber;
 import java.time.Duration;
 import java.time.Instant;
@@ -179,11 +179,19 @@ public record BookingPapers(
 
   /** What an open reservation costs, and until when it is kept. */
   public String reservationTerms() {
-    long due = CounterMoney.paymentDue(booking());
-    var payBy = words.dayAndTime(at(booking().getCounter().getPayByMillis()));
-    return due == 0
-        ? words.say("reservation.free", payBy)
-        : words.say("reservation.text", money(due), payBy);
+    return BalanceWording.ofReservation(words, Balance.ofReserved(booking()), zone);
+  }
+
+  /** Returns a receipt's kind and number, such as "Credit note A-000128". */
+  public String titleOf(ReceiptDocument receipt) {
+    var sale = receipt.isInvoice() ? "invoice" : "receipt";
+    return words.say(receipt.isCreditNote() ? "credit-note" : sale, receipt.number());
+  }
+
+  /** Whether the receipts follow the letter of an invoice. */
+  public boolean needsInvoice(BalanceWording balance) {
+    return balance.showsSums()
+        && (balance.isUnpaid() || receipts.stream().anyMatch(ReceiptDocument::isInvoice));
   }
 
   /** Until when the buyer can return tickets. */

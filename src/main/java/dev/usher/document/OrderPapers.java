@@ -2,6 +2,7 @@ package dev.usher.document;
 
 import static dev.usher.document.BookingPapers.join;
 
+import dev.usher.directory.HouseSettings;
 import dev.usher.directory.proto.ReceiptBuyer;
 import dev.usher.document.receipt.ReceiptParties;
 import dev.usher.seats.SeatGroupView;
@@ -17,6 +18,8 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.TicketLine;
+import dev.usher.seats.purchase.Balance;
+import dev.usher.seats.purchase.Purchase;
 import dev.usher.ticket.BookingName;
 import dev.usher.ticket.BookingNumber;
 import dev.usher.ticket.WayToPay;
@@ -30,13 +33,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
  * What the mail and the confirmation of an order both say.
  *
  * @param zone the house's
- * @param buyer whom its invoice names; has empty fields for nobody
  * @param parts by start, without codes. One that has no booking has the lines of its locked hold,
  *     or none
  */
@@ -44,8 +47,7 @@ public record OrderPapers(
     Letterhead house,
     Wording words,
     ZoneId zone,
-    String bankAccount,
-    ReceiptBuyer buyer,
+    BalanceWording balance,
     StoredOrder order,
     List<BookingPapers> parts) {
   /** A part with more only has their number. */
@@ -54,10 +56,13 @@ public record OrderPapers(
   /** An amount with its label. */
   public record Sum(String label, String amount) {}
 
-  /** Reads the parts one after the other, and linearizably. */
+  /**
+   * Reads the parts one after the other, and linearizably. The result says nothing of a balance
+   * yet.
+   */
   public static CompletionStage<OrderPapers> read(
       StoredOrder order,
-      ReceiptParties parties,
+      HouseSettings settings,
       String language,
       PapersReader reader,
       SeatGroups seats,
@@ -71,7 +76,7 @@ public record OrderPapers(
               .thenCompose(before -> group.read(view -> find(view, order, part), timeout))
               .thenAccept(stored -> stored.ifPresent(found::add));
     }
-    var settings = parties.house();
+    var parties = new ReceiptParties(settings, ReceiptBuyer.getDefaultInstance());
     return reads.thenCombine(
         reader.letterhead(settings),
         (all, house) -> {
@@ -80,15 +85,19 @@ public record OrderPapers(
                   .map(stored -> reader.papers(stored, parties, house, language, Map.of()))
                   .sorted(Comparator.comparing(BookingPapers::start))
                   .toList();
-          return new OrderPapers(
-              house,
-              house.wordsFor(language),
-              settings.zone(reader.clusterZone()),
-              settings.current().getBankAccount(),
-              parties.buyer(),
-              order,
-              parts);
+          var words = house.wordsFor(language);
+          var zone = settings.zone(reader.clusterZone());
+          var balance =
+              new BalanceWording(
+                  words, zone, settings.current().getBankAccount(), List.of(), any -> false);
+          return new OrderPapers(house, words, zone, balance, order, parts);
         });
+  }
+
+  /** Adds the balance of a sold order, for a reader who may see the matching members. */
+  public OrderPapers with(Purchase purchase, Predicate<BookingRecord> maySee) {
+    var seen = new BalanceWording(words, zone, balance.bankAccount(), List.of(purchase), maySee);
+    return new OrderPapers(house, words, zone, seen, order, parts);
   }
 
   private static Optional<BookingPapers.Stored> find(
@@ -112,16 +121,17 @@ public record OrderPapers(
     return BookingNumber.of(BookingName.ORDERS, order.id());
   }
 
+  /** Whether the order is printed as an invoice, in place of its confirmation. */
   public boolean isInvoice() {
-    return Invoices.has(order.record());
+    return balance.showsSums() && (balance.isUnpaid() || Invoices.has(order.record()));
   }
 
   public String title() {
-    return words.say(isInvoice() ? "order.invoice" : "order", number());
+    return words.say("order", number());
   }
 
   public String fileName() {
-    return words.say(isInvoice() ? "file.invoice" : "file.order", number()) + ".pdf";
+    return words.say("file.order", number()) + ".pdf";
   }
 
   public String money(long minor) {
@@ -151,8 +161,7 @@ public record OrderPapers(
                 ? ""
                 : words.count("reservation.seats", booking.getLinesCount()),
             money(orderedMinor(booking)),
-            Orders.isPart(booking) ? words.say("booking") + " " + part.number() : "",
-            isInvoice() ? receipts(part) : ""),
+            Orders.isPart(booking) ? words.say("booking") + " " + part.number() : ""),
         seats.collect(Collectors.joining("\n")));
   }
 
@@ -172,12 +181,6 @@ public record OrderPapers(
         " · ",
         words.translated(line.getKindDisplayName()),
         line.getNeedsProof() ? words.say("ticket.proof") : "");
-  }
-
-  private String receipts(BookingPapers part) {
-    return part.receipts().stream()
-        .map(each -> words.say(each.isCreditNote() ? "credit-note" : "receipt", each.number()))
-        .collect(Collectors.joining(" · "));
   }
 
   /** Why the buyer has fewer tickets than were ordered; otherwise empty. */
@@ -229,19 +232,14 @@ public record OrderPapers(
               money(payment.getAmountMinor())));
     }
     if (order.isOpen()) {
-      sums.add(sum("order.due", Orders.moneyMinor(terms)));
-    }
-    long credited = Orders.totalMinor(terms) - Invoices.charged(order.record());
-    if (credited > 0 && Orders.isPaid(order.record())) {
-      sums.add(sum("order.credited", credited));
-    }
-    if (isInvoice()) {
-      if (Invoices.paidBack(order.record()) > 0) {
-        sums.add(sum("refund", Invoices.paidBack(order.record())));
-      }
-      sums.add(sum("order.due", Invoices.open(order.record())));
+      sums.add(sum("order.due", Balance.ofOpen(order).toPay()));
     }
     return sums;
+  }
+
+  /** Returns the balance on one line, unless the {@link #sums} say all. */
+  public String summary() {
+    return balance.isJustPaid(Orders.totalMinor(order.terms())) ? "" : balance.summary();
   }
 
   private long partsMinor(String seriesId) {
@@ -273,27 +271,10 @@ public record OrderPapers(
     };
   }
 
-  /** What is left to pay of the order's invoice; empty without one. */
-  public String invoiceRequest() {
-    return isInvoice() ? invoiceRequest(words, order.record(), zone, number(), bankAccount) : "";
-  }
-
-  /** The same for the invoice of any booking or order. */
-  public static String invoiceRequest(
-      Wording words, BookingRecord debtor, ZoneId zone, String reference, String bankAccount) {
-    long open = Invoices.open(debtor);
-    var due = words.date(Instant.ofEpochMilli(Invoices.dueMs(debtor)).atZone(zone));
-    return open == 0
-        ? words.say("invoice.settled", reference)
-        : join(
-            " ",
-            words.say("invoice.open", words.money(open, debtor.getCurrency()), due),
-            bankAccount.isEmpty() ? "" : words.say("invoice.to", reference, bankAccount));
-  }
-
   /** For an open order: how much to pay, by when, and where. */
   public String paymentRequest() {
-    long due = Orders.moneyMinor(order.terms());
+    long due = Balance.ofOpen(order).toPay();
+    var bankAccount = balance.bankAccount();
     // An event may have moved to before the deadline.
     long payByMs =
         parts.stream()

@@ -19,7 +19,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -155,13 +154,6 @@ public final class Wording {
     format.setMinimumFractionDigits(digits);
     format.setMaximumFractionDigits(digits);
     return format.format(BigDecimal.valueOf(minor, digits));
-  }
-
-  /** A sum in each of several currencies. */
-  public String money(SortedMap<String, Long> byCurrency) {
-    return byCurrency.entrySet().stream()
-        .map(each -> money(each.getValue(), each.getKey()))
-        .collect(Collectors.joining(" + "));
   }
 
   /** A rate in hundredths of a percent. */

@@ -1,5 +1,6 @@
 package dev.usher.mail;
 
+import dev.usher.document.BalanceWording;
 import dev.usher.document.Letterhead;
 import dev.usher.document.Wording;
 import dev.usher.environment.Environment;
@@ -7,6 +8,7 @@ import dev.usher.mail.letter.Letter;
 import dev.usher.mail.transport.MailTransport;
 import dev.usher.mail.transport.MailTransport.Delivery;
 import dev.usher.mail.transport.MailTransport.RelayException;
+import dev.usher.seats.purchase.Balance;
 import java.time.Duration;
 import java.time.ZonedDateTime;
 import java.util.List;
@@ -53,6 +55,14 @@ public final class AccountMails implements AutoCloseable {
    */
   public record FoundBooking(
       String eventName, ZonedDateTime start, String venueName, String number, String link)
+      implements Found {}
+
+  /**
+   * A booking that is reserved, or whose purchase has an open invoice.
+   *
+   * @param billLink pays a reservation online; empty for none
+   */
+  public record FoundUnpaid(FoundBooking booking, Balance balance, String billLink)
       implements Found {}
 
   /** An order with gifts, or a booking or order that has given credit. */
@@ -214,18 +224,37 @@ public final class AccountMails implements AutoCloseable {
                               words.translated(eventName)))
                       .paragraph(words.dayAndTime(start))
                       .button(words.say(hasOffer ? "offer.button" : "wish.button"), link);
-              case FoundBooking booking ->
-                  letter
-                      .subheading(words.translated(booking.eventName()))
-                      .paragraph(
-                          words.dayAndTime(booking.start())
-                              + "\n"
-                              + words.translated(booking.venueName()))
-                      .button(words.say("find.button", booking.number()), booking.link());
+              case FoundBooking booking -> add(letter, words, booking, "");
+              case FoundUnpaid unpaid -> add(letter, words, unpaid);
             }
           }
           return letter.note(words.say("link.private"));
         });
+  }
+
+  private static void add(Letter letter, Wording words, FoundBooking booking, String terms) {
+    letter
+        .subheading(words.translated(booking.eventName()))
+        .paragraph(words.dayAndTime(booking.start()) + "\n" + words.translated(booking.venueName()))
+        .paragraph(terms)
+        .button(words.say("find.button", booking.number()), booking.link());
+  }
+
+  private static void add(Letter letter, Wording words, FoundUnpaid unpaid) {
+    var balance = unpaid.balance();
+    var zone = unpaid.booking().start().getZone();
+    add(
+        letter,
+        words,
+        unpaid.booking(),
+        balance.get(Balance.Line.INVOICED) > 0
+            ? BalanceWording.ofInvoice(words, balance, zone)
+            : words.say("find.reserved")
+                + "\n"
+                + BalanceWording.ofReservation(words, balance, zone));
+    if (!unpaid.billLink().isEmpty()) {
+      letter.button(words.say("reservation.button"), unpaid.billLink());
+    }
   }
 
   /** For an operator who checks the relay. */

@@ -10,10 +10,8 @@ import dev.usher.replica.Proposal;
 import dev.usher.replica.ProposalOutcome;
 import dev.usher.replica.Replica;
 import dev.usher.seats.booking.Orders;
-import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.event.TurnRule;
-import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.RecordCapture;
 import dev.usher.seats.proto.RecordCaptures;
 import dev.usher.seats.proto.Refusal;
@@ -213,15 +211,6 @@ public final class SeatGroups {
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException("every JDK has SHA-256", e);
     }
-  }
-
-  /** Linearizable; the timeout is that of each read. */
-  public CompletionStage<RefundTrail> refundsOf(BookingRecord booking, Duration timeout) {
-    return RefundTrail.read(
-        booking,
-        payer ->
-            groupOf(payer.getEventId())
-                .read(view -> view.booking(payer.getEventId(), payer.getBookingId()), timeout));
   }
 
   /**

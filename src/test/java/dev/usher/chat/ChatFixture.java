@@ -54,7 +54,7 @@ final class ChatFixture {
 
   private static final int SEAT_LIMIT = 6;
   private static final ZoneId LONDON = ZoneId.of("Europe/London");
-  private static final Languages LANGUAGES = new Languages(LONDON);
+  static final Languages LANGUAGES = new Languages(LONDON);
 
   final LocalReplica<SeatGroupView> replica =
       new LocalReplica<>(new GroupId("seats-0"), new SeatGroupState());

@@ -2,13 +2,17 @@ package dev.usher.chat;
 
 import dev.usher.auth.TestPrincipal;
 import dev.usher.chat.conversation.DialogueAction;
+import dev.usher.grpc.testing.EdgeFixture;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 
-/** What the assistant does once it has understood a message, for tests of other packages. */
+/** What the assistant does and says, for tests of other packages. */
 public final class TestAssistant {
   /** Never executed. */
   private static final DialogueAction NEXT =
@@ -16,25 +20,45 @@ public final class TestAssistant {
 
   private TestAssistant() {}
 
+  private static ChatClient.Turn turn(String userId, String text) {
+    return new ChatClient.Turn(
+        TestPrincipal.customer(userId),
+        "c1",
+        text,
+        "",
+        "",
+        "r1",
+        "",
+        false,
+        false,
+        null,
+        null,
+        false,
+        null,
+        null);
+  }
+
+  /** Returns a function from a user's id and the first message of a conversation to the reply. */
+  public static BinaryOperator<String> of(EdgeFixture edge) {
+    var deps =
+        ChatbotActor.ChatDependencies.of(
+            ChatFixture.LANGUAGES,
+            ZoneOffset.UTC,
+            () -> Instant.ofEpochMilli(edge.first.time()),
+            edge.assistant());
+    return (userId, text) -> {
+      var user = edge.journalKit.createTestProbe(ChatbotActor.TurnReply.class);
+      edge.journalKit
+          .spawn(ChatbotActor.create("node-1~" + UUID.randomUUID(), deps))
+          .tell(new ChatbotActor.ProcessTurn(turn(userId, text), ChatFixture.TIMEOUT, user.ref()));
+      return user.receiveMessage(EdgeFixture.TIMEOUT).reply().text();
+    };
+  }
+
   /** Returns the reason of the refusal; empty if the seats are held. */
   public static String hold(
       ActionExecutor executor, String userId, String eventId, List<String> seatIds) {
-    var turn =
-        new ChatClient.Turn(
-            TestPrincipal.customer(userId),
-            "c1",
-            "",
-            "",
-            "",
-            "r1",
-            "",
-            false,
-            false,
-            null,
-            null,
-            false,
-            null,
-            null);
+    var turn = turn(userId, "");
     var reason = new CompletableFuture<String>();
     var hold =
         new DialogueAction.Hold(

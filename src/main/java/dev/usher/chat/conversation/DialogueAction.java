@@ -4,9 +4,9 @@ import dev.usher.booking.BookingCoordinator;
 import dev.usher.seats.EventSeatList;
 import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.SeatGroupView.Seat;
-import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.purchase.Purchase;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -158,11 +158,8 @@ public sealed interface DialogueAction {
    */
   record EventSeats(Optional<Event> event, EventSeatList seats, List<HoldRecord> ownHolds) {}
 
-  record OwnBooking(RefundTrail refunds, Optional<Event> event, CancellationTerms terms) {
-    public BookingRecord booking() {
-      return refunds.booking();
-    }
-  }
+  record OwnBooking(
+      BookingRecord booking, Purchase purchase, Optional<Event> event, CancellationTerms terms) {}
 
   /**
    * What a cancellation by the buyer would do now.

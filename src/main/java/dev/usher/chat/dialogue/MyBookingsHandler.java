@@ -19,16 +19,16 @@ import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
-import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
-import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.PaymentStandings;
-import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.TicketLine;
+import dev.usher.seats.purchase.Balance;
+import dev.usher.seats.purchase.Balance.Line;
+import dev.usher.seats.purchase.Purchase;
 import dev.usher.ticket.BookingName;
 import dev.usher.ticket.BookingNumber;
 import java.util.ArrayList;
@@ -217,7 +217,7 @@ record MyBookingsHandler(
   private DialogueAction handleResult(
       Conversation conversation, OfCancellation confirmation, BookingCoordinator.Result result) {
     return switch (result) {
-      case BookingCoordinator.Booked(var booking) when Orders.isPart(booking) ->
+      case BookingCoordinator.Booked(var booking) when Purchase.isLinked(booking) ->
           new ReadBookings(
               all ->
                   cancelled(
@@ -227,11 +227,16 @@ record MyBookingsHandler(
                           .filter(
                               own ->
                                   Exchanges.refOf(own.booking()).equals(Exchanges.refOf(booking)))
-                          .map(OwnBooking::refunds)
+                          .map(
+                              own ->
+                                  refund(own.booking(), own.purchase(), confirmation.refundMinor()))
                           .findAny()
-                          .orElse(RefundTrail.alone(booking))));
+                          .orElse(formatter.text(ReplyId.REFUND_UNKNOWN))));
       case BookingCoordinator.Booked(var booking) ->
-          cancelled(conversation, confirmation, RefundTrail.alone(booking));
+          cancelled(
+              conversation,
+              confirmation,
+              refund(booking, Purchase.alone(booking).orElseThrow(), confirmation.refundMinor()));
       case BookingCoordinator.Refused refused ->
           new Respond(
               conversation.withActionCompleted(null), refused(refused.refusal().getReason()));
@@ -244,39 +249,39 @@ record MyBookingsHandler(
     };
   }
 
-  private Respond cancelled(
-      Conversation conversation, OfCancellation confirmation, RefundTrail refunds) {
-    var booking = refunds.booking();
+  private Respond cancelled(Conversation conversation, OfCancellation confirmation, String refund) {
     var reply =
         formatter.reply(
             ReplyId.CANCELLED,
             confirmationPrompt.eventName(confirmation),
             formatter.seats(confirmation.eventId(), confirmation.seatIds()),
-            RefundSentences.areNeeded(booking)
-                ? new RefundSentences(formatter).of(refunds.last(confirmation.refundMinor()))
-                : refund(booking, confirmation.refundMinor()));
+            refund);
     return new Respond(
         conversation.withActionCompleted(null, ""),
-        reply.withBookingName(BookingName.of(booking.getEventId(), booking.getBookingId())));
+        reply.withBookingName(BookingName.of(confirmation.eventId(), confirmation.bookingId())));
   }
 
   /** What has become of the money of a booking that was just cancelled. */
-  private String refund(BookingRecord booking, long quotedMinor) {
+  private String refund(BookingRecord booking, Purchase purchase, long quotedMinor) {
+    var refunds = purchase.expectedRefundsOf(booking);
+    if (RefundSentences.areNeeded(refunds)) {
+      return new RefundSentences(formatter).of(refunds.last(quotedMinor));
+    }
+    var balance = purchase.balance();
     if (BookingPayments.taken(booking) == 0) {
       // Its capture may be under way.
       return BookingPayments.shareOfProvider(booking) == 0
           ? ""
           : formatter.text(ReplyId.REFUND_UNKNOWN);
     }
-    if (CounterMoney.payoutDue(booking) > 0) {
-      return payout(booking);
+    if (balance.get(Line.OWED_AT_COUNTER) > 0) {
+      return payout(balance);
     }
-    String due = formatter.money(BookingMoney.due(booking), booking.getCurrency());
+    String due = formatter.money(balance.owed(), booking.getCurrency());
     // Refunds for tickets that were returned earlier are not this cancellation's.
     String refunded =
-        formatter.money(
-            Math.min(quotedMinor, BookingMoney.refunded(booking)), booking.getCurrency());
-    return switch (cancelledState(booking)) {
+        formatter.money(Math.min(quotedMinor, balance.get(Line.PAID_BACK)), booking.getCurrency());
+    return switch (cancelledState(booking, balance)) {
       case STATE_REFUND_FAILED -> formatter.text(ReplyId.REFUND_FAILED);
       case STATE_REFUND_PENDING -> formatter.text(ReplyId.REFUND_UNDER_WAY, due);
       case STATE_REFUNDED -> quotedMinor == 0 ? "" : formatter.text(ReplyId.REFUND_MADE, refunded);
@@ -359,7 +364,7 @@ record MyBookingsHandler(
         own.event(),
         booking.getSeatIdsList(),
         formatter.price(priceOfSeats(booking), booking.getCurrency()),
-        withChangeOfEvent(own, state(own.refunds())));
+        withChangeOfEvent(own, state(own)));
   }
 
   /** The total, less the tickets that a booking no longer lists because they were returned. */
@@ -415,8 +420,8 @@ record MyBookingsHandler(
         state);
   }
 
-  private String state(RefundTrail refunds) {
-    var booking = refunds.booking();
+  private String state(OwnBooking own) {
+    var booking = own.booking();
     return switch (BookingStatus.withoutEvent(booking).status()) {
       case STATUS_EXCHANGED -> {
         var numbers = Exchanges.newNumbers(booking.getExchangesList());
@@ -425,7 +430,7 @@ record MyBookingsHandler(
         yield withRefunds(
             formatter.text(
                 isOnline ? ReplyId.STATE_EXCHANGED_ONLINE : ReplyId.STATE_EXCHANGED, numbers),
-            refunds);
+            own);
       }
       case STATUS_REPLACED -> {
         var next = booking.getCounter().getSuccessor();
@@ -433,63 +438,85 @@ record MyBookingsHandler(
             ReplyId.STATE_REPLACED, BookingNumber.of(next.getEventId(), next.getBookingId()));
       }
       case STATUS_CHARGING -> formatter.text(ReplyId.STATE_COMMITTED);
-      case STATUS_RESERVED -> formatter.text(ReplyId.STATE_RESERVED);
+      case STATUS_RESERVED ->
+          formatter.text(
+              ReplyId.STATE_RESERVED,
+              formatter.date(booking.getCounter().getPayByMillis(), formatter.zoneOf(own.event())));
       case STATUS_CONFIRMED, STATUS_PARTLY_RETURNED, STATUS_SENT_ON ->
-          withRefunds(formatter.text(ReplyId.STATE_CONFIRMED), refunds);
+          withRefunds(formatter.text(ReplyId.STATE_CONFIRMED), own);
       case STATUS_DISPUTED -> formatter.text(ReplyId.STATE_DISPUTED);
-      case STATUS_REFUNDED -> withRefunds(formatter.text(ReplyId.STATE_VOID), refunds);
-      case STATUS_CANCELLED, STATUS_LAPSED, STATUS_EVENT_CANCELLED ->
-          RefundSentences.areNeeded(booking)
-              ? withRefunds(formatter.text(ReplyId.STATE_CANCELLED), refunds)
-              : CounterMoney.payoutDue(booking) > 0
-                  ? formatter.text(ReplyId.STATE_CANCELLED) + ". " + payout(booking)
-                  : formatter.text(cancelledState(booking));
+      case STATUS_REFUNDED -> withRefunds(formatter.text(ReplyId.STATE_VOID), own);
+      case STATUS_CANCELLED, STATUS_LAPSED, STATUS_EVENT_CANCELLED -> stateOfCancelled(own);
       case STATUS_NOT_PAID -> formatter.text(ReplyId.STATE_PAYMENT_FAILED);
       case STATUS_PAYING, STATUS_UNSPECIFIED, UNRECOGNIZED ->
           formatter.text(ReplyId.STATE_PAYMENT_UNKNOWN);
     };
   }
 
-  private String withRefunds(String plainState, RefundTrail refunds) {
-    var booking = refunds.booking();
-    if (Invoices.open(booking) > 0) {
-      String open = formatter.money(Invoices.open(booking), booking.getCurrency());
-      return plainState + ". " + formatter.text(ReplyId.INVOICE_OPEN, open);
-    }
-    if (RefundSentences.areNeeded(booking)) {
-      return plainState + ". " + new RefundSentences(formatter).of(refunds.all());
-    }
+  private String stateOfCancelled(OwnBooking own) {
+    var balance = own.purchase().balance();
+    boolean needsSums =
+        Purchase.isLinked(own.booking())
+            || balance.unpaid() > 0
+            || balance.get(Line.OWED_AT_COUNTER) > 0
+            || RefundSentences.areNeeded(own.purchase().expectedRefundsOf(own.booking()));
+    return needsSums
+        ? withRefunds(formatter.text(ReplyId.STATE_CANCELLED), own)
+        : formatter.text(cancelledState(own.booking(), balance));
+  }
+
+  /** Adds the booking's own refunds where they are known, and the balance of its purchase. */
+  private String withRefunds(String plainState, OwnBooking own) {
+    var balance = own.purchase().balance();
+    var refunds = own.purchase().expectedRefundsOf(own.booking());
+    var sentences = new ArrayList<String>();
     String state = plainState;
-    if (BookingMoney.refunded(booking) > 0) {
-      String refunded = formatter.money(BookingMoney.refunded(booking), booking.getCurrency());
-      state = formatter.text(ReplyId.STATE_PARTLY_REFUNDED, state, refunded);
+    boolean namesShares = RefundSentences.areNeeded(refunds);
+    if (namesShares) {
+      sentences.add(new RefundSentences(formatter).of(refunds.all()));
+    } else {
+      if (balance.get(Line.PAID_BACK) > 0) {
+        state =
+            formatter.text(ReplyId.STATE_PARTLY_REFUNDED, state, money(balance, Line.PAID_BACK));
+      }
+      if (balance.get(Line.OWED_THROUGH_PROVIDER) > 0 || balance.get(Line.OWED_TO_VOUCHER) > 0) {
+        state = formatter.text(ReplyId.STATE_REFUND_UNDER_WAY, state);
+      }
+      if (balance.get(Line.OWED_AFTER_FAILURE) > 0) {
+        sentences.add(formatter.text(ReplyId.REFUND_FAILED));
+      }
+      if (balance.get(Line.OWED_AT_COUNTER) > 0) {
+        sentences.add(payout(balance));
+      }
     }
-    if (BookingMoney.hasFailedRefund(booking)) {
-      return state + ". " + formatter.text(ReplyId.REFUND_FAILED);
+    if (balance.get(Line.INVOICED) > 0) {
+      sentences.add(formatter.text(ReplyId.INVOICE_OPEN, money(balance, Line.INVOICED)));
     }
-    if (CounterMoney.payoutDue(booking) > 0) {
-      return state + ". " + payout(booking);
+    boolean namesBalance = !state.equals(plainState) || sentences.size() > (namesShares ? 1 : 0);
+    if (namesBalance && Purchase.isLinked(own.booking())) {
+      sentences.add(formatter.text(ReplyId.WHOLE_PURCHASE));
     }
-    return BookingMoney.due(booking) > 0
-        ? formatter.text(ReplyId.STATE_REFUND_UNDER_WAY, state)
-        : state;
+    return sentences.isEmpty() ? state : state + ". " + String.join(" ", sentences);
   }
 
-  private String payout(BookingRecord booking) {
-    String due = formatter.money(CounterMoney.payoutDue(booking), booking.getCurrency());
-    return formatter.text(ReplyId.REFUND_AT_COUNTER, due);
+  private String money(Balance balance, Line line) {
+    return formatter.money(balance.get(line), balance.currency());
   }
 
-  private static ReplyId cancelledState(BookingRecord booking) {
+  private String payout(Balance balance) {
+    return formatter.text(ReplyId.REFUND_AT_COUNTER, money(balance, Line.OWED_AT_COUNTER));
+  }
+
+  private static ReplyId cancelledState(BookingRecord booking, Balance balance) {
     if (BookingMoney.ticketBlock(booking).equals(Optional.of(ErrorReason.TICKET_DISPUTED))) {
       return ReplyId.STATE_DISPUTED;
     }
-    if (BookingMoney.hasFailedRefund(booking) || BookingMoney.writtenOff(booking) > 0) {
+    if (balance.get(Line.OWED_AFTER_FAILURE) > 0 || balance.get(Line.WRITTEN_OFF) > 0) {
       return ReplyId.STATE_REFUND_FAILED;
     }
-    if (BookingMoney.due(booking) > 0) {
+    if (balance.owed() > 0) {
       return ReplyId.STATE_REFUND_PENDING;
     }
-    return BookingMoney.refunded(booking) > 0 ? ReplyId.STATE_REFUNDED : ReplyId.STATE_CANCELLED;
+    return balance.get(Line.PAID_BACK) > 0 ? ReplyId.STATE_REFUNDED : ReplyId.STATE_CANCELLED;
   }
 }

@@ -3,8 +3,8 @@ package dev.usher.chat.dialogue;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.booking.RefundTrail.Share;
-import dev.usher.seats.proto.BookingRecord;
 import dev.usher.ticket.BookingNumber;
 import dev.usher.ticket.WayToPay;
 import java.util.List;
@@ -12,14 +12,19 @@ import java.util.stream.Collectors;
 
 /** Says where each share of a refund goes. */
 record RefundSentences(ReplyFormatter formatter) {
-  /** Whether a booking's state alone would say too little. */
-  static boolean areNeeded(BookingRecord booking) {
-    return booking.getRefundsList().stream()
-        .anyMatch(
-            refund ->
-                Orders.isPart(booking)
-                    || !refund.getVoucherId().isEmpty()
-                    || BookingPayments.way(booking) != WayToPay.CARD);
+  /**
+   * Whether the balance alone would say too little. Only the balance knows what has become of a
+   * share that ends at old tickets.
+   */
+  static boolean areNeeded(RefundTrail refunds) {
+    var booking = refunds.booking();
+    return refunds.sum(share -> share.destination() == RefundTrail.Destination.OLD_TICKETS) == 0
+        && booking.getRefundsList().stream()
+            .anyMatch(
+                refund ->
+                    Orders.isPart(booking)
+                        || !refund.getVoucherId().isEmpty()
+                        || BookingPayments.way(booking) != WayToPay.CARD);
   }
 
   String of(List<Share> shares) {

@@ -133,7 +133,11 @@ public final class ReceiptCommand extends ApiCommand {
       lines.add("Paid by " + ShortNames.method(payment) + ": " + Amounts.text(payment.getAmount()));
     }
     if (receipt.hasDueTime()) {
-      lines.add("Pay by " + time(receipt.getDueTime(), zone) + " to " + receipt.getBankAccount());
+      lines.add(
+          "Issued as payable by "
+              + time(receipt.getDueTime(), zone)
+              + " to "
+              + receipt.getBankAccount());
     }
     if (receipt.hasRefund()) {
       lines.add("Refund: " + Amounts.text(receipt.getRefund()));

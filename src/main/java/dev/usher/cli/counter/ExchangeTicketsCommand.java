@@ -12,6 +12,7 @@ import dev.usher.cli.command.CatalogLookup;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.command.SeatLookup;
 import dev.usher.cli.term.Amounts;
+import dev.usher.cli.term.BalanceText;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -119,6 +120,9 @@ public final class ExchangeTicketsCommand extends ApiCommand {
     add(lines, "Refund", sums.getRefund());
     add(lines, "Of that, owed at the counter", sums.getPayout());
     if (!dryRun) {
+      if (response.getNewBooking().hasBalance()) {
+        lines.add(BalanceText.line(response.getNewBooking().getBalance()));
+      }
       lines.add(
           "The old codes no longer admit. Show the new ones: usher tickets "
               + response.getNewBooking().getName());

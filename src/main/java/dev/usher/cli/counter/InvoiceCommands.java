@@ -17,9 +17,11 @@ import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.event.EventClock;
 import dev.usher.cli.term.Amounts;
+import dev.usher.cli.term.BalanceText;
 import dev.usher.cli.term.Table;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -41,13 +43,7 @@ public final class InvoiceCommands {
   }
 
   private static String balance(Booking booking) {
-    var details = booking.getCounter();
-    if (details.hasPayoutDue()) {
-      return "Owed to the buyer: " + Amounts.text(details.getPayoutDue());
-    }
-    return details.hasPaymentDue()
-        ? "Left to pay: " + Amounts.text(details.getPaymentDue())
-        : "Nothing is left to pay.";
+    return BalanceText.next(BalanceText.sumsOf(booking));
   }
 
   @Command(
@@ -127,8 +123,13 @@ public final class InvoiceCommands {
               each -> each.getBooking().getCounter().getInvoiceDueTime().getSeconds()));
       var clock = new EventClock(client);
       var table = Table.of("INVOICE", "BUYER", "OPEN", "DUE", "BOOKING");
+      var listed = new HashSet<String>();
       for (var each : found) {
         var booking = each.getBooking();
+        var sums = BalanceText.sumsOf(booking);
+        if (!listed.add(sums.getPurchase())) {
+          continue;
+        }
         table.row(
             booking.getReceiptsCount() == 0
                 ? booking.getNumber()
@@ -136,7 +137,7 @@ public final class InvoiceCommands {
             each.getBuyerDisplayName().isEmpty()
                 ? each.getCustomerDisplayName()
                 : each.getBuyerDisplayName(),
-            Amounts.text(booking.getCounter().getPaymentDue()),
+            Amounts.text(sums.getToPay()),
             clock.text(booking.getCounter().getInvoiceDueTime(), booking.getName())
                 + (each.getOverdue() ? ", overdue" : ""),
             booking.getName());

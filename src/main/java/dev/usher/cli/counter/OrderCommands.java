@@ -33,6 +33,7 @@ import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.command.SeatLookup;
 import dev.usher.cli.event.EventClock;
 import dev.usher.cli.term.Amounts;
+import dev.usher.cli.term.BalanceText;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
 import dev.usher.cli.term.Times;
@@ -128,7 +129,9 @@ public final class OrderCommands {
                 + Amounts.text(order.getMoney())
                 + " by "
                 + Times.text(order.getExpireTime())
-            : order.getRefusal().getMessage();
+            : order.hasRefusal()
+                ? order.getRefusal().getMessage()
+                : BalanceText.line(order.getBalance());
     return "Order %s, %s: %s\n%s%s"
         .formatted(
             order.getNumber(),

@@ -32,18 +32,9 @@ public final class BookingState {
     return String.join(", ", parts);
   }
 
-  /** Refunds that are not complete, disputes, and tickets that do not admit. */
+  /** Money that is open, disputes, and tickets that do not admit. */
   public static List<String> remarks(Booking booking) {
-    var parts = new ArrayList<String>();
-    if (!booking.getRefundPending().equals(booking.getCounter().getPayoutDue())) {
-      parts.add(
-          "refund of "
-              + Amounts.text(booking.getRefundPending())
-              + (booking.getRefundFailed() ? " failed" : " pending"));
-    }
-    if (booking.getCounter().hasPayoutDue()) {
-      parts.add(Amounts.text(booking.getCounter().getPayoutDue()) + " owed at the counter");
-    }
+    var parts = new ArrayList<>(BalanceText.remarks(booking));
     var done = booking.getExchanged() ? " now in " : " exchanged for ";
     for (var exchange : booking.getExchangesList()) {
       parts.add(

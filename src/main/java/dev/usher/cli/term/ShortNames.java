@@ -42,7 +42,7 @@ public final class ShortNames {
   public static String label(ProtocolMessageEnum value) {
     return value
         .toString()
-        .replaceFirst("^(STATE|STATUS|ROLE|KIND|OUTCOME)_", "")
+        .replaceFirst("^(STATE|STATUS|STANDING|ROLE|KIND|OUTCOME)_", "")
         .replace('_', ' ')
         .toLowerCase(Locale.ROOT);
   }

@@ -1,21 +1,17 @@
 package dev.usher.document.pdf;
 
 import static dev.usher.document.pdf.TextPages.PLAIN;
-import static dev.usher.document.pdf.TextPages.SMALL;
-import static dev.usher.document.pdf.TextPages.STRONG;
 
 import dev.usher.document.BillPapers;
-import dev.usher.document.BookingPapers;
+import dev.usher.document.InvoicePapers;
 import dev.usher.document.pdf.PdfSheet.Style;
-import dev.usher.seats.booking.Invoices;
 import java.io.IOException;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 
-/** A bill as a letter, the cover page of posted tickets, and the page that adds up invoices. */
+/** The letters: a bill, an invoice, and the cover page of posted tickets. */
 record BillPages(TextPages pages) {
   /** A letter has the first of these sizes at which it fits one page, or else the first. */
   private static final List<Integer> FONT_SIZES = List.of(10, 9, 8, 7);
@@ -40,12 +36,30 @@ record BillPages(TextPages pages) {
     if (!letter.link().isEmpty() && !pages.isOnRoll()) {
       pages.codeBesideAddress(link, caption);
     }
+    write(size -> body(papers, size));
+    if (!letter.link().isEmpty() && pages.isOnRoll()) {
+      pages.qrCode(link, caption, caption);
+    }
+    pages.endPage();
+  }
+
+  void draw(InvoicePapers invoice) throws IOException {
+    var date = invoice.words().date(invoice.date());
+    pages.beginLetter(invoice.house(), invoice.addressee(), date, invoice.title());
+    if (pages.isOnRoll()) {
+      pages.write(date, PLAIN, 6);
+    }
+    write(size -> body(invoice, size));
+    pages.endPage();
+  }
+
+  private void write(Function<Integer, List<Paragraph>> bodyOfSize) throws IOException {
     var body =
         FONT_SIZES.stream()
-            .map(size -> body(papers, size))
+            .map(bodyOfSize)
             .filter(each -> pages.isOnRoll() || height(each) <= pages.room())
             .findFirst()
-            .orElseGet(() -> body(papers, FONT_SIZES.getFirst()));
+            .orElseGet(() -> bodyOfSize.apply(FONT_SIZES.getFirst()));
     for (var each : body) {
       if (each.columns() > 1) {
         pages.writeColumns(each.lines(), each.columns(), each.style());
@@ -56,10 +70,28 @@ record BillPages(TextPages pages) {
       }
       pages.skip(each.gap());
     }
-    if (!letter.link().isEmpty() && pages.isOnRoll()) {
-      pages.qrCode(link, caption, caption);
+  }
+
+  private static List<Paragraph> body(InvoicePapers invoice, float size) {
+    var plain = new Style(size, false, PdfSheet.INK);
+    var small = new Style(Math.max(7, size - 1), false, PdfSheet.MUTED);
+    float gap = 0.7f * size;
+    var body = new ArrayList<Paragraph>();
+    body.add(
+        new Paragraph(
+            invoice.balance().requestOrSurplus(),
+            new Style(size + 1, true, PdfSheet.INK),
+            2 * gap));
+    for (var entry : invoice.entries()) {
+      body.add(new Paragraph(entry.title(), new Style(size, true, PdfSheet.INK), 1));
+      body.add(new Paragraph(entry.text(), plain, gap));
     }
-    pages.endPage();
+    body.add(new Paragraph(invoice.earlierReceipts(), small, gap));
+    var sums =
+        invoice.balance().sums().stream().map(sum -> sum.label() + ": " + sum.amount()).toList();
+    body.add(new Paragraph(sums, 1, plain, 2 * gap));
+    body.add(new Paragraph(invoice.words().say("order.invoice.note"), small, gap));
+    return body;
   }
 
   private List<Paragraph> body(BillPapers papers, float size) {
@@ -108,45 +140,5 @@ record BillPages(TextPages pages) {
     pages.beginLetter(first.house(), post.addressee(), words.date(now), words.say("post.subject"));
     int count = post.bookings().stream().mapToInt(each -> each.tickets().size()).sum();
     pages.write(words.count("post.text", count), PLAIN, 0);
-  }
-
-  /**
-   * @param open bookings with an open invoice
-   */
-  void drawTotal(List<BookingPapers> open) throws IOException {
-    var first = open.getFirst();
-    var words = first.words();
-    var buyer = first.receipts().getFirst().buyer();
-    pages.beginLetter(
-        first.house(),
-        BookingPapers.join("\n", buyer.getDisplayName(), buyer.getPostalAddress()),
-        "",
-        words.say("invoices"));
-    var total = new TreeMap<String, Long>();
-    for (var each : open) {
-      var invoice = each.receipts().getFirst();
-      long minor = Invoices.open(each.booking());
-      total.merge(invoice.currency(), minor, Long::sum);
-      pages.write(words.say("invoice", invoice.number()), STRONG, 2);
-      pages.write(
-          each.event().getDisplayName()
-              + " · "
-              + words.dayAndTime(each.start())
-              + "\n"
-              + words.say("invoice.open", each.money(minor), words.date(invoice.dueTime())),
-          PLAIN,
-          10);
-    }
-    pages.write(words.say("total") + ": " + words.money(total), STRONG, 6);
-    var numbers =
-        open.stream()
-            .map(each -> each.receipts().getFirst().number())
-            .collect(Collectors.joining(", "));
-    pages.write(
-        words.say("invoice.to", numbers, first.receipts().getFirst().seller().getBankAccount()),
-        PLAIN,
-        4);
-    pages.write(words.say("invoices.note"), SMALL, 0);
-    pages.endPage();
   }
 }

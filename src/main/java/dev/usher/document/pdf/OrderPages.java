@@ -14,19 +14,11 @@ import java.io.IOException;
 record OrderPages(TextPages pages) {
   void draw(OrderPapers papers) throws IOException {
     boolean isOpen = papers.order().isOpen();
-    var buyer = papers.buyer();
-    if (papers.isInvoice()) {
-      var addressee = BookingPapers.join("\n", buyer.getDisplayName(), buyer.getPostalAddress());
-      pages.beginLetter(papers.house(), addressee, "", papers.title());
-    } else {
-      pages.begin(papers.house(), papers.title());
-    }
+    pages.begin(papers.house(), papers.title());
     pages.write(papers.date(), PLAIN, 14);
-    if (isOpen || papers.isInvoice()) {
-      pages.write(isOpen ? papers.paymentRequest() : papers.invoiceRequest(), STRONG, 4);
-    }
-    var note = papers.isInvoice() ? "order.invoice.note" : "order.note";
-    pages.write(papers.words().say(isOpen ? "order.open.note" : note), SMALL, 14);
+    var request = isOpen ? papers.paymentRequest() : papers.balance().request();
+    pages.write(request, STRONG, request.isEmpty() ? 0 : 4);
+    pages.write(papers.words().say(isOpen ? "order.open.note" : "order.note"), SMALL, 14);
     for (var part : papers.parts()) {
       pages.write(part.event().getDisplayName(), STRONG, 2);
       pages.write(BookingPapers.join("\n", papers.describe(part), papers.loss(part)), PLAIN, 14);
@@ -34,7 +26,7 @@ record OrderPages(TextPages pages) {
     for (var sum : papers.sums()) {
       pages.write(sum.label() + ": " + sum.amount(), PLAIN, 2);
     }
-    pages.write("", SMALL, 14);
+    pages.write(papers.summary(), PLAIN, 14);
     pages.write(String.join(", ", papers.house().seller()), SMALL, 0);
     pages.endPage();
   }

@@ -4,17 +4,17 @@ import com.google.common.xml.XmlEscapers;
 import com.google.protobuf.ByteString;
 import dev.usher.document.BillPapers;
 import dev.usher.document.BookingPapers;
+import dev.usher.document.InvoicePapers;
 import dev.usher.document.Letterhead;
 import dev.usher.document.OrderPapers;
 import dev.usher.document.VoucherPaper;
 import dev.usher.document.Wording;
 import dev.usher.document.receipt.ReceiptDocument;
-import dev.usher.seats.booking.Invoices;
-import dev.usher.seats.proto.TicketLine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.ZonedDateTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -89,41 +89,59 @@ public final class PdfPrinter {
         + ".pdf";
   }
 
-  public ByteString print(
-      BookingPapers papers, List<TicketLine> tickets, List<ReceiptDocument> receipts) {
-    return print(papers, tickets, receipts, Paper.A4);
+  /** Prints only these receipts of a booking, on A4. Give at least one. */
+  public ByteString printReceipts(BookingPapers papers, List<ReceiptDocument> receipts) {
+    return render(Cover.of(papers), sheet -> drawReceipts(sheet, papers, receipts, Paper.A4));
   }
 
-  /** A page for each ticket, then the receipts. Give at least one of either. */
-  public ByteString print(
-      BookingPapers papers, List<TicketLine> tickets, List<ReceiptDocument> receipts, Paper paper) {
-    return render(Cover.of(papers), sheet -> draw(sheet, papers, tickets, receipts, paper));
+  /** Prints only the tickets of a booking, on A4. It must have at least one. */
+  public ByteString printTickets(BookingPapers papers) {
+    return render(Cover.of(papers), sheet -> drawTickets(sheet, papers, Paper.A4));
   }
 
   /**
-   * Several bookings in one file. Without tickets, several open invoices begin with their total.
+   * Prints each booking's tickets and then its receipts. An invoice comes before the first receipt
+   * that it covers.
    */
-  public ByteString printAll(List<BookingPapers> all, boolean withTickets, Paper paper) {
-    var open = all.stream().filter(each -> Invoices.open(each.booking()) > 0).toList();
+  public ByteString print(
+      List<BookingPapers> all, boolean withTickets, List<InvoicePapers> invoices, Paper paper) {
     return render(
         Cover.of(all.getFirst()),
         sheet -> {
-          if (!withTickets && open.size() > 1) {
-            new BillPages(new TextPages(sheet, paper == Paper.ROLL)).drawTotal(open);
-          }
+          var waiting = new ArrayList<>(invoices);
           for (var each : all) {
-            draw(sheet, each, withTickets ? each.tickets() : List.of(), each.receipts(), paper);
+            if (withTickets) {
+              drawTickets(sheet, each, paper);
+            }
+            if (paper == Paper.TICKET && withTickets && !each.tickets().isEmpty()) {
+              continue;
+            }
+            for (var invoice : waiting) {
+              if (invoice.covers(each)) {
+                new BillPages(new TextPages(sheet, paper == Paper.ROLL)).draw(invoice);
+              }
+            }
+            waiting.removeIf(invoice -> invoice.covers(each));
+            drawReceipts(sheet, each, each.receipts(), paper);
           }
         });
   }
 
-  private static void draw(
-      PdfSheet sheet,
-      BookingPapers papers,
-      List<TicketLine> tickets,
-      List<ReceiptDocument> receipts,
-      Paper paper)
+  /** Prints an invoice with all its receipts; on A4 unless the paper is a roll. */
+  public ByteString printInvoice(InvoicePapers invoice, Paper paper) {
+    return render(
+        new Cover(invoice.house(), invoice.words(), invoice.title()),
+        sheet -> {
+          new BillPages(new TextPages(sheet, paper == Paper.ROLL)).draw(invoice);
+          for (var each : invoice.ownBookings()) {
+            drawReceipts(sheet, each, each.receipts(), paper);
+          }
+        });
+  }
+
+  private static void drawTickets(PdfSheet sheet, BookingPapers papers, Paper paper)
       throws IOException {
+    var tickets = papers.tickets();
     for (int i = 0; i < tickets.size(); i++) {
       var ticket = tickets.get(i);
       switch (paper) {
@@ -132,10 +150,13 @@ public final class PdfPrinter {
         case ROLL -> new SmallTicket(sheet, papers, ticket).drawOnRoll();
       }
     }
-    if (paper != Paper.TICKET || tickets.isEmpty()) {
-      for (var receipt : receipts) {
-        new ReceiptPages(sheet, papers, receipt, paper).draw();
-      }
+  }
+
+  private static void drawReceipts(
+      PdfSheet sheet, BookingPapers papers, List<ReceiptDocument> receipts, Paper paper)
+      throws IOException {
+    for (var receipt : receipts) {
+      new ReceiptPages(sheet, papers, receipt, paper).draw();
     }
   }
 
@@ -171,7 +192,7 @@ public final class PdfPrinter {
           for (var post : all) {
             new BillPages(new TextPages(sheet, false)).drawCover(post, now);
             for (var each : post.bookings()) {
-              draw(sheet, each, each.tickets(), List.of(), Paper.A4);
+              drawTickets(sheet, each, Paper.A4);
             }
           }
         });

@@ -18,7 +18,6 @@ import dev.usher.document.pdf.PdfSheet.Box;
 import dev.usher.document.pdf.PdfSheet.Style;
 import dev.usher.document.receipt.ReceiptDocument;
 import dev.usher.seats.booking.CounterMoney;
-import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.TaxedAmount;
 import dev.usher.ticket.BookingName;
@@ -68,8 +67,7 @@ final class ReceiptPages {
     this.papers = papers.untranslated();
     this.words = papers.words();
     this.receipt = receipt;
-    var sale = receipt.isInvoice() ? "invoice" : "receipt";
-    this.title = words.say(receipt.isCreditNote() ? "credit-note" : sale, receipt.number());
+    this.title = papers.titleOf(receipt);
   }
 
   void draw() throws IOException {
@@ -133,10 +131,8 @@ final class ReceiptPages {
         join("\n", receipt.buyer().getDisplayName(), receipt.buyer().getPostalAddress()));
     fact("receipt.date", words.date(receipt.issueTime()));
     if (receipt.isInvoice()) {
-      fact("invoice.amount", money(receipt.totalMinor()));
       fact("invoice.due", words.date(receipt.dueTime()));
       fact("invoice.account", seller.getBankAccount());
-      fact("invoice.reference", receipt.number());
     }
     fact("receipt.corrects", receipt.correctedNumber());
     fact("booking", receipt.bookingNumber());
@@ -193,21 +189,6 @@ final class ReceiptPages {
     if (receipt.correctedPayments().isPresent()) {
       var day = words.date(papers.at(receipt.correctedPayments().get().timeMs()));
       row(words.say("receipt.payment-corrected", day), "", "", SMALL);
-    }
-    long open = Invoices.open(papers.booking());
-    if (open > 0 && !receipt.isInvoice() && receipt.record().getMoneyCount() > 0) {
-      row(words.say("receipt.unpaid"), "", money(open), STRONG);
-      var first = papers.receipts().getFirst();
-      row(
-          OrderPapers.invoiceRequest(
-              words,
-              papers.booking(),
-              papers.zone(),
-              first.number(),
-              first.seller().getBankAccount()),
-          "",
-          "",
-          PLAIN);
     }
   }
 

@@ -13,13 +13,15 @@ public final class BookingRows {
   public static final List<String> COLUMNS =
       Cells.columns(
           "number event created buyer email state tickets seats currency total refunded"
-              + " refund_pending booking");
+              + " refund_pending booking purchase standing purchase_value purchase_paid"
+              + " purchase_paid_back purchase_to_pay purchase_owed");
 
   private BookingRows() {}
 
   /** A row under {@link #COLUMNS}. */
   public static List<?> row(EventBooking each, ZoneId zone) {
     var booking = each.getBooking();
+    var balance = booking.getBalance();
     return List.of(
         booking.getNumber(),
         booking.getName().split("/", 3)[1],
@@ -33,7 +35,14 @@ public final class BookingRows {
         booking.getTotal(),
         booking.getRefunded(),
         booking.getRefundPending(),
-        booking.getName());
+        booking.getName(),
+        balance.getPurchase(),
+        booking.hasBalance() ? Cells.label(balance.getStanding()) : "",
+        balance.getValue(),
+        balance.getPaid(),
+        balance.getPaidBack(),
+        balance.getToPay(),
+        balance.getOwed());
   }
 
   /** A cancelled booking still lists its seats. */

@@ -11,17 +11,21 @@ import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.Contact;
 import dev.usher.grpc.account.LinkMailer.GiftOrder;
 import dev.usher.mail.AccountMails;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.RefundTrail;
+import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.WishRecord;
 import dev.usher.seats.purchase.Balance;
+import dev.usher.seats.purchase.Purchase;
+import dev.usher.seats.purchase.PurchaseReader;
 import dev.usher.text.EmailAddresses;
 import dev.usher.ticket.BookingName;
 import dev.usher.ticket.BookingNumber;
@@ -30,6 +34,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -260,8 +265,41 @@ record LinkFinder(BookingAccess bookings, Clock clock) {
   /** The wishes come first, because an offer runs out soon. */
   List<AccountMails.Found> describe(
       List<AccountMails.FoundWish> wishes, List<Listed> all, LinkSigner signer) {
-    return Stream.concat(wishes.stream(), all.stream().map(found -> describe(found, signer)))
-        .toList();
+    var shows =
+        all.stream().filter(found -> found.reason() == Reason.SHOW).map(Listed::booking).toList();
+    var purchases = await(PurchaseReader.read(shows, bookings.seats(), TIMEOUT));
+    var items = new ArrayList<AccountMails.Found>(wishes);
+    var asked = new HashSet<Purchase>();
+    for (var found : all) {
+      var item = describe(found, signer);
+      if (item instanceof AccountMails.FoundBooking show) {
+        var purchase = purchases.of(found.booking());
+        if (hasToPay(found, purchase) && asked.add(purchase)) {
+          item = new AccountMails.FoundUnpaid(show, purchase.balance(), billLink(found, signer));
+        }
+      }
+      items.add(item);
+    }
+    return items;
+  }
+
+  /**
+   * Whether the purchase is unpaid, and the reader is its buyer and gets the mail of all its
+   * payers.
+   */
+  private static boolean hasToPay(Listed found, Purchase purchase) {
+    var user = found.user();
+    var key = PurchaseAddress.keyOf(user, found.booking());
+    return found.booking().getUserId().equals(user.userId())
+        && (Reservations.isOpen(found.booking()) || !purchase.debtors().isEmpty())
+        && purchase.isVisible(
+            member -> user.hasSameEmail(PurchaseAddress.keyOf(user, member), key));
+  }
+
+  private String billLink(Listed found, LinkSigner signer) {
+    return Reservations.isOpen(found.booking()) && ClusterFeature.BILLS.isOn(bookings.seats().all())
+        ? signer.billLink(found.user(), found.booking()).pathAndFragment()
+        : "";
   }
 
   private AccountMails.Found describe(Listed found, LinkSigner signer) {

@@ -29,6 +29,7 @@ import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.TicketLine;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,10 +45,12 @@ public final class PdfRpcHandler {
   private final PapersReader papers;
   private final PdfPrinter printer;
   private final BoundedPool thread;
+  private final InstantSource clock;
 
   public PdfRpcHandler(PapersReader papers, PdfPrinter printer, Environment environment) {
     this.thread = new BoundedPool(environment, "pdf", 1, MAX_WAITING);
     this.papers = papers;
+    this.clock = environment;
     this.printer = printer;
   }
 
@@ -61,7 +64,7 @@ public final class PdfRpcHandler {
     var found = read(in.getName(), in.getLanguage(), call);
     return in.getContent() == Content.CONTENT_RESERVATION
         ? printReservation(found, paper, call)
-        : await(thread.run(() -> print(found, in, paper)));
+        : print(found, in, paper, call);
   }
 
   public static Paper parsePaper(GetBookingPdfRequest.Paper paper, CallContext call) {
@@ -146,7 +149,8 @@ public final class PdfRpcHandler {
         language.isEmpty() ? own : language);
   }
 
-  private BookingPdf print(BookingPapers booking, GetBookingPdfRequest in, Paper paper) {
+  private BookingPdf print(
+      BookingPapers booking, GetBookingPdfRequest in, Paper paper, CallContext call) {
     var name = in.getName();
     boolean onlyReceipts = in.getContent() == Content.CONTENT_RECEIPTS;
     if (onlyReceipts && booking.receipts().isEmpty()) {
@@ -162,9 +166,12 @@ public final class PdfRpcHandler {
           name + " has neither a valid ticket nor a receipt.",
           Map.of("name", name));
     }
-    return BookingPdf.newBuilder()
-        .setFileName(PdfPrinter.fileName(booking, !tickets.isEmpty()))
-        .setContent(printer.print(booking, tickets, booking.receipts(), paper))
+    boolean withTickets = !tickets.isEmpty();
+    var invoices = new InvoiceReads(papers, clock, call).of(List.of(booking), withTickets);
+    return file(
+            PdfPrinter.fileName(booking, withTickets),
+            on -> on.print(List.of(booking), withTickets, invoices, paper))
+        .toBuilder()
         .setTicketCount(tickets.size())
         .build();
   }

@@ -19,6 +19,7 @@ import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.booking.InvoiceReads;
 import dev.usher.grpc.booking.PdfRpcHandler;
 import dev.usher.seats.CustomerBill;
 import dev.usher.seats.booking.Exchanges;
@@ -102,12 +103,14 @@ record BookingsPdfRpcHandler(
           Map.of("name", in.getBookings(0)));
     }
     var posts = in.getCoverPages() ? byCustomer(all, call) : List.<AddressedTickets>of();
+    var invoices =
+        new InvoiceReads(papers, clock, call).of(posts.isEmpty() ? all : List.of(), withTickets);
     var file =
         pdfs.file(
             PdfPrinter.fileName(all.getFirst(), withTickets),
             printer ->
                 posts.isEmpty()
-                    ? printer.printAll(all, withTickets, paper)
+                    ? printer.print(all, withTickets, invoices, paper)
                     : printer.printForPost(posts, now()));
     return file.toBuilder().setTicketCount(tickets).build();
   }

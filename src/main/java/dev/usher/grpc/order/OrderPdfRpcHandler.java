@@ -12,19 +12,21 @@ import dev.usher.directory.HouseSettings;
 import dev.usher.document.OrderPapers;
 import dev.usher.document.PapersReader;
 import dev.usher.document.VoucherPaper;
-import dev.usher.document.receipt.ReceiptParties;
 import dev.usher.error.ErrorReason;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.RpcRegistry;
+import dev.usher.grpc.booking.BalanceMessages;
+import dev.usher.grpc.booking.InvoiceReads;
 import dev.usher.grpc.booking.PdfRpcHandler;
 import dev.usher.seats.OrderView;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.proto.VoucherRecord;
+import dev.usher.seats.purchase.PurchaseReader;
 import java.time.InstantSource;
 import java.util.Map;
 import java.util.Optional;
@@ -57,6 +59,10 @@ public record OrderPdfRpcHandler(
         call.fields().limited("language", in.getLanguage(), PdfRpcHandler.MAX_LANGUAGE_LENGTH);
     var order = OrderReads.find(in.getName(), call);
     var found = read(order, language, call);
+    if (found.isInvoice()) {
+      var invoice = new InvoiceReads(papers, clock, call).of(found.house(), found.balance());
+      return pdfs.file(invoice.fileName(), printer -> printer.printInvoice(invoice, paper));
+    }
     return pdfs.file(found.fileName(), printer -> printer.printOrder(found, paper));
   }
 
@@ -67,9 +73,15 @@ public record OrderPdfRpcHandler(
           ErrorReason.TICKET_UNPAID, name + " is neither paid nor reserved.", Map.of("name", name));
     }
     var reader = reader(order.record().getUserId(), language, call);
-    var parties = call.readDirectory(view -> ReceiptParties.of(view, order.record()));
-    return await(
-        OrderPapers.read(order, parties, reader.language(), papers, call.seats(), call.timeout()));
+    var found =
+        await(
+            OrderPapers.read(
+                order, reader.house(), reader.language(), papers, call.seats(), call.timeout()));
+    if (order.isOpen()) {
+      return found;
+    }
+    var purchase = await(PurchaseReader.read(order.record(), call.seats(), call.timeout()));
+    return found.with(purchase, BalanceMessages.membersOpenTo(purchase, order.record(), call));
   }
 
   private BookingPdf voucher(GetVoucherPdfRequest in, CallContext call) {

@@ -108,7 +108,16 @@ final class ReportExports {
     var name = job.title() + (sheet instanceof XlsxSheetWriter ? ".xlsx" : ".csv");
     var gone = new CompletableFuture<Void>();
     return Source.unfoldAsync(
-            Optional.of(job.first()), step -> call.start(() -> run(step, sheet, file, gone)))
+            Optional.of(job.first()),
+            step ->
+                call.start(
+                    () ->
+                        run(
+                            step,
+                            sheet,
+                            file,
+                            CallContext.ofStep(gone::isDone)
+                                .withCaller(call.principal(), call.user()))))
         .mapConcat(messages -> messages)
         .zipWithIndex()
         .map(each -> each.second() == 0 ? each.first().setFileName(name) : each.first())
@@ -128,14 +137,11 @@ final class ReportExports {
   }
 
   private static Optional<Pair<Optional<Step>, List<ExportReportResponse.Builder>>> run(
-      Optional<Step> step,
-      SheetWriter sheet,
-      ByteArrayOutputStream file,
-      CompletableFuture<Void> gone) {
+      Optional<Step> step, SheetWriter sheet, ByteArrayOutputStream file, CallContext call) {
     if (step.isEmpty()) {
       return Optional.empty();
     }
-    var next = step.get().run(sheet, CallContext.ofStep(gone::isDone));
+    var next = step.get().run(sheet, call);
     if (next.isEmpty()) {
       sheet.finish();
     }

@@ -5,12 +5,13 @@ import static dev.usher.document.BookingPapers.join;
 import com.google.protobuf.ByteString;
 import dev.usher.api.booking.v1.Booking.Status;
 import dev.usher.auth.link.BookingLink;
+import dev.usher.document.BalanceWording;
 import dev.usher.document.BookingPapers;
 import dev.usher.document.CalendarFile;
-import dev.usher.document.OrderPapers;
+import dev.usher.document.InvoicePapers;
 import dev.usher.document.Wording;
 import dev.usher.document.pdf.PdfPrinter;
-import dev.usher.document.receipt.ReceiptDocument;
+import dev.usher.document.pdf.PdfPrinter.Paper;
 import dev.usher.mail.letter.Letter;
 import dev.usher.mail.letter.Letter.Fact;
 import dev.usher.seats.booking.BookingPayments;
@@ -47,6 +48,15 @@ final class BookingLetters {
   private final PdfPrinter printer;
   private final Supplier<ByteString> picture;
   private final RefundParagraphs refunds;
+  private final BalanceWording balance;
+  private final List<InvoicePapers> invoices;
+
+  /**
+   * What a mail knows about the money of its booking.
+   *
+   * @param invoices the invoice that goes with the receipts, if there is one
+   */
+  record Accounts(RefundParagraphs refunds, BalanceWording balance, List<InvoicePapers> invoices) {}
 
   /**
    * @param picture the event's; may be empty
@@ -56,8 +66,10 @@ final class BookingLetters {
       BookingLink link,
       PdfPrinter printer,
       Supplier<ByteString> picture,
-      RefundParagraphs refunds) {
-    this.refunds = refunds;
+      Accounts accounts) {
+    this.refunds = accounts.refunds();
+    this.balance = accounts.balance();
+    this.invoices = accounts.invoices();
     this.papers = papers;
     this.words = papers.words();
     this.link = link.pathAndFragment();
@@ -132,13 +144,9 @@ final class BookingLetters {
 
   private Letter tickets() {
     var letter = begin("tickets").paragraph(words.count("tickets.text", papers.tickets().size()));
-    // Only the mail of its order knows whether a part is paid.
-    var payer = refunds.trail().booking();
-    boolean mayBeUnpaid =
-        Orders.isPart(papers.booking()) && (!payer.hasOrder() || Invoices.open(payer) > 0);
-    long paid = mayBeUnpaid ? 0 : BookingPayments.taken(papers.booking());
-    letter
-        .paragraph(invoice())
+    long taken = BookingPayments.taken(papers.booking());
+    long paid = (isInOrderMail() ? balance.hasPaid(taken) : balance.isJustPaid(taken)) ? taken : 0;
+    withBalance(letter)
         .button(words.say("tickets.button"), link)
         .facts(
             List.of(
@@ -148,7 +156,23 @@ final class BookingLetters {
                 new Fact(words.say("paid"), paid == 0 ? "" : papers.money(paid)),
                 number()))
         .note(papers.returnRule());
-    return withTickets(letter, papers.receipts());
+    return withTickets(letter, printer.print(List.of(papers), true, invoices, Paper.A4));
+  }
+
+  /** The mail of an order with one part begins as that part's, and has the balance further down. */
+  private boolean isInOrderMail() {
+    return refunds.trail().booking().hasOrder();
+  }
+
+  private Letter withBalance(Letter letter) {
+    return isInOrderMail()
+        ? letter
+        : letter
+            .paragraph(balance.requestOrSurplus())
+            .paragraph(
+                balance.isJustPaid(BookingPayments.taken(papers.booking()))
+                    ? ""
+                    : balance.summary());
   }
 
   private Letter reservation() {
@@ -181,7 +205,7 @@ final class BookingLetters {
             .button(words.say("tickets.button"), link)
             .facts(List.of(when(), where(), validTickets(words.count("tickets", count)), number()))
             .note(papers.returnRule());
-    return Optional.of(withTickets(letter, List.of()));
+    return Optional.of(withTickets(letter));
   }
 
   private Letter sent(int issue, String friend) {
@@ -224,7 +248,7 @@ final class BookingLetters {
             .paragraph(hasTickets ? words.say("renamed.tickets") : "")
             .button(words.say(hasTickets ? "tickets.button" : "booking.button"), link)
             .facts(List.of(when(), where(), number()));
-    return Optional.of(hasTickets ? withTickets(letter, List.of()) : letter);
+    return Optional.of(hasTickets ? withTickets(letter) : letter);
   }
 
   private Letter withdrawn() {
@@ -238,8 +262,7 @@ final class BookingLetters {
     return papers.tickets().isEmpty()
         ? withCalendar(letter)
         : withTickets(
-            letter.paragraph(words.say("tickets.left")).button(words.say("tickets.button"), link),
-            List.of());
+            letter.paragraph(words.say("tickets.left")).button(words.say("tickets.button"), link));
   }
 
   /** Empty unless the cancellation took a ticket that the reader held. */
@@ -268,16 +291,14 @@ final class BookingLetters {
             .paragraph(
                 status() == Status.STATUS_EXCHANGED
                     ? exchanged(booking.getExchangesList())
-                    : words.say(hasSentAll() ? "tickets.sent" : "tickets.gone"))
-            .paragraph(invoice())
-            .facts(List.of(when(), number()))
-            .button(words.say("booking.button"), link);
+                    : words.say(hasSentAll() ? "tickets.sent" : "tickets.gone"));
+    withBalance(letter).facts(List.of(when(), number())).button(words.say("booking.button"), link);
     return papers.receipts().isEmpty()
         ? letter
         : letter.attach(
             PdfPrinter.fileName(papers, false),
             PDF,
-            printer.print(papers, List.of(), papers.receipts()));
+            printer.print(List.of(papers), false, invoices, Paper.A4));
   }
 
   private Status status() {
@@ -353,7 +374,7 @@ final class BookingLetters {
     letter
         .button(words.say(count > 0 ? "tickets.button" : "booking.button"), link)
         .facts(List.of(when(), where(), validTickets(words.count("tickets", count)), number()));
-    return Optional.of(count > 0 ? withTickets(letter, List.of()) : letter);
+    return Optional.of(count > 0 ? withTickets(letter) : letter);
   }
 
   /** Empty if an exchange that was under way has taken all tickets. */
@@ -385,15 +406,16 @@ final class BookingLetters {
         .note(words.say("message.about", eventName(), words.dayAndTime(papers.start())));
   }
 
-  private Letter withTickets(Letter letter, List<ReceiptDocument> receipts) {
+  private Letter withTickets(Letter letter) {
+    return withTickets(letter, printer.printTickets(papers));
+  }
+
+  private Letter withTickets(Letter letter, ByteString pdf) {
     return withCalendar(
         letter
             .picture(picture.get())
             .note(words.say("link.private"))
-            .attach(
-                PdfPrinter.fileName(papers, true),
-                PDF,
-                printer.print(papers, papers.tickets(), receipts)));
+            .attach(PdfPrinter.fileName(papers, true), PDF, pdf));
   }
 
   private Letter withCalendar(Letter letter) {
@@ -407,29 +429,13 @@ final class BookingLetters {
             .filter(receipt -> receipt.record().getNumber() == credit.getNumber())
             .toList();
     refunds.addTo(letter, words, credit).paragraph(notes.isEmpty() ? "" : words.say("refund.note"));
-    letter.paragraph(invoice());
+    letter.paragraph(balance.request()).paragraph(balance.summary());
     return notes.isEmpty()
         ? letter
         : letter.attach(
             words.say("file.credit-note", notes.getFirst().number()) + ".pdf",
             PDF,
-            printer.print(papers, List.of(), notes));
-  }
-
-  /** What is left to pay now; empty without an invoice. */
-  private String invoice() {
-    return papers.receipts().stream()
-        .filter(any -> Invoices.has(papers.booking()))
-        .findFirst()
-        .map(
-            invoice ->
-                OrderPapers.invoiceRequest(
-                    words,
-                    papers.booking(),
-                    papers.zone(),
-                    invoice.number(),
-                    invoice.seller().getBankAccount()))
-        .orElse("");
+            printer.printReceipts(papers, notes));
   }
 
   private Fact when() {

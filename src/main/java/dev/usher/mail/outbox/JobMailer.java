@@ -173,7 +173,7 @@ public record JobMailer(
     }
     var notice = await(group.readStale(view -> view.mail().notice(job.getRevision())));
     var booking = complete(stored.get(), to);
-    var letters = letters(group, booking, to, orders.refunds(booking.booking(), to));
+    var letters = letters(group, booking, to, orders.accounts(booking, to));
     var other = otherParty(job, booking.booking());
     return () ->
         letters
@@ -238,7 +238,10 @@ public record JobMailer(
   }
 
   BookingLetters letters(
-      Replica<SeatGroupView> group, BookingPapers booking, Addressee to, RefundParagraphs refunds) {
+      Replica<SeatGroupView> group,
+      BookingPapers booking,
+      Addressee to,
+      BookingLetters.Accounts accounts) {
     var pictureId = booking.event().getPictureId();
     var picture = await(group.readStale(view -> view.picture(pictureId)));
     return new BookingLetters(
@@ -246,7 +249,7 @@ public record JobMailer(
         signer().bookingLink(to.user(), booking.booking()),
         printer,
         () -> picture.map(file -> pictures.of(pictureId, file)).orElse(ByteString.EMPTY),
-        refunds);
+        accounts);
   }
 
   BookingPapers complete(BookingPapers.Stored stored, Addressee to) {

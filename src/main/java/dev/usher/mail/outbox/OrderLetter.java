@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import dev.usher.auth.link.BookingLink;
 import dev.usher.document.BookingPapers;
 import dev.usher.document.CalendarFile;
+import dev.usher.document.InvoicePapers;
 import dev.usher.document.OrderPapers;
 import dev.usher.document.VoucherPaper;
 import dev.usher.document.Wording;
@@ -39,7 +40,8 @@ final class OrderLetter {
       List<VoucherPaper> spent,
       List<LedgerRecord> missing,
       Optional<OldBooking> old,
-      String withdrawal) {}
+      String withdrawal,
+      Optional<InvoicePapers> invoice) {}
 
   private final OrderPapers papers;
   private final Wording words;
@@ -69,11 +71,11 @@ final class OrderLetter {
   Letter open() {
     letter.paragraph(papers.paymentRequest()).paragraph(words.say("order.open.note"));
     papers.parts().forEach(this::describe);
-    return end();
+    return end(Optional.empty());
   }
 
   Letter delivered(Goods goods) {
-    letter.paragraph(words.say("order.text")).paragraph(papers.invoiceRequest());
+    letter.paragraph(words.say("order.text")).paragraph(papers.balance().requestOrSurplus());
     for (var part : papers.parts()) {
       describe(part);
       if (Orders.isPart(part.booking())) {
@@ -85,7 +87,7 @@ final class OrderLetter {
         .forEach(
             record -> refunds.addTo(letter.paragraph(words.say("order.missing")), words, record));
     addExtras(goods);
-    end();
+    end(goods.invoice());
     return goods.gifts().isEmpty() ? letter : addWithdrawal(goods);
   }
 
@@ -93,13 +95,16 @@ final class OrderLetter {
   Letter besides(Goods goods) {
     var terms = papers.order().terms();
     boolean hasMore =
-        terms.getDonationMinor() > 0 || terms.getGiftsCount() > 0 || papers.isInvoice();
+        terms.getDonationMinor() > 0
+            || terms.getGiftsCount() > 0
+            || papers.isInvoice()
+            || papers.balance().isUnpaid();
     if (hasMore || terms.getPrepaidCount() > 0 || terms.hasOldTickets()) {
       addSums(words.say("order.payment"));
     }
     if (hasMore) {
-      letter.paragraph(papers.invoiceRequest());
-      attachConfirmation(); // the receipt has only the tickets
+      letter.paragraph(papers.balance().requestOrSurplus());
+      attachConfirmation(goods.invoice()); // the receipt has only the tickets
     }
     addExtras(goods);
     if (goods.gifts().isEmpty()) {
@@ -164,7 +169,7 @@ final class OrderLetter {
       letter.attach(
           PdfPrinter.fileName(signed, hasTickets),
           PDF,
-          printer.print(signed, signed.tickets(), signed.receipts()));
+          printer.print(List.of(signed), true, List.of(), Paper.A4));
     }
     if (hasTickets) {
       letter.note(words.say("order.part.attached") + " " + signed.returnRule());
@@ -192,7 +197,7 @@ final class OrderLetter {
         letter.attach(
             words.say("file.credit-note", note.number()) + ".pdf",
             PDF,
-            printer.print(booking, List.of(), List.of(note)));
+            printer.printReceipts(booking, List.of(note)));
       }
     }
   }
@@ -207,21 +212,24 @@ final class OrderLetter {
         ByteString.copyFromUtf8(file.content()));
   }
 
-  private Letter end() {
+  private Letter end(Optional<InvoicePapers> invoice) {
     addSums(papers.title());
-    attachConfirmation();
+    attachConfirmation(invoice);
     return addLink();
   }
 
-  private void attachConfirmation() {
-    letter.attach(papers.fileName(), PDF, printer.printOrder(papers, Paper.A4));
+  private void attachConfirmation(Optional<InvoicePapers> invoice) {
+    invoice.ifPresentOrElse(
+        found -> letter.attach(found.fileName(), PDF, printer.printInvoice(found, Paper.A4)),
+        () -> letter.attach(papers.fileName(), PDF, printer.printOrder(papers, Paper.A4)));
   }
 
   private void addSums(String heading) {
     letter
         .subheading(heading)
         .facts(
-            papers.sums().stream().map(sum -> new Letter.Fact(sum.label(), sum.amount())).toList());
+            papers.sums().stream().map(sum -> new Letter.Fact(sum.label(), sum.amount())).toList())
+        .paragraph(papers.summary());
   }
 
   private Letter addLink() {

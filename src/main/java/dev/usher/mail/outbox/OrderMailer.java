@@ -7,20 +7,22 @@ import dev.usher.auth.link.VoucherCodes;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.HouseSettings;
-import dev.usher.directory.proto.ReceiptBuyer;
+import dev.usher.document.BalanceWording;
 import dev.usher.document.BookingPapers;
+import dev.usher.document.InvoicePapers;
 import dev.usher.document.Letterhead;
 import dev.usher.document.OrderPapers;
 import dev.usher.document.PapersReader;
 import dev.usher.document.VoucherPaper;
 import dev.usher.document.WithdrawalText;
+import dev.usher.document.Wording;
 import dev.usher.document.receipt.ReceiptParties;
 import dev.usher.mail.letter.Letter;
 import dev.usher.mail.outbox.JobMailer.Addressee;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
-import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.booking.RefundTrail.Destination;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.booking.VoucherStatus;
@@ -30,13 +32,17 @@ import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MailJob;
 import dev.usher.seats.proto.OrderPart;
+import dev.usher.seats.purchase.Purchase;
+import dev.usher.seats.purchase.PurchaseReader;
 import dev.usher.ticket.BookingName;
 import java.time.Duration;
+import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -82,7 +88,8 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
 
   private OptionalLong refundUnderWaySinceMs() {
     return readOwn(view -> view.booking(job.getEventId(), job.getBookingId()))
-        .map(booking -> mailer.await(seats.refundsOf(booking, TIMEOUT)).underWaySinceMs())
+        .filter(booking -> booking.getRefundsCount() > 0)
+        .map(booking -> purchaseOf(booking).refundsOf(booking).underWaySinceMs())
         .orElse(OptionalLong.empty());
   }
 
@@ -127,20 +134,20 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     if (order == null) {
       return Optional::empty;
     }
-    var papers =
-        mailer.await(
-            OrderPapers.read(
-                order, parties(order), to.language(), mailer.papers(), seats, TIMEOUT));
+    var items = papersOf(order, to);
     var current = mailer.readAgain(to, job);
     if (current.isEmpty()) {
       return Optional::empty;
     }
-    var refunds = refunds(order.record(), current.get());
     var printer = mailer.printer();
     if (order.isOpen()) {
+      var none = new RefundParagraphs(RefundTrail.alone(order.record()), links(current.get()));
       requireSameAddress(to);
-      return () -> Optional.of(new OrderLetter(papers, refunds, printer).open());
+      return () -> Optional.of(new OrderLetter(items, none, printer).open());
     }
+    var purchase = purchaseOf(order.record());
+    var refunds = refunds(purchase, order.record(), current.get());
+    var papers = items.with(purchase, membersOpenTo(current.get()));
     var goods = goods(papers, current.get());
     requireSameAddress(to);
     var sole =
@@ -152,7 +159,11 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
       return () -> Optional.of(new OrderLetter(papers, refunds, printer).delivered(goods));
     }
     var booking =
-        mailer.letters(seats.groupOf(sole.booking().getEventId()), sole, current.get(), refunds);
+        mailer.letters(
+            seats.groupOf(sole.booking().getEventId()),
+            sole,
+            current.get(),
+            new BookingLetters.Accounts(refunds, papers.balance(), List.of()));
     return () ->
         Optional.of(new OrderLetter(papers, refunds, printer, booking.sold()).besides(goods));
   }
@@ -166,10 +177,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     if (order == null) {
       return Optional.empty();
     }
-    var papers =
-        mailer.await(
-            OrderPapers.read(
-                order, parties(order), to.language(), mailer.papers(), seats, TIMEOUT));
+    var papers = papersOf(order, to);
     var link = mailer.signer().bookingLink(to.user(), order.record()).pathAndFragment();
     return new OpenOrderLetters(papers, link)
         .write(job, readOwn(view -> view.mail().notice(job.getRevision())));
@@ -211,7 +219,10 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
         spent,
         missing,
         terms.hasOldTickets() ? old(terms.getOldTickets().getBooking(), to) : Optional.empty(),
-        WithdrawalText.of(settings(), papers.words()));
+        WithdrawalText.of(settings(), papers.words()),
+        papers.isInvoice()
+            ? Optional.of(invoice(papers.house(), papers.balance()))
+            : Optional.empty());
   }
 
   private Optional<OrderLetter.OldBooking> old(BookingRef ref, Addressee to) {
@@ -229,7 +240,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
                             new OrderLetter.OldBooking(
                                 mailer.complete(stored, to),
                                 record,
-                                refunds(stored.booking(), to))));
+                                refunds(purchaseOf(stored.booking()), stored.booking(), to))));
   }
 
   private Supplier<Optional<Letter>> aboutRefund(Addressee to) {
@@ -238,7 +249,15 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
       return Optional::empty;
     }
     var house = mailer.await(mailer.papers().letterhead(settings()));
-    var letters = new RefundLetters(house, house.wordsFor(to.language()), refunds(booking, to));
+    var words = house.wordsFor(to.language());
+    var zone = settings().zone(mailer.papers().clusterZone());
+    var purchase = purchaseOf(booking);
+    var letters =
+        new RefundLetters(
+            house,
+            words,
+            refunds(purchase, booking, to),
+            balance(words, zone, List.of(purchase), to));
     if (job.getKind() == MailJob.Kind.KIND_OWED) {
       return letters::owed;
     }
@@ -257,21 +276,75 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     return () -> credit.map(voucher -> letters.credit(voucher, mailer.printer()));
   }
 
-  RefundParagraphs refunds(BookingRecord booking, Addressee to) {
-    return new RefundParagraphs(mailer.await(seats.refundsOf(booking, TIMEOUT)), links(to));
+  /** Reads nothing for a booking that stands alone. */
+  private Purchase purchaseOf(BookingRecord member) {
+    return mailer.await(PurchaseReader.read(member, seats, TIMEOUT));
+  }
+
+  /** Reads the booking's purchase only for a mail that tells its buyer about money. */
+  BookingLetters.Accounts accounts(BookingPapers papers, Addressee to) {
+    var booking = papers.booking();
+    boolean isSale = job.getKind() == MailJob.Kind.KIND_TICKETS;
+    boolean isCredit =
+        job.getKind() == MailJob.Kind.KIND_REFUND || job.getKind() == MailJob.Kind.KIND_CANCELLED;
+    if (papers.stored().isReceived() || !(isSale || isCredit)) {
+      return new BookingLetters.Accounts(
+          new RefundParagraphs(RefundTrail.alone(booking), links(to)),
+          BalanceWording.none(papers.words()),
+          List.of());
+    }
+    var purchase = purchaseOf(booking);
+    var balance = balance(papers.words(), papers.zone(), List.of(purchase), to);
+    return new BookingLetters.Accounts(
+        refunds(purchase, booking, to),
+        balance,
+        isSale && papers.needsInvoice(balance)
+            ? List.of(invoice(papers.house(), balance))
+            : List.of());
+  }
+
+  private RefundParagraphs refunds(Purchase purchase, BookingRecord member, Addressee to) {
+    return new RefundParagraphs(purchase.refundsOf(member), links(to));
+  }
+
+  BalanceWording balance(Wording words, ZoneId zone, List<Purchase> purchases, Addressee to) {
+    return new BalanceWording(
+        words, zone, settings().current().getBankAccount(), purchases, membersOpenTo(to));
+  }
+
+  /** This node's replicas are new enough, since recipient and purchases were read linearizably. */
+  InvoicePapers invoice(Letterhead house, BalanceWording balance) {
+    return InvoicePapers.read(
+        house,
+        balance,
+        mailer.environment().instant(),
+        mailer.papers(),
+        member ->
+            mailer.await(
+                seats
+                    .groupOf(member.getEventId())
+                    .readStale(
+                        view ->
+                            PapersReader.find(view, member.getEventId(), member.getBookingId()))),
+        member ->
+            mailer.await(
+                mailer.directory().replica().readStale(view -> ReceiptParties.of(view, member))));
+  }
+
+  /** Matches the bookings and orders that are mailed to the same address as the job's. */
+  private Predicate<BookingRecord> membersOpenTo(Addressee to) {
+    var key = User.bookingKey(job.getEventId(), job.getBookingId());
+    return other ->
+        to.user().hasSameEmail(User.bookingKey(other.getEventId(), other.getBookingId()), key)
+            || to.user().hasSameEmail(PurchaseAddress.keyOf(to.user(), other), key);
   }
 
   Function<BookingRecord, Optional<String>> links(Addressee to) {
     var signer = mailer.signer();
-    var key = User.bookingKey(job.getEventId(), job.getBookingId());
     return other ->
-        Optional.of(signer.bookingLink(to.user(), other).pathAndFragment())
-            .filter(
-                link ->
-                    to.user()
-                            .hasSameEmail(
-                                User.bookingKey(other.getEventId(), other.getBookingId()), key)
-                        || to.user().hasSameEmail(PurchaseAddress.keyOf(to.user(), other), key));
+        Optional.of(other)
+            .filter(membersOpenTo(to))
+            .map(open -> signer.bookingLink(to.user(), open).pathAndFragment());
   }
 
   private Optional<VoucherPaper> voucher(String id, Letterhead house, Addressee to) {
@@ -298,12 +371,9 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     return readOwn(view -> view.orders().find(job.getBookingId()));
   }
 
-  /** Linearizable for an invoice, whose buyer was named a moment ago. */
-  private ReceiptParties parties(StoredOrder order) {
-    return Invoices.has(order.record())
-        ? mailer.await(
-            mailer.directory().read(view -> ReceiptParties.of(view, order.record()), TIMEOUT))
-        : new ReceiptParties(settings(), ReceiptBuyer.getDefaultInstance());
+  private OrderPapers papersOf(StoredOrder order, Addressee to) {
+    return mailer.await(
+        OrderPapers.read(order, settings(), to.language(), mailer.papers(), seats, TIMEOUT));
   }
 
   private HouseSettings settings() {

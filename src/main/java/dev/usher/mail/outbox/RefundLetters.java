@@ -1,5 +1,6 @@
 package dev.usher.mail.outbox;
 
+import dev.usher.document.BalanceWording;
 import dev.usher.document.Letterhead;
 import dev.usher.document.VoucherPaper;
 import dev.usher.document.Wording;
@@ -19,7 +20,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Writes the mails about money of a booking or order that name no tickets. */
-record RefundLetters(Letterhead house, Wording words, RefundParagraphs refunds) {
+record RefundLetters(
+    Letterhead house, Wording words, RefundParagraphs refunds, BalanceWording balance) {
   /** Empty if nothing is owed any more. */
   Optional<Letter> owed() {
     var sums = new LinkedHashMap<List<?>, Share>();
@@ -47,10 +49,12 @@ record RefundLetters(Letterhead house, Wording words, RefundParagraphs refunds) 
     long credited = CounterMoney.sum(record.getMoneyList()) - record.getDonationMinor();
     var letter = begin(kindOf(record), credited).quote(record.getReason());
     if (record.getExplainedMinor() == 0) {
-      return end(refunds.addTo(letter, words, trail.of(record, credited)));
+      refunds.addTo(letter, words, trail.of(record, credited));
+    } else {
+      letter.paragraph(words.say("explained.amount", money(record.getExplainedMinor())));
+      refunds.addTo(letter, words, record);
     }
-    letter.paragraph(words.say("explained.amount", money(record.getExplainedMinor())));
-    return end(refunds.addTo(letter, words, record));
+    return end(letter.paragraph(balance.request()).paragraph(balance.summary()));
   }
 
   private String kindOf(LedgerRecord record) {

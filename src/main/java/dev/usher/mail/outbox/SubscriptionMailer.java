@@ -5,6 +5,7 @@ import static dev.usher.mail.outbox.JobMailer.TIMEOUT;
 
 import com.google.protobuf.ByteString;
 import dev.usher.document.BookingPapers;
+import dev.usher.document.InvoicePapers;
 import dev.usher.document.PapersReader;
 import dev.usher.document.Wording;
 import dev.usher.document.pdf.PdfPrinter;
@@ -15,8 +16,10 @@ import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.booking.RefundTrail.Share;
 import dev.usher.seats.booking.Subscriptions;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.SeriesRecord;
+import dev.usher.seats.purchase.PurchaseReader;
 import dev.usher.ticket.BookingName;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,14 +54,16 @@ record SubscriptionMailer(OrderMailer orders) {
         .toList();
   }
 
-  private RefundTrail trailOf(BookingPapers.Stored old) {
-    return orders.mailer().await(orders.seats().refundsOf(old.booking(), TIMEOUT));
+  private PurchaseReader purchasesOf(List<BookingRecord> dates) {
+    return orders.mailer().await(PurchaseReader.read(dates, orders.seats(), TIMEOUT));
   }
 
   /** Since when a refund of one of the dates waits for its order to take it over. */
   OptionalLong refundUnderWaySinceMs() {
-    return oldBookings(parts()).stream()
-        .flatMapToLong(old -> trailOf(old).underWaySinceMs().stream())
+    var dates = oldBookings(parts()).stream().map(BookingPapers.Stored::booking).toList();
+    var purchases = purchasesOf(dates);
+    return dates.stream()
+        .flatMapToLong(old -> purchases.of(old).refundsOf(old).underWaySinceMs().stream())
         .max();
   }
 
@@ -90,16 +95,33 @@ record SubscriptionMailer(OrderMailer orders) {
             .read(BookingName.ORDERS, view -> view.orders().series(seriesId))
             .map(SeriesRecord::getDisplayName)
             .orElse(seriesId);
-    var refunded = refunded(old);
+    var dates = old.stream().map(BookingPapers::booking).toList();
+    var purchases = purchasesOf(dates);
+    var first = old.getFirst();
+    var balance =
+        orders.balance(
+            first.words(), first.zone(), dates.stream().map(purchases::of).distinct().toList(), to);
+    List<InvoicePapers> invoices =
+        balance.showsSums() && balance.isUnpaid()
+            ? List.of(orders.invoice(first.house(), balance))
+            : List.of();
+    var refunded = refunded(old, purchases);
     var refunds = new RefundParagraphs(RefundTrail.alone(old.getFirst().booking()), links);
-    return () -> Optional.of(write(name, old, next, refunded, refunds));
+    return () ->
+        Optional.of(
+            write(
+                name,
+                old,
+                next,
+                refunded,
+                new BookingLetters.Accounts(refunds, balance, invoices)));
   }
 
   /** The refunds of all dates, with one share for each place that the money goes to. */
-  private List<Share> refunded(List<BookingPapers> old) {
+  private List<Share> refunded(List<BookingPapers> old, PurchaseReader purchases) {
     var sums = new LinkedHashMap<List<?>, Share>();
     for (var date : old) {
-      var trail = trailOf(date.stored());
+      var trail = purchases.of(date.booking()).refundsOf(date.booking());
       date.stored().records().stream()
           .filter(record -> record.getRebooked() && record.hasRefund())
           .flatMap(record -> trail.of(record).stream())
@@ -118,7 +140,8 @@ record SubscriptionMailer(OrderMailer orders) {
       List<BookingPapers> old,
       List<BookingPapers> next,
       List<Share> refunded,
-      RefundParagraphs refunds) {
+      BookingLetters.Accounts accounts) {
+    var refunds = accounts.refunds();
     var words = old.getFirst().words();
     var key = next.isEmpty() ? "subscription.ended" : "subscription.changed";
     var subject = words.say(key + ".subject", Wording.isolated(name));
@@ -128,6 +151,11 @@ record SubscriptionMailer(OrderMailer orders) {
             .paragraph(words.say(key + ".text"));
     if (!refunded.isEmpty()) {
       refunds.addTo(letter, words, refunded);
+    }
+    letter.paragraph(accounts.balance().request()).paragraph(accounts.balance().summary());
+    for (var invoice : accounts.invoices()) {
+      letter.attach(
+          invoice.fileName(), PDF, orders.mailer().printer().printInvoice(invoice, Paper.A4));
     }
     if (next.isEmpty()) {
       letter.paragraph(
@@ -177,6 +205,6 @@ record SubscriptionMailer(OrderMailer orders) {
   }
 
   private ByteString print(List<BookingPapers> dates, boolean withTickets) {
-    return orders.mailer().printer().printAll(dates, withTickets, Paper.A4);
+    return orders.mailer().printer().print(dates, withTickets, List.of(), Paper.A4);
   }
 }

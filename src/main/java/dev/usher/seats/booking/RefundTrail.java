@@ -12,9 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
@@ -24,8 +21,6 @@ import java.util.function.Predicate;
  * @param payer of the order or old booking; empty if nothing goes there, or it was not read
  */
 public record RefundTrail(BookingRecord booking, Optional<RefundTrail> payer) {
-  /** Each exchange online adds two. */
-  private static final int MAX_PAYERS = 32;
 
   public enum Destination {
     /** The card, or another way to pay online. */
@@ -118,31 +113,6 @@ public record RefundTrail(BookingRecord booking, Optional<RefundTrail> payer) {
     var payer =
         Optional.ofNullable(leadsOn(booking) ? members.get(Exchanges.payer(booking)) : null);
     return new RefundTrail(booking, payer.map(each -> of(each, members)));
-  }
-
-  /** Reads nothing unless a refund leads on to a payer. */
-  public static CompletionStage<RefundTrail> read(
-      BookingRecord booking,
-      Function<BookingRef, CompletionStage<Optional<BookingRecord>>> reader) {
-    return read(booking, reader, MAX_PAYERS);
-  }
-
-  private static CompletionStage<RefundTrail> read(
-      BookingRecord booking,
-      Function<BookingRef, CompletionStage<Optional<BookingRecord>>> reader,
-      int left) {
-    var alone = CompletableFuture.completedStage(alone(booking));
-    if (left == 0 || !leadsOn(booking)) {
-      return alone;
-    }
-    return reader
-        .apply(Exchanges.payer(booking))
-        .thenCompose(
-            found ->
-                found.isEmpty()
-                    ? alone
-                    : read(found.get(), reader, left - 1)
-                        .thenApply(payer -> new RefundTrail(booking, Optional.of(payer))));
   }
 
   /** Whether a refund of a part, an order or a changed subscription goes to its payer. */

@@ -79,6 +79,16 @@ public final class Balance {
     return shareOf(reservation.booking());
   }
 
+  /** Returns the balance of an open order, which is always a purchase of its own. */
+  public static Balance ofOpen(StoredOrder order) {
+    return shareOf(order);
+  }
+
+  /** Returns the balance of a booking that is reserved. */
+  public static Balance ofReserved(BookingRecord reservation) {
+    return shareOf(reservation);
+  }
+
   /** Returns an order's share. An undecided order counts the vouchers that it holds as paid. */
   public static Balance shareOf(StoredOrder order) {
     if (!order.isUndecided()) {

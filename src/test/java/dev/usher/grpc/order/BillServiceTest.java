@@ -589,7 +589,9 @@ class BillServiceTest {
             "bookings: '$first' bookings: '$second' content: CONTENT_RECEIPTS");
 
     assertThat(TestPdfs.text(pdf.getContent()))
-        .contains("Your invoices", "School", "Total: €25.00");
+        .contains("Your invoices", "School", "Please transfer €25.00")
+        .containsOnlyOnce("Please transfer")
+        .containsOnlyOnce("reference");
   }
 
   private Bill billByLink() {

@@ -778,7 +778,7 @@ class WaysBackTest {
     assertThat(openInvoices()).containsExactly(7140L);
     var pdf = scene.call(BookingPdf.class, "clerk", "GetOrderPdf", "name: '$it'").getContent();
     assertThat(TestPdfs.text(pdf))
-        .contains("1 seat · €32.10", "credited since: €10.70", "To pay: €71.40");
+        .contains("1 seat · €21.40", "Donation: €50.00", "Value: €71.40", "To pay: €71.40");
   }
 
   @Test
@@ -802,6 +802,6 @@ class WaysBackTest {
 
     var pdf = scene.call(BookingPdf.class, "owner", "GetOrderPdf", "name: '$it'").getContent();
 
-    assertThat(TestPdfs.text(pdf)).contains("Returned or credited since: €78.29");
+    assertThat(TestPdfs.text(pdf)).contains("Value €5.00 · Paid €83.29 · Paid back €78.29");
   }
 }

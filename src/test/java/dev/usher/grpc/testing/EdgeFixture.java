@@ -165,7 +165,7 @@ public final class EdgeFixture implements AutoCloseable {
   private final PaymentProvider provider;
   private final AccountDirectoryClient directory;
   private final ActorRef<AuthActorMessages.Request> auth;
-  private final ActorTestKit journalKit;
+  public final ActorTestKit journalKit;
   private final Map<String, String> savedCards = new ConcurrentHashMap<>();
   private final List<SagaBookingCoordinator> coordinators = new CopyOnWriteArrayList<>();
   private final Path files = temporaryDirectory();

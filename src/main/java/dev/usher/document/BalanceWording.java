@@ -1,0 +1,177 @@
+package dev.usher.document;
+
+import dev.usher.document.OrderPapers.Sum;
+import dev.usher.seats.booking.Invoices;
+import dev.usher.seats.ledger.ReceiptNumbers;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.purchase.Balance;
+import dev.usher.seats.purchase.Balance.Line;
+import dev.usher.seats.purchase.Purchase;
+import dev.usher.ticket.BookingNumber;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Puts a balance into words for mails and PDFs. A text is empty where there is nothing to say.
+ *
+ * @param purchases in one currency; none for a reader who was only sent tickets
+ * @param maySee matches the members whose money the reader may see. A reader who may not see a
+ *     payer learns only whether something is left to pay
+ */
+public record BalanceWording(
+    Wording words,
+    ZoneId zone,
+    String bankAccount,
+    List<Purchase> purchases,
+    Predicate<BookingRecord> maySee) {
+  /** Returns the wording that says nothing. */
+  public static BalanceWording none(Wording words) {
+    return new BalanceWording(words, ZoneOffset.UTC, "", List.of(), any -> false);
+  }
+
+  /** Says what a reservation costs, and until when it is kept. */
+  public static String ofReservation(Wording words, Balance balance, ZoneId zone) {
+    var payBy = words.dayAndTime(deadline(balance, zone));
+    return balance.toPay() == 0
+        ? words.say("reservation.free", payBy)
+        : words.say("reservation.text", words.money(balance.toPay(), balance.currency()), payBy);
+  }
+
+  /** Says how much of an open invoice is to pay, and by when. */
+  public static String ofInvoice(Wording words, Balance balance, ZoneId zone) {
+    return words.say(
+        "invoice.open",
+        words.money(balance.get(Line.INVOICED), balance.currency()),
+        words.date(deadline(balance, zone)));
+  }
+
+  /** Returns what is to pay of several balances, in each of their currencies. */
+  static String toPay(Wording words, Stream<Balance> all) {
+    return Balance.sums(all).stream()
+        .map(sum -> words.money(sum.toPay(), sum.currency()))
+        .collect(Collectors.joining(" + "));
+  }
+
+  private static ZonedDateTime deadline(Balance balance, ZoneId zone) {
+    return Instant.ofEpochMilli(balance.payByMs().orElseThrow()).atZone(zone);
+  }
+
+  /**
+   * Adds further purchases of the same reader. The unpaid ones come first, to give the reference.
+   */
+  public BalanceWording plus(BalanceWording other) {
+    var all =
+        Stream.concat(purchases.stream(), other.purchases.stream())
+            .sorted(Comparator.comparing(each -> each.debtors().isEmpty()))
+            .toList();
+    return new BalanceWording(words, zone, bankAccount, all, maySee.or(other.maySee));
+  }
+
+  private Balance balance() {
+    return Balance.sums(purchases.stream().map(Purchase::balance)).getFirst();
+  }
+
+  Stream<BookingRecord> members() {
+    return purchases.stream().flatMap(purchase -> purchase.members().stream());
+  }
+
+  public boolean showsSums() {
+    return !purchases.isEmpty() && purchases.stream().allMatch(each -> each.isVisible(maySee));
+  }
+
+  /** Whether something is left to pay for tickets that are issued. */
+  public boolean isUnpaid() {
+    return !purchases.isEmpty() && balance().get(Line.INVOICED) > 0;
+  }
+
+  /** Whether at least this amount has really arrived, and nothing is left to pay. */
+  public boolean hasPaid(long minor) {
+    return !purchases.isEmpty() && !isUnpaid() && balance().get(Line.PAID) >= minor;
+  }
+
+  /** Whether the balance says no more than that this price was paid. */
+  public boolean isJustPaid(long minor) {
+    return hasPaid(minor) && balance().get(Line.VALUE) == minor && sums().size() <= 2;
+  }
+
+  /** Whether the reference is the number of a receipt, as for a booking that stands alone. */
+  boolean refersToReceipt() {
+    var first = purchases.getFirst().first();
+    return !Purchase.isLinked(first) && first.getReceiptsCount() > 0 && !first.hasOrder();
+  }
+
+  /**
+   * Returns the one reference for a transfer. The office's search finds the first purchase by it.
+   */
+  public String reference() {
+    var first = purchases.getFirst().first();
+    return refersToReceipt()
+        ? ReceiptNumbers.format(first.getReceipts(0).getNumber())
+        : BookingNumber.of(first.getEventId(), first.getBookingId());
+  }
+
+  /** Says what is left to pay, by when and where. It is empty if nothing was ever invoiced. */
+  public String request() {
+    if (!showsSums()) {
+      return isUnpaid() ? words.say("invoice.elsewhere") : "";
+    }
+    if (!isUnpaid()) {
+      return members().anyMatch(Invoices::has) ? words.say("invoice.settled", reference()) : "";
+    }
+    return ofInvoice(words, balance(), zone)
+        + " "
+        + words.say(
+            bankAccount.isEmpty() ? "invoice.no-account" : "invoice.to", reference(), bankAccount);
+  }
+
+  /** Returns the {@link #request}, followed by what the buyer has paid too much. */
+  public String requestOrSurplus() {
+    var request = request();
+    long surplus = request.isEmpty() || isUnpaid() ? 0 : balance().get(Line.OWED_AT_COUNTER);
+    return surplus == 0
+        ? request
+        : request + " " + words.say("refund.counter", words.money(surplus, balance().currency()));
+  }
+
+  /** Returns the value, and the other amounts of the balance that are not 0. */
+  public List<Sum> sums() {
+    if (!showsSums()) {
+      return List.of();
+    }
+    var balance = balance();
+    return Stream.of(
+            Map.entry("balance.value", balance.get(Line.VALUE)),
+            Map.entry("paid", balance.get(Line.PAID)),
+            Map.entry("balance.paid-back", balance.get(Line.PAID_BACK)),
+            Map.entry("balance.written-off", balance.get(Line.WRITTEN_OFF)),
+            Map.entry("balance.charged-back", balance.get(Line.CHARGED_BACK)),
+            Map.entry("balance.uncredited", balance.uncredited()),
+            Map.entry("order.due", balance.toPay()),
+            Map.entry("balance.owed", balance.owed()))
+        .filter(line -> line.getValue() != 0 || line.getKey().equals("balance.value"))
+        .map(
+            line ->
+                new Sum(words.say(line.getKey()), words.money(line.getValue(), balance.currency())))
+        .toList();
+  }
+
+  /** Returns the {@link #sums} on one line. It is empty for a purchase without any money. */
+  public String summary() {
+    var sums = sums();
+    return sums.size() < 2
+        ? ""
+        : words.say(
+            "balance",
+            sums.stream()
+                .map(sum -> sum.label() + " " + sum.amount())
+                .collect(Collectors.joining(" · ")));
+  }
+}

@@ -1,0 +1,105 @@
+package dev.usher.grpc.booking;
+
+import static dev.usher.environment.Waiting.await;
+
+import dev.usher.auth.Role;
+import dev.usher.document.BalanceWording;
+import dev.usher.document.BookingPapers;
+import dev.usher.document.InvoicePapers;
+import dev.usher.document.Letterhead;
+import dev.usher.document.PapersReader;
+import dev.usher.document.receipt.ReceiptParties;
+import dev.usher.grpc.CallContext;
+import dev.usher.seats.booking.Invoices;
+import dev.usher.seats.purchase.Purchase;
+import dev.usher.seats.purchase.PurchaseReader;
+import java.time.InstantSource;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+
+/** Reads the invoices that go with printed bookings and orders, as the caller may see them. */
+public record InvoiceReads(PapersReader papers, InstantSource clock, CallContext call) {
+  /**
+   * The purchases of one payer share a letter. A payer without a name is known by the user's id.
+   */
+  private record Payer(String name, String address, String currency) {
+    static Payer of(BookingPapers papers) {
+      var buyer = papers.receipts().getFirst().buyer();
+      return new Payer(
+          buyer.getDisplayName().isEmpty() ? papers.booking().getUserId() : buyer.getDisplayName(),
+          buyer.getPostalAddress(),
+          papers.booking().getCurrency());
+    }
+  }
+
+  /**
+   * Returns one invoice for each payer. Tickets must print while their order cannot be read, so
+   * with tickets only a booking's own invoice counts.
+   */
+  public List<InvoicePapers> of(List<BookingPapers> printed, boolean withTickets) {
+    var candidates =
+        printed.stream()
+            .filter(each -> !each.receipts().isEmpty())
+            .filter(
+                each ->
+                    Invoices.has(each.booking())
+                        || (!withTickets && Purchase.isLinked(each.booking())))
+            .toList();
+    if (candidates.isEmpty()) {
+      return List.of();
+    }
+    var found =
+        await(
+            PurchaseReader.read(
+                candidates.stream().map(BookingPapers::booking).toList(),
+                call.seats(),
+                call.timeout()));
+    var account = call.readDirectory(view -> view.house().current().getBankAccount());
+    var taken = new HashSet<Purchase>();
+    var letters = new LinkedHashMap<Payer, BalanceWording>();
+    for (var each : candidates) {
+      var purchase = found.of(each.booking());
+      var balance =
+          new BalanceWording(
+              each.words(),
+              each.zone(),
+              account,
+              List.of(purchase),
+              BalanceMessages.membersOpenTo(purchase, each.booking(), call));
+      if (each.needsInvoice(balance) && taken.add(purchase)) {
+        letters.merge(Payer.of(each), balance, BalanceWording::plus);
+      }
+    }
+    return letters.values().stream()
+        .map(balance -> of(printed.getFirst().house(), balance))
+        .toList();
+  }
+
+  /**
+   * Without a named buyer, the box office gets the letter with the customer's address. A link may
+   * have been passed on, so it gets none.
+   */
+  public InvoicePapers of(Letterhead house, BalanceWording balance) {
+    var invoice =
+        InvoicePapers.read(
+            house,
+            balance,
+            clock.instant(),
+            papers,
+            member ->
+                call.readStale(
+                    member.getEventId(),
+                    view -> PapersReader.find(view, member.getEventId(), member.getBookingId())),
+            member -> call.readDirectory(view -> ReceiptParties.of(view, member)));
+    var first = balance.purchases().getFirst().first();
+    if (!invoice.addressee().isEmpty()
+        || !call.has(Role.BOX_OFFICE)
+        || first.getCounter().getNoCustomer()) {
+      return invoice;
+    }
+    return call.readDirectory(view -> view.contactOf(first.getUserId()))
+        .map(to -> invoice.to(BookingPapers.join("\n", to.name(), to.postalAddress())))
+        .orElse(invoice);
+  }
+}
