@@ -96,7 +96,11 @@ final class MailSums {
       }
       mail.expectOneOf(Figure.PAID, withAnyOf(first, booking.laterPayments, 1));
     }
-    if (text.sum(Figure.TO_PAY) != 0 && areCreditsKnown) {
+    if (text.sum(Figure.TO_PAY) != 0) {
+      mail.expectOneOf(Figure.TO_PAY, Set.of(text.toPayOfBalance()));
+    }
+    // A mail asks for the debt of its whole purchase. These sums are those of one booking.
+    if (text.sum(Figure.TO_PAY) != 0 && areCreditsKnown && house.chainOf(booking).count() == 1) {
       var owed = withAnyOf(Set.of(paidTotal), credits, -1);
       if (mail.kind().equals("cancelled")) {
         // All is credited, so only what was paid out of a payment that never came is owed.

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The figures in the text of a mail: amounts in both languages, and times in English. */
@@ -12,6 +13,7 @@ public record MailText(String text) {
   /** What an amount means, by how its line begins. The first that fits counts. */
   public enum Figure {
     PART("\\d+ \\S+ · |€[\\d.,]+$|[\\d.,]+\\h€$"),
+    BALANCE("Balance of|Saldo|Nothing is left to pay|Von der Rechnung"),
     TICKETS("Tickets:|Karten:|Subscription|Abonnement"),
     GIFT("Gift voucher|Geschenkgutschein"),
     DONATION("Donation|Spende"),
@@ -55,6 +57,16 @@ public record MailText(String text) {
         .map(found -> Long.valueOf(found.group().replaceAll("[^-\\d]", "")))
         .sorted()
         .toList();
+  }
+
+  /** Returns what the line with the purchase's balance has to pay, in cents. */
+  long toPayOfBalance() {
+    return new MailText(
+            text.lines()
+                .filter(line -> Figure.of(line) == Figure.BALANCE)
+                .collect(Collectors.joining("\n"))
+                .replace(" · ", "\n"))
+        .sum(Figure.TO_PAY);
   }
 
   boolean isGerman() {

@@ -455,6 +455,9 @@ public final class ModelOrder extends ModelPayer {
             isOnInvoice && tickets != 0 ? Set.of(tickets, 0L) : Set.of(tickets),
             List.of(parts.getFirst().kindChange),
             1);
+    if (mail.text().toPayOfBalance() > 0) {
+      paid = Set.of(0L);
+    }
     mail.with(halves[0]).expectOneOf(Figure.PAID, hasTickets ? paid : Set.of(0L));
     if (money != tickets || halves.length == 2 || choice.donation > 0 || !choice.gifts.isEmpty()) {
       Expect.that(halves.length == 2, "the mail %s lacks its sums", mail.id());
