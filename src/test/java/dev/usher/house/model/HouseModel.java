@@ -294,6 +294,14 @@ public final class HouseModel {
     return Optional.<ModelPayer>ofNullable(orders.get(name)).or(() -> booking(name));
   }
 
+  /** Returns all orders and bookings, in groups that share their money. */
+  Collection<List<ModelPayer>> chains() {
+    return payers()
+        .collect(
+            Collectors.groupingBy(each -> each.origin, LinkedHashMap::new, Collectors.toList()))
+        .values();
+  }
+
   Stream<ModelPayer> payers() {
     return Stream.concat(orders().stream(), bookings().stream());
   }
@@ -502,30 +510,26 @@ public final class HouseModel {
                 "%s was charged %d without a booking",
                 name,
                 card.captured()));
-    var chains =
-        payers()
-            .collect(
-                Collectors.groupingBy(
-                    each -> each.origin, LinkedHashMap::new, Collectors.toList()));
-    chains.forEach(
-        (first, chain) -> {
-          long kept = 0;
-          long taken = 0;
-          for (var payer : chain) {
-            var card = cards.getOrDefault(payer.name, AtProvider.NONE);
-            payer.checkCharge(card.captured());
-            kept += payer.kept(card);
-            taken += card.pastUsher();
-          }
-          long worth = chain.stream().mapToLong(ModelPayer::worth).sum();
+    chains()
+        .forEach(
+            chain -> {
+              long kept = 0;
+              long taken = 0;
+              for (var payer : chain) {
+                var card = cards.getOrDefault(payer.name, AtProvider.NONE);
+                payer.checkCharge(card.captured());
+                kept += payer.reservedValue() > 0 ? 0 : payer.given(card) - payer.gotBack(card);
+                taken += card.pastUsher();
+              }
+              long worth = chain.stream().mapToLong(ModelPayer::worth).sum();
 
-          Expect.that(
-              kept <= worth && kept >= worth - taken,
-              "the house has kept %d of %s, which are worth %d",
-              kept,
-              chain.stream().map(ModelPayer::name).toList(),
-              worth);
-        });
+              Expect.that(
+                  kept <= worth && kept >= worth - taken,
+                  "the house has kept %d of %s, which are worth %d",
+                  kept,
+                  chain.stream().map(ModelPayer::name).toList(),
+                  worth);
+            });
   }
 
   public void compareMail(

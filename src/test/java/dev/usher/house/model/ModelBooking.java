@@ -213,6 +213,11 @@ public final class ModelBooking extends ModelPayer {
         captured, isCharged ? total() - kindChange : 0, "what the card was charged for %s", name);
   }
 
+  @Override
+  public long reservedValue() {
+    return isOpen() ? valueOf(ticketsLeft()) : 0;
+  }
+
   public long total() {
     return tickets.stream().mapToLong(ticket -> ticket.price).sum();
   }

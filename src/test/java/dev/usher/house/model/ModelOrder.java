@@ -356,6 +356,17 @@ public final class ModelOrder extends ModelPayer {
   }
 
   @Override
+  public long reservedValue() {
+    return isOpen ? quotedTotal : 0;
+  }
+
+  /** An open order has taken its vouchers' share already. */
+  @Override
+  long given(HouseModel.AtProvider card) {
+    return super.given(card) + reservedValue() - unpaid();
+  }
+
+  @Override
   long paidByVouchers() {
     return sum(spent.values());
   }

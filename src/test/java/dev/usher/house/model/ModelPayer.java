@@ -75,13 +75,15 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
     return 0;
   }
 
-  long kept(HouseModel.AtProvider card) {
-    return card.captured()
-        - card.back()
-        + paidAtCounter
-        - paidBackOtherwise
-        + paidByVouchers()
-        - sum(toVouchers.values());
+  /** Returns the price of what is kept for the buyer until it is paid. */
+  public abstract long reservedValue();
+
+  long given(HouseModel.AtProvider card) {
+    return card.captured() + paidAtCounter + paidByVouchers();
+  }
+
+  long gotBack(HouseModel.AtProvider card) {
+    return card.back() + paidBackOtherwise + sum(toVouchers.values());
   }
 
   static long sum(Collection<Long> amounts) {
@@ -102,6 +104,11 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
   /** A payout at the counter, or a refund that finance has made by other means. */
   public void paidBackOtherwise(long amount) {
     paidBackOtherwise += amount;
+  }
+
+  public void surplusPaidBack(long amount) {
+    laterPayments.add(-amount);
+    paidBackOtherwise(amount);
   }
 
   public void refundedByStaff() {

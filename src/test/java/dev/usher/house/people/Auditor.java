@@ -152,7 +152,7 @@ final class Auditor {
       }
     }
     orders.compareVouchers();
-    var cards = cardPayments();
+    var cards = cardPayments(true);
     model.compareMoney(cards);
     orders.compareWhatBuyersSee();
     model.compareMail(house.mailboxes.byBookingId(), Mailboxes::isReachable);
@@ -235,18 +235,17 @@ final class Auditor {
             });
   }
 
-  /** From the provider's own lists. No money stays reserved. */
-  private Map<String, AtProvider> cardPayments() {
+  /** From the provider's own lists. At rest, no money stays reserved. */
+  Map<String, AtProvider> cardPayments(boolean isAtRest) {
     var provider = house.cluster.provider();
     var bookingOf = new HashMap<String, String>();
     var cards = new TreeMap<String, AtProvider>();
     for (var payment : provider.list("/v1/payment_intents")) {
       var booking = payment.path("metadata").path("booking").asText();
       if (!booking.isEmpty() && !lostPayments.contains(payment.path("id").asText())) {
-        Expect.equal(
-            payment.path("amount_capturable").asLong(),
-            0L,
-            "what is still reserved for %s",
+        Expect.that(
+            !isAtRest || payment.path("amount_capturable").asLong() == 0,
+            "money is still reserved for %s",
             booking);
         bookingOf.put(payment.path("id").asText(), booking);
         cards.merge(

@@ -53,7 +53,12 @@ record BankStatements(SimulatedHouse house, ApiCaller finance) {
             .setKind(kind)
             .setAmount(euros(amount)));
     long received = kind == Kind.KIND_RECEIVED ? amount : -amount;
-    house.model.payer(invoice.getName()).orElseThrow().paidLater(received);
+    var payer = house.model.payer(invoice.getName()).orElseThrow();
+    if (kind == Kind.KIND_PAID_BACK) {
+      payer.surplusPaidBack(amount);
+    } else {
+      payer.paidLater(received);
+    }
     house.model.took("bank_transfer", received);
   }
 }

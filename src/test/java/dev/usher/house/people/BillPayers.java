@@ -371,6 +371,10 @@ record BillPayers(
   private void sell(Kept kept, boolean hasRivals) {
     var cart = cartOf(kept, hasRivals);
     var sale = SellOrderRequest.newBuilder().setItems(cart.items());
+    if (cart.choice().gifts.isEmpty() && house.chance(30)) {
+      invoice(kept, hasRivals, cart);
+      return;
+    }
     Order told =
         house.chance(70)
             ? call(counter.clerk(), kept, hasRivals, sale.setTender(counter.till().anyTender()))
@@ -386,6 +390,45 @@ record BillPayers(
     order.paidLater(sale.hasTender() ? counter.till().take(sale.getTender(), amount) : amount);
     counter.book().await(order, told, counter.clerk());
     house.count(Reached.BILL_IS_PAID_AT_THE_COUNTER);
+  }
+
+  private void invoice(Kept kept, boolean hasRivals, Cart cart) {
+    Order told =
+        call(
+            counter.clerk(),
+            kept,
+            hasRivals,
+            SellOrderRequest.newBuilder().setItems(cart.items()).setInvoice(Clerks.SCHOOL));
+    // Nobody pays the invoice before the model has its order.
+    if (told.getState() == Booking.State.STATE_CONFIRMED
+        && told.hasPaymentDue()
+        && !kept.link().isEmpty()) {
+      untilRefused(() -> expectInvoiced(kept, cart.choice().reservations));
+    }
+    var order =
+        house.model.add(new ModelOrder(told.getName(), "", kept.address(), cart.choice(), ""));
+    order.invoiced();
+    counter.book().await(order, told, counter.clerk());
+  }
+
+  private void expectInvoiced(Kept kept, List<ModelBooking> sold) {
+    Bill bill =
+        new ApiCaller(house, "caller" + house.nextNumber())
+            .withLink(kept.link())
+            .call(GetBillRequest.newBuilder().setName(kept.name()));
+    if (sold.stream().noneMatch(each -> each.show().wasAsked(ModelShow.Kind.CANCEL))) {
+      var invoiced =
+          bill.getClosedList().stream()
+              .filter(each -> each.getOutcome() == Bill.Closed.Outcome.OUTCOME_INVOICED)
+              .map(Bill.Closed::getEvent)
+              .toList();
+      Expect.that(
+          sold.stream().allMatch(each -> invoiced.contains(each.show().name())),
+          "%s is invoiced, and says %s",
+          kept.name(),
+          bill.getClosedList());
+      house.count(Reached.BILL_SAYS_THAT_IT_IS_INVOICED);
+    }
   }
 
   private void payOneDate(Kept kept, boolean hasRivals) {

@@ -204,6 +204,10 @@ public final class Bookkeepers {
     }
   }
 
+  Statement untilTomorrow() {
+    return finance.call(upTo(today().plusDays(1)));
+  }
+
   private boolean hasPlainMoney(OwedItem item) {
     return house
         .model

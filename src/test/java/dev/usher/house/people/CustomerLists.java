@@ -119,7 +119,7 @@ record CustomerLists(SimulatedHouse house, ApiCaller clerk) {
             .map(sums -> sums.stream().mapToLong(SimulatedHouse::cents).sum())
             .toList(),
         List.of(
-            bookings.stream().filter(ModelBooking::isOpen).mapToLong(ModelBooking::total).sum()
+            bookings.stream().mapToLong(ModelBooking::reservedValue).sum()
                 + extrasOf(bookings)
                 + orders.stream().mapToLong(ModelOrder::unpaid).sum(),
             0L,

@@ -56,6 +56,7 @@ public final class Season {
   private Treasurers treasurers;
   private BankStatements statements;
   private Auditor auditor;
+  private BalanceReaders balances;
   private Restores restores;
   private ReportReaders reports;
   private OrderBook orderBook;
@@ -300,6 +301,7 @@ public final class Season {
     reports = new ReportReaders(house, finance);
     auditor =
         new Auditor(house, finance, orderBook, reports, new ShowLists(house, boxOffice, organizer));
+    balances = new BalanceReaders(house, finance, auditor);
     restores = new Restores(house, operators, auditor, finance);
     var gala = organizers.openSeason(BETWEEN_DAYS.minusDays(1));
     house.model.shows().forEach(show -> operators.keepSecret(gates.setUp(show)));
@@ -390,7 +392,7 @@ public final class Season {
       if (hours == 1) {
         reports.compareOwed();
       }
-      var unfinished = unfinishedWork();
+      var unfinished = unfinishedWork(hours == 1);
       if (unfinished.isEmpty()) {
         break;
       }
@@ -408,18 +410,22 @@ public final class Season {
         .forEach(HouseNode::takeSnapshots);
     till.compare();
     operators.compareWebhooks(auditor.compare());
+    balances.compare(true);
     renewals.compare();
     new CustomerLists(house, boxOffice).compare();
   }
 
   /** Staff do their part of it. */
-  private Optional<String> unfinishedWork() {
+  private Optional<String> unfinishedWork(boolean isFirstHour) {
     if (!orderBook.catchUp()) {
       return Optional.of("orders are undecided");
     }
     renewals.catchUp();
     auditor.listBookings();
     restores.settleLostPayments();
+    if (isFirstHour) {
+      balances.compare(false);
+    }
     var refunds = house.cluster.provider().list("/v1/refunds");
     statements.recordTheRest();
     var settlements = treasurers.settle();
