@@ -66,10 +66,21 @@ public final class BookingMessages {
 
   /** Returns the messages of stored bookings. It fails if a purchase cannot be read in time. */
   public static List<Booking> of(List<BookingStatus> all, SeatGroups seats, CallContext call) {
+    return complete(
+        all.stream().map(status -> BookingProtoMapper.booking(status).orElseThrow()).toList(),
+        all,
+        seats,
+        call);
+  }
+
+  /**
+   * Completes the messages of these stored bookings, or fails if a purchase cannot be read in time.
+   */
+  public static List<Booking> complete(
+      List<Booking> messages, List<BookingStatus> all, SeatGroups seats, CallContext call) {
     var linked = all.stream().map(BookingStatus::booking).filter(Purchase::isLinked).toList();
     var purchases = await(PurchaseReader.read(linked, seats, call.timeout()));
-    return all.stream()
-        .map(status -> BookingProtoMapper.booking(status).orElseThrow())
+    return messages.stream()
         .map(booking -> (Booking) complete(booking, purchases, false, call))
         .toList();
   }

@@ -13,6 +13,7 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Paginator;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.BookingMessages;
+import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.grpc.ledger.LedgerScan.PageLimits;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.SoldBooking;
@@ -93,7 +94,9 @@ public final class EventBookingScan {
           var page = new Page(number, window.size(), call);
           var next = page.fill(eventIds(eventId, call), after);
           return ListEventBookingsResponse.newBuilder()
-              .addAllBookings(withBuyers(page.bookings, call))
+              .addAllBookings(
+                  withBuyers(
+                      BookingMessages.complete(page.bookings, page.stored, seats, call), call))
               .setNextPageToken(next.isEmpty() ? "" : pages.encodeToken(next))
               .build();
         });
@@ -133,6 +136,7 @@ public final class EventBookingScan {
 
   private final class Page {
     final List<Booking> bookings = new ArrayList<>();
+    final List<BookingStatus> stored = new ArrayList<>();
     private final String number;
     private final int size;
     private final CallContext call;
@@ -201,7 +205,9 @@ public final class EventBookingScan {
                               .map(sold -> view.booking(eventId, sold.bookingId()).orElseThrow())
                               .map(view::status)
                               .toList()));
-      for (var booking : BookingMessages.of(records, seats, call)) {
+      stored.addAll(records);
+      for (var record : records) {
+        var booking = BookingProtoMapper.booking(record).orElseThrow();
         bookings.add(booking);
         bytes += booking.getSerializedSize();
       }
