@@ -5,7 +5,7 @@ import { allPages } from '../office/catalog.js';
 import { o } from '../office/order-words.js';
 import { t as subscriptionWords } from '../office/subscription-words.js';
 import { html } from '../shared/preact.js';
-import { describeSeats, isFree, sum } from '../shared/words.js';
+import { describeSeats, isFree } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { houseZone, when } from '../staff/words.js';
 import { COUNTER } from './till.js';
@@ -32,8 +32,9 @@ export async function loadBill(name) {
   return { ...bill, lines: await Promise.all(lines) };
 }
 
-/** @param {Line[]} lines */
-export const totalOf = (lines) => sum(lines.map(({ booking }) => booking?.counter?.paymentDue ?? {}));
+/** @param {Line[]} lines one reservation, or the dates of one subscription */
+export const totalOf = ([{ booking }]) =>
+  (booking?.subscriptionBalance ?? booking?.balance)?.value ?? booking?.counter?.paymentDue ?? {};
 
 /** The gifts and donations that were kept with these, as items of a basket. @type {(bill: Bill | undefined, lines: Line[]) => import('./till.js').Item[]} */
 export const extrasOf = (bill, lines) =>

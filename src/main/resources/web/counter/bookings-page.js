@@ -1,10 +1,11 @@
 /** The reservations, orders and payouts that wait. */
 
-import { exactMoney } from '../office/amounts.js';
+import { moneyOrDash } from '../office/amounts.js';
 import { EventName, isOrder } from '../office/booking-parts.js';
 import { allPages, listEvents } from '../office/catalog.js';
 import { OpenOrders } from '../office/order-parts.js';
 import {
+  byPurchase,
   eventOf,
   foldSubscriptions,
   rowPath,
@@ -56,7 +57,7 @@ async function loadWaiting() {
         event: events.get(eventOf(booking)),
       }))
       .sort((a, b) => `${a.event?.startTime} ${a.customer}`.localeCompare(`${b.event?.startTime} ${b.customer}`));
-    return foldSubscriptions(rows);
+    return foldSubscriptions(byPurchase(rows, (row) => row.booking).map(([first]) => first));
   };
   return Promise.all([list('ListReservations'), list('ListPayoutsDue')]);
 }
@@ -79,14 +80,14 @@ function Lists({ reservations, payouts }) {
     {
       title: t.amount,
       kind: 'number',
-      cell: ({ booking: { counter } = {} }) => exactMoney(counter?.paymentDue ?? counter?.payoutDue),
+      cell: ({ booking: { balance } = {} }) => moneyOrDash(balance?.owedAtCounter ?? balance?.toPay),
     },
   ];
   /** @type {Column<Row>} */
   const payBy = {
     title: t.payBy,
     isMinor: true,
-    cell: ({ booking, event }) => when(booking?.counter?.payByTime, event?.timeZone),
+    cell: ({ booking, event }) => when(booking?.balance?.payByTime, event?.timeZone),
   };
   return html`
     ${Math.max(reservations.length, payouts.length) > MAX_SHOWN && html`<p class="hint">${t.onlyFirst(MAX_SHOWN)}</p>`}

@@ -22,7 +22,7 @@ import { Facts, Loaded } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
 import { Performance } from '../staff/performance.js';
 import { houseZone } from '../staff/words.js';
-import { extrasOf, extraText, LineText, loadBill, payingOrderOf, totalOf } from './bill.js';
+import { extrasOf, extraText, LineText, loadBill, payingOrderOf } from './bill.js';
 import { useTender } from './parts.js';
 import { basket, COUNTER_ORDERS, caller, eventsOf, lastOrder, send, toRequest, useShifts } from './till.js';
 import { t } from './words.js';
@@ -114,10 +114,11 @@ function Settling({ bill: name, about, way: firstWay, shift, loaded: bill, state
   // One reservation needs no order.
   const isPlain = lines.length === 1 && items.length + voucherCodes.length === 0 && !keptExtras && way !== 'transfer';
   const isEmpty = lines.length + items.length === 0;
+  const prices = lines.map(({ booking }) => booking?.counter?.paymentDue);
   const quoted = useLoaded(async () => {
-    if (isPlain || isEmpty) return { total: totalOf(lines), money: totalOf(lines), spentVouchers: [] };
+    if (isPlain || isEmpty) return { total: prices[0], money: prices[0], spentVouchers: [] };
     return api(COUNTER_ORDERS, 'QuoteCounterOrder', { items: request });
-  }, [JSON.stringify([request, isPlain, totalOf(lines)])]);
+  }, [JSON.stringify([request, isPlain, prices])]);
   const quote = quoted.value;
   const paying = useTender(quote?.money, {
     shift,

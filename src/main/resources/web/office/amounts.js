@@ -16,3 +16,6 @@ export function exactMoney(amount) {
   formats.set(key, format);
   return format.format(nanos(amount) / 1e9);
 }
+
+/** Returns a dash for an amount that the server has not sent. @param {Money} [amount] */
+export const moneyOrDash = (amount) => (amount ? exactMoney(amount) : '–');

@@ -23,6 +23,7 @@ import { notify, Problem } from '../staff/notice.js';
 import { Table } from '../staff/table.js';
 import { houseZone, when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
+import { BalanceBar } from './balance-parts.js';
 import { CreditDialog, ReissueDialog, ResendDialog, ReturnDialog, WriteOffDialog } from './booking-dialogs.js';
 import { History } from './booking-history.js';
 import { BookingBadge, nameOf, seatText, ticketOf } from './booking-parts.js';
@@ -32,7 +33,7 @@ import { FailedRefund } from './failed-refunds.js';
 import { loadHall } from './hall-places.js';
 import { BankTransferDialog } from './invoice-dialogs.js';
 import { t as invoiceWords } from './invoice-words.js';
-import { CreditInsteadDialog, OrderOfPart, SeriesOfPart, VoucherRefunds } from './order-parts.js';
+import { CreditInsteadDialog, SeriesOfPart, VoucherRefunds } from './order-parts.js';
 import { o } from './order-words.js';
 import { ReceiptBuyerDialog } from './receipt-buyer.js';
 import { REPORTS } from './report-parts.js';
@@ -131,11 +132,11 @@ function Booking({ shown, reload }) {
       ${BUTTONS.map(([name, action]) => can(booking, action) && html`<button class="quiet" onClick=${part.open(name)}>${b[name]}</button>`)}
     <//>
     <p><b><bdi>${nameOf(shown.buyer)}</bdi></b>${kindsOf(booking).map((text) => ` · ${text}`)}</p>
+    <${BalanceBar} balance=${booking.balance} shown=${[booking.name]} />
     ${booking.series && html`<${SeriesOfPart} name=${booking.series} booking=${booking.name} />`}
     ${booking.refundFailed && html`<${FailedRefund} payer=${booking} onWriteOff=${!booking.order && part.open('writeOff')} onDone=${onDone} />`}
     ${booking.counter?.successor && html`<p>${reservationWords.replaced}. <a href=${inArea(booking.counter.successor)}>${reservationWords.openNew}</a></p>`}
     ${payingOrder && html`<${Note} title=${counterWords.beingPaid}><a href=${inArea(payingOrder)}>${o.show}</a><//>`}
-    ${booking.order && html`<${OrderOfPart} booking=${booking} />`}
     <${VoucherRefunds} refunds=${booking.orderRefunds ?? booking.refunds} />
     <div class="columns booking">
       <div class="stack">
@@ -212,7 +213,7 @@ function Buyer({ buyer = {}, booking, telephone, buyerTelephone, note }) {
 
 /** @param {Part} props */
 function Money({ booking, open }) {
-  const { name, total, captured, refunded, refundPending, promoCode, counter = {}, receipts = [] } = booking;
+  const { name, total, promoCode, counter = {}, receipts = [] } = booking;
   const pdf = useAction(async () => savePdf(await loadPdf(name)));
   const invoice = useAction(async () => {
     const others = counter.paymentDue ? await otherInvoices(booking) : [];
@@ -223,8 +224,6 @@ function Money({ booking, open }) {
       ),
     );
   });
-  /** @param {typeof total} amount */
-  const unlessZero = (amount) => !isFree(amount) && exactMoney(amount);
   const payments = booking.wayToPay ? booking.payments : counter.payments;
   const documents = receipts.map(({ number, creditNote, amount }) => [
     `${creditNote ? b.creditNote : counter.invoiceDueTime ? invoiceWords.invoice : b.receipt} ${number}`,
@@ -235,22 +234,13 @@ function Money({ booking, open }) {
       <${Facts} rows=${[
         [b.total, total && exactMoney(total)],
         [b.promoCode, promoCode],
-        [b.paid, !booking.orderUnpaid && unlessZero(captured)],
         [
           counterWords.method,
           [...new Set(payments?.filter(isOwnMethod).map(({ method }) => methodName(method, booking.wayToPay)))].join(
             ', ',
           ),
         ],
-        [b.paidBack, unlessZero(refunded)],
-        [b.stillOwed, unlessZero(refundPending)],
-        [counter.invoiceDueTime ? invoiceWords.open : b.toPay, unlessZero(counter.paymentDue)],
-        [
-          counter.invoiceDueTime ? invoiceWords.due : b.payBy,
-          counter.paymentDue && when(counter.payByTime ?? counter.invoiceDueTime, houseZone()),
-        ],
       ]} />
-      ${counter.payoutDue && html`<p class="hint">${b.collect(exactMoney(counter.payoutDue))}</p>`}
       ${documents.length > 0 && html`<div class="documents"><${Facts} rows=${documents} /></div>`}
       ${
         can(booking, 'ACTION_PRINT') &&

@@ -1,5 +1,6 @@
 /** How lists and pages of the office show people, events and bookings. */
 
+import { standingText } from '../shared/balance.js';
 import { isValid, statusOf } from '../shared/booking-status.js';
 import { lastPart } from '../shared/ids.js';
 import { html } from '../shared/preact.js';
@@ -8,8 +9,8 @@ import { inArea } from '../staff/area.js';
 import { Badge } from '../staff/layout.js';
 import { when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
+import { isOutstanding, StandingBadge } from './balance-parts.js';
 import { b } from './booking-words.js';
-import { t as invoiceWords } from './invoice-words.js';
 
 /** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { RecordedEventJson } from '@api/ledger/v1/ledger_service_pb.js' */
@@ -55,16 +56,24 @@ export function seatsText(booking, seats) {
 /** @type {(booking: BookingJson, seat?: string) => NonNullable<BookingJson['tickets']>[number] | undefined} */
 export const ticketOf = ({ tickets = [] }, seat = '') => tickets.find(({ name }) => lastPart(name) === lastPart(seat));
 
+/** Valid tickets are known by their money. @param {BookingJson} booking */
+const showsStanding = (booking) =>
+  isValid(booking) &&
+  (isOutstanding(booking.balance) ||
+    (statusOf(booking) === 'STATUS_CONFIRMED' && !isFree(booking.total) && Boolean(standingText(booking.balance))));
+
 /** @param {BookingJson} booking */
 export function stateText(booking) {
-  if (booking.counter?.invoiceDueTime && booking.counter.paymentDue) return invoiceWords.invoiced;
+  if (showsStanding(booking)) return standingText(booking.balance);
   const status = statusOf(booking);
   return status === 'STATUS_CONFIRMED' && isFree(booking.total) ? b.given : Reflect.get(b.statuses, status);
 }
 
 /** @param {{ booking: BookingJson }} props */
 export function BookingBadge({ booking }) {
-  return html`<${Badge} tone=${booking.counter?.paymentDue ? 'warn' : isValid(booking) ? 'good' : Reflect.get(TONES, statusOf(booking))}>${stateText(booking)}<//>`;
+  const standing = html`<${StandingBadge} balance=${booking.balance} />`;
+  if (showsStanding(booking)) return standing;
+  return html`<${Badge} tone=${isValid(booking) ? 'good' : Reflect.get(TONES, statusOf(booking))}>${stateText(booking)}<//> ${isOutstanding(booking.balance) && standing}`;
 }
 
 /** @returns {Record<'number' | 'total' | 'state', Column<{ booking?: BookingJson }>>} */

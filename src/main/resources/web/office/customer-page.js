@@ -31,7 +31,13 @@ import { c } from './customer-words.js';
 import { FoundOrders } from './order-parts.js';
 import { o } from './order-words.js';
 import { SCAN } from './report-parts.js';
-import { foldSubscriptions, rowPath, subscriptionActions, useSubscriptionCell } from './subscription-rows.js';
+import {
+  byPurchase,
+  foldSubscriptions,
+  rowPath,
+  subscriptionActions,
+  useSubscriptionCell,
+} from './subscription-rows.js';
 
 /** @import { CustomerBookingJson, CustomerFileJson, CustomerRecordJson as Customer, ErasureJson } from '@api/customer/v1/customer_service_pb.js' */
 /** @import { VoucherJson } from '@api/order/v1/order_service_pb.js' */
@@ -80,7 +86,9 @@ function CustomerFile({ file, onDone, onErased }) {
   const download = () =>
     saveFile(new File([JSON.stringify(file, null, 2)], 'customer.json', { type: 'application/json' }));
   const rows = foldSubscriptions(bookings);
-  const open = rows.filter(({ booking }) => booking?.counter?.paymentDue);
+  const open = rows.filter(
+    ({ booking }) => booking?.state === 'STATE_RESERVED' || booking?.balance?.standing === 'STANDING_TO_PAY',
+  );
   const others = rows.filter((row) => !open.includes(row));
   const hasBill = open.some(({ booking }) => booking?.state === 'STATE_RESERVED');
   /** @param {string} text */
@@ -157,6 +165,8 @@ function Contact({ customer = {}, subscriptions, waitingFor, newsletterEmails })
 function Bookings({ title, rows }) {
   const { number, total } = bookingColumns();
   const subscriptionCell = useSubscriptionCell(rows);
+  // A purchase's sums stand in only one of its rows.
+  const firstRows = byPurchase(rows, (row) => row.booking).map(([first]) => first);
   /** @type {Column<(typeof rows)[number]>[]} */
   const columns = [
     {
@@ -168,11 +178,15 @@ function Bookings({ title, rows }) {
     total,
     {
       title: b.state,
-      cell: ({ booking = {}, buyerDisplayName }) => html`
+      cell: (row) => {
+        const { booking = {}, buyerDisplayName } = row;
+        const balance = firstRows.includes(row) ? booking.balance : undefined;
+        return html`
         ${booking.received ? html`<${Badge}>${c.received}<//>` : html`<${BookingBadge} booking=${booking} />`}
-        ${booking.counter?.paymentDue && html`<small>${c.unpaid}: ${exactMoney(booking.counter.paymentDue)}</small>`}
-        ${booking.refundPending && html`<small>${c.owed}: ${exactMoney(booking.refundPending)}</small>`}
-        ${buyerDisplayName && booking.receipts && html`<small>${booking.receipts[0].number} · <bdi>${c.invoiceTo(buyerDisplayName)}</bdi></small>`}`,
+        ${balance?.toPay && html`<small>${c.unpaid}: ${exactMoney(balance.toPay)}</small>`}
+        ${balance?.owed && html`<small>${c.owed}: ${exactMoney(balance.owed)}</small>`}
+        ${buyerDisplayName && booking.receipts && html`<small>${booking.receipts[0].number} · <bdi>${c.invoiceTo(buyerDisplayName)}</bdi></small>`}`;
+      },
     },
   ];
   return html`

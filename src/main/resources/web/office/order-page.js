@@ -1,14 +1,16 @@
 /** One order, in the office and at the counter. It has the money; its bookings have the tickets. */
-import { MethodDialog, recordedEntries } from '../counter/corrections.js';
+
+import { MethodDialog } from '../counter/corrections.js';
 import { UnlessUnanswered } from '../counter/frame.js';
 import { PrintButton, PrintLink } from '../counter/print.js';
 import { SettleButton, SettleDialog } from '../counter/settle.js';
 import { COUNTER_ORDERS, lastOrder } from '../counter/till.js';
 import { t } from '../counter/words.js';
+import { offers } from '../shared/booking-status.js';
 import { html, useEffect, useState } from '../shared/preact.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { describeSeats, isFree } from '../shared/words.js';
-import { api, hasRole, useRequestId } from '../staff/api.js';
+import { api, useRequestId } from '../staff/api.js';
 import { inArea, isAtCounter } from '../staff/area.js';
 import { Confirm } from '../staff/dialog.js';
 import { TextField, useValues } from '../staff/fields.js';
@@ -16,6 +18,7 @@ import { Badge, Card, Facts, Loaded, PageHeader } from '../staff/layout.js';
 import { notify } from '../staff/notice.js';
 import { houseZone, when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
+import { BalanceBar } from './balance-parts.js';
 import { ResendDialog, WriteOffDialog } from './booking-dialogs.js';
 import { History } from './booking-history.js';
 import { BookingBadge, PersonName } from './booking-parts.js';
@@ -24,7 +27,7 @@ import { CustomerLink } from './customer-field.js';
 import { FailedRefund } from './failed-refunds.js';
 import { BankTransferDialog } from './invoice-dialogs.js';
 import { t as invoiceWords } from './invoice-words.js';
-import { donationOf, LowerDialog, leftOf, RefundQuestion } from './order-credits.js';
+import { LowerDialog, leftOf, RefundQuestion } from './order-credits.js';
 import { CreditInsteadDialog, ORDERS, OrderBadge, VoucherRefunds } from './order-parts.js';
 import { o } from './order-words.js';
 import { REPORTS } from './report-parts.js';
@@ -77,7 +80,7 @@ function Order({ shown, reload }) {
     reload();
   };
   const isOpen = order.state === 'STATE_RESERVED';
-  const canSend = order.state === 'STATE_CONFIRMED' && hasRole('BOX_OFFICE') && (buyer?.guest || buyer?.email);
+  const canSend = offers(order, 'ACTION_RESEND') && (buyer?.guest || buyer?.email);
   const payout = booking.counter?.payoutDue;
   const toPay = isOpen ? order.money : order.paymentDue;
   const due = toPay
@@ -88,12 +91,13 @@ function Order({ shown, reload }) {
   return html`
     <${PageHeader} title=${o.title(order.number)} badge=${html`<${OrderBadge} ...${order} />`} text=${when(order.createTime, houseZone())}
       back=${isAtCounter() && { href: '/counter', text: t.sell }}>
-      ${due && hasRole('BOX_OFFICE') && html`<${SettleButton} ...${due} onClick=${open(SettleDialog, { due })} />`}
-      ${(due || order.invoiceDueTime) && hasRole('FINANCE') && html`<button class="quiet" onClick=${open(isOpen ? TransferDialog : BankTransferDialog)}>${invoiceWords.transfer}</button>`}
-      ${order.creditable && html`<button class="quiet" onClick=${open(CreditInsteadDialog)}>${o.asCredit}</button>`}
+      ${(offers(order, 'ACTION_PAY') || offers(order, 'ACTION_PAY_OUT')) && html`<${SettleButton} ...${due} onClick=${open(SettleDialog, { due })} />`}
+      ${offers(order, 'ACTION_BANK_TRANSFER') && html`<button class="quiet" onClick=${open(isOpen ? TransferDialog : BankTransferDialog)}>${invoiceWords.transfer}</button>`}
+      ${offers(order, 'ACTION_TAKE_CREDIT') && html`<button class="quiet" onClick=${open(CreditInsteadDialog)}>${o.asCredit}</button>`}
       ${valid.length > 0 && html`<${PrintButton} all=${valid} />`}
-      ${order.expireTime && html`<button class="quiet" onClick=${open(CancelDialog)}>${o.cancel}</button>`}
+      ${offers(order, 'ACTION_CANCEL') && html`<button class="quiet" onClick=${open(CancelDialog)}>${o.cancel}</button>`}
     <//>
+    <${BalanceBar} balance=${order.balance} shown=${[order.name, ...(order.parts ?? []).map((part) => part.booking)]} />
     ${change && html`<${Card} title="${t.change}: ${exactMoney(change)}" />`}
     ${order.refundFailed && html`<${FailedRefund} payer=${order} onWriteOff=${open(WriteOffDialog)} onDone=${onDone} />`}
     ${order.unexplainedRefund && html`<${RefundQuestion} ...${shown} open=${open} />`}
@@ -119,8 +123,8 @@ function Order({ shown, reload }) {
 
 /** @param {Part} props */
 function Items({ order, events, open }) {
-  const { parts = [], gifts = [], donation, donationCredited, state } = order;
-  const canLower = state === 'STATE_CONFIRMED' && hasRole('FINANCE') && !isFree(donationOf(order));
+  const { parts = [], gifts = [], donation, donationCredited } = order;
+  const canLower = offers(order, 'ACTION_CREDIT');
   const tickets = parts.map(
     ({ booking, reservation, ticketCount, amount, seriesDisplayName, status, seats = [] }, i) => html`
     <li>
@@ -169,8 +173,8 @@ function Gift({ onReturn, ...gift }) {
 }
 
 /** @param {Part} props */
-function Money({ order, booking: { counter = {} }, open }) {
-  const { spentVouchers = [], payments = [], refunded, refundPending, expireTime } = order;
+function Money({ order, open }) {
+  const { spentVouchers = [], payments = [] } = order;
   const taken = payments.filter(({ method, state }) => method !== 'voucher' && state === 'STATE_TAKEN');
 
   return html`
@@ -182,15 +186,9 @@ function Money({ order, booking: { counter = {} }, open }) {
           exactMoney(amount),
         ]),
         ...taken.map(({ method, amount }) => [methodName(method, order.wayToPay), exactMoney(amount)]),
-        [o.toPay, expireTime && exactMoney(order.money)],
-        [t.payBy, when(expireTime, houseZone())],
-        [invoiceWords.open, order.paymentDue && exactMoney(order.paymentDue)],
-        [invoiceWords.due, order.paymentDue && when(order.invoiceDueTime, houseZone())],
-        [b.paidBack, !isFree(refunded) && exactMoney(refunded)],
-        [b.stillOwed, !isFree(refundPending) && exactMoney(refundPending)],
       ]} />
-      ${(order.state === 'STATE_RESERVED' || order.state === 'STATE_CONFIRMED') && html`<${PrintLink} name=${order.name} label=${order.invoiceDueTime && invoiceWords.print} />`}
-      ${recordedEntries(counter).length > 0 && html`<button class="link" onClick=${open(MethodDialog)}>${t.correctMethod}</button>`}
+      ${offers(order, 'ACTION_PRINT') && html`<${PrintLink} name=${order.name} label=${order.invoiceDueTime && invoiceWords.print} />`}
+      ${offers(order, 'ACTION_CORRECT_METHOD') && html`<button class="link" onClick=${open(MethodDialog)}>${t.correctMethod}</button>`}
     <//>`;
 }
 

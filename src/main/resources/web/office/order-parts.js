@@ -6,25 +6,23 @@ import { lastPart } from '../shared/ids.js';
 import { html } from '../shared/preact.js';
 import { listSeries } from '../shared/series.js';
 import { useLoaded } from '../shared/store.js';
-import { isFree, sum } from '../shared/words.js';
+import { sum } from '../shared/words.js';
 import { api, useRequestId } from '../staff/api.js';
 import { inArea } from '../staff/area.js';
 import { Confirm } from '../staff/dialog.js';
-import { Badge, Card, Facts } from '../staff/layout.js';
-import { Problem } from '../staff/notice.js';
+import { Badge, Card } from '../staff/layout.js';
 import { Table, usePaged } from '../staff/table.js';
 import { houseZone, when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
+import { StandingBadge } from './balance-parts.js';
 import { PersonName } from './booking-parts.js';
 import { b } from './booking-words.js';
 import { c } from './customer-words.js';
-import { t as invoiceWords } from './invoice-words.js';
 import { o } from './order-words.js';
-import { methodName } from './report-words.js';
 import { subscriptionPath } from './subscription-rows.js';
 import { VoucherCode } from './voucher-parts.js';
 
-/** @import { BookingJson, RefundJson } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { RefundJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { CounterOrderJson } from '@api/order/v1/counter_order_service_pb.js' */
 /** @import { FoundOrderJson } from '@api/report/v1/report_service_pb.js' */
 /** @import { Column } from '../staff/table.js' */
@@ -34,10 +32,10 @@ export const ORDERS = 'order.OrderService';
 
 const TONES = { STATE_RESERVED: 'warn', STATE_CONFIRMED: 'good' };
 
-/** @param {{ state?: string, paymentDue?: object }} props */
-export const OrderBadge = ({ state = '', paymentDue }) =>
-  paymentDue
-    ? html`<${Badge} tone="warn">${invoiceWords.invoiced}<//>`
+/** @param {{ state?: string, balance?: object }} props */
+export const OrderBadge = ({ state = '', balance }) =>
+  state === 'STATE_CONFIRMED' && balance
+    ? html`<${StandingBadge} balance=${balance} />`
     : html`<${Badge} tone=${Reflect.get(TONES, state)}>${Reflect.get(o.states, state) ?? b.statuses.STATUS_PAYING}<//>`;
 
 /** @type {(refunds: RefundJson[], ...states: string[]) => RefundJson['amount']} */
@@ -93,28 +91,6 @@ export function FoundOrders({ orders }) {
     { title: b.state, cell: (order) => html`<${OrderBadge} ...${order} />` },
   ];
   return html`<${Table} label=${o.orders} rows=${orders} columns=${columns} href=${(/** @type {FoundOrderJson} */ { name }) => inArea(name)} />`;
-}
-
-/** @param {{ booking: BookingJson }} props a part, whose refunds are owed by its order */
-export function OrderOfPart({ booking: { name: part, order: name, revision, orderRefunds = [] } }) {
-  const { value: order, error, reload } = useLoaded(() => api(ORDERS, 'GetOrder', { name }), [revision]);
-  const due = sumOf(order?.refunds ?? [], 'STATE_AT_COUNTER');
-  // Old tickets have paid for the order, so their booking owes this.
-  const further = orderRefunds.find(
-    ({ payer, state }) =>
-      payer !== name && payer !== part && (state === 'STATE_AT_COUNTER' || state === 'STATE_FAILED'),
-  );
-  const taken = (order?.payments ?? []).filter(({ state }) => state === 'STATE_TAKEN');
-  const methods = new Set(taken.map(({ method }) => methodName(method, order?.wayToPay)));
-  const link = isFree(due)
-    ? html`<a class="button quiet" href=${inArea(name)}>${o.show}</a>`
-    : html`<a class="button primary" href=${inArea(name)}>${t.payouts}: ${exactMoney(due)}</a>`;
-  return html`
-    <${Card} title=${o.title(order?.number)} text=${o.ofPart} actions=${link}>
-      <${Facts} rows=${[[t.method, [...methods].join(', ')], [invoiceWords.open, order?.paymentDue && exactMoney(order.paymentDue)]]} />
-      ${further && html`<a href=${inArea(further.payer)}>${b.stillOwed}: ${b.otherOfExchange}</a>`}
-      <${Problem} error=${error} retry=${reload} />
-    <//>`;
 }
 
 /** @param {{ name: string, booking: string }} props the names of the series and of one of the subscription's bookings */

@@ -48,7 +48,6 @@ export const o = ownWords({
     explainsText: 'The earlier refund pays for this credit. The buyer is mailed, and gets what is still owed.',
     answer: 'Answer',
     unexplained: 'Refunds at the provider to explain',
-    ofPart: 'It has the money of this booking, so payments and refunds go through it.',
     asCredit: 'A voucher instead of money',
     asCreditHint: 'Only if the buyer wants that.',
     passedOn: 'Passed on to the order',
@@ -57,7 +56,7 @@ export const o = ownWords({
     onVouchers: 'Refunded to vouchers',
     states: {
       STATE_RESERVED: 'Waits for payment',
-      STATE_CONFIRMED: 'Paid',
+      STATE_CONFIRMED: 'Completed',
       STATE_CANCELLED: 'Cancelled',
       STATE_PAYMENT_FAILED: 'Ended unpaid',
     },
@@ -126,7 +125,6 @@ export const o = ownWords({
       'Die frühere Erstattung deckt diese Gutschrift. Die Person bekommt eine E-Mail und das, was noch aussteht.',
     answer: 'Antworten',
     unexplained: 'Zu klärende Erstattungen beim Anbieter',
-    ofPart: 'Sie hat das Geld dieser Buchung, deshalb laufen Zahlungen und Erstattungen über sie.',
     asCredit: 'Gutschein statt Geld',
     asCreditHint: 'Nur, wenn die Person das wünscht.',
     passedOn: 'An die Bestellung übergeben',
@@ -135,7 +133,7 @@ export const o = ownWords({
     onVouchers: 'Auf Gutscheine erstattet',
     states: {
       STATE_RESERVED: 'Wartet auf Zahlung',
-      STATE_CONFIRMED: 'Bezahlt',
+      STATE_CONFIRMED: 'Abgeschlossen',
       STATE_CANCELLED: 'Storniert',
       STATE_PAYMENT_FAILED: 'Unbezahlt beendet',
     },

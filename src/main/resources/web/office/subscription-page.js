@@ -1,43 +1,44 @@
 /** One customer's subscription, in the office and at the counter. Its address names any of its bookings. */
+
 import { UnlessUnanswered } from '../counter/frame.js';
 import { PrintButton } from '../counter/print.js';
 import { SettleButton, SettleDialog } from '../counter/settle.js';
-import { send } from '../counter/till.js';
+import { COUNTER, send } from '../counter/till.js';
 import { t as counterWords } from '../counter/words.js';
+import { offers } from '../shared/booking-status.js';
 import { bookingName } from '../shared/ids.js';
 import { Note } from '../shared/parts.js';
 import { html, useLayoutEffect, useState } from '../shared/preact.js';
 import { SERIES } from '../shared/series.js';
 import { useLoaded } from '../shared/store.js';
-import { describeSeats, sum, w } from '../shared/words.js';
-import { api, hasRole } from '../staff/api.js';
+import { describeSeats, w } from '../shared/words.js';
+import { api } from '../staff/api.js';
 import { inArea, isAtCounter } from '../staff/area.js';
 import { Confirm } from '../staff/dialog.js';
 import { Badge, Card, Facts, Loaded, PageHeader } from '../staff/layout.js';
 import { notify } from '../staff/notice.js';
 import { Table } from '../staff/table.js';
-import { houseZone, when } from '../staff/words.js';
+import { when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
+import { BalanceBar, StandingBadge } from './balance-parts.js';
 import { bookingColumns, bookingPath, EventName, isOrder, nameOf } from './booking-parts.js';
 import { b } from './booking-words.js';
-import { CUSTOMERS, customerPath } from './customer-field.js';
-import { ORDERS } from './order-parts.js';
+import { allPages } from './catalog.js';
+import { customerPath } from './customer-field.js';
 import { o } from './order-words.js';
-import { REPORTS, SCAN } from './report-parts.js';
+import { REPORTS } from './report-parts.js';
 import { eventOf, subscriptionPath } from './subscription-rows.js';
 import { t } from './subscription-words.js';
 
 /** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
-/** @import { OrderJson } from '@api/order/v1/order_service_pb.js' */
 /** @import { Subscription_TicketJson, SubscriptionJson } from '@api/order/v1/series_service_pb.js' */
 /** @import { PersonJson } from '@api/report/v1/report_service_pb.js' */
 /** @import { CallError } from '../shared/rpc.js' */
 /** @import { Content } from '../staff/layout.js' */
 /** @import { Column } from '../staff/table.js' */
 
-/** @typedef {{ name: string, subscription: SubscriptionJson, events: EventJson[], buyer: PersonJson, key?: string }} Held `name` is that of a booking, and `key` its `subscription` */
-/** @typedef {Held & { orders: OrderJson[], invoices: BookingJson[], payouts: BookingJson[] }} Shown */
+/** @typedef {{ name: string, subscription: SubscriptionJson, events: EventJson[], buyer: PersonJson }} Held `name` is that of a booking */
 
 /** Successors can form a ring if a move was taken back. */
 const MAX_SUCCESSORS = 5;
@@ -55,29 +56,7 @@ export async function loadSubscription(name, hops = 0) {
       api('catalog.CatalogService', 'GetEvent', { name: event }),
     ),
   );
-  return { name, subscription, events, buyer, key: booking?.subscription };
-}
-
-/** Bookings that have ended can still have an invoice or a payout, so the customer's file is read too. @type {(name: string) => Promise<Shown>} */
-async function loadWithMoney(name) {
-  const held = await loadSubscription(name);
-  const { user, erased } = held.buyer;
-  const file = user && !erased ? await api(CUSTOMERS, 'GetCustomer', { name: user }, SCAN) : {};
-  const filed = (file.bookings ?? []).flatMap(({ booking }) =>
-    booking && booking.subscription === held.key ? booking : [],
-  );
-  const all = [...new Map([...filed, ...(held.subscription.bookings ?? [])].map((each) => [each.name, each])).values()];
-  const names = [...new Set(all.flatMap(({ order }) => order ?? []))];
-  const [orders, histories] = await Promise.all([
-    Promise.all(names.map((order) => api(ORDERS, 'GetOrder', { name: order }))),
-    Promise.all(names.map((order) => api(REPORTS, 'GetBookingHistory', { name: order }))),
-  ]);
-  return {
-    ...held,
-    orders,
-    invoices: all.filter(({ counter, order }) => counter?.invoiceDueTime && !order),
-    payouts: [...histories.flatMap(({ booking }) => booking ?? []), ...all].filter(({ counter }) => counter?.payoutDue),
-  };
+  return { name, subscription, events, buyer };
 }
 
 export const problems = () => ({ ...counterWords.problems, ...t.problems });
@@ -101,27 +80,16 @@ export const SubscriptionPage = ({ event, booking }) =>
 
 /** @param {{ name: string }} props */
 function LiveSubscription({ name }) {
-  const state = useLoaded(() => loadWithMoney(name), []);
-  return html`<${Loaded} state=${state}>${(/** @type {Shown} */ shown) => html`<${Subscription} ...${shown} reload=${state.reload} />`}<//>`;
+  const state = useLoaded(() => loadSubscription(name), []);
+  return html`<${Loaded} state=${state}>${(/** @type {Held} */ shown) => html`<${Subscription} ...${shown} reload=${state.reload} />`}<//>`;
 }
 
-/** @param {Shown} shown */
-function stateOf({ subscription: { bookings, reserved }, orders, invoices }) {
-  if (!bookings) return { text: t.ended };
-  const [deadline] = bookings.flatMap(({ counter }) => counter?.payByTime ?? []).sort();
-  if (reserved) return { tone: 'warn', text: t.reservedUntil(when(deadline, houseZone())) };
-  const dues = [...orders, ...invoices.map(({ counter = {} }) => counter)].flatMap(
-    ({ paymentDue }) => paymentDue ?? [],
-  );
-  return dues.length > 0 ? { tone: 'warn', text: t.invoiced(exactMoney(sum(dues))) } : { tone: 'good', text: t.paid };
-}
-
-/** @param {Shown & { reload: () => void }} props */
+/** @param {Held & { reload: () => void }} props */
 function Subscription({ reload, ...shown }) {
-  const { name, subscription, events, buyer, orders, invoices, payouts } = shown;
-  const { bookings = [], reserved, total } = subscription;
+  const { name, subscription, events, buyer } = shown;
+  const { bookings = [], reserved, total, balance, purchases = [] } = subscription;
   const [first] = bookings;
-  const mayChange = Boolean(first) && hasRole('BOX_OFFICE');
+  const mayChange = offers(subscription, 'ACTION_EXCHANGE');
   /** @param {string} text */
   const onDone = (text) => {
     notify(text);
@@ -138,7 +106,6 @@ function Subscription({ reload, ...shown }) {
   const print = reserved ? { booking: first } : { all: bookings.map((each) => each.name) };
   const isReplaced = arrival === '#changed' && mayChange && !reserved;
   const payingOrder = bookings.find(({ counter }) => counter?.payingOrder)?.counter?.payingOrder;
-  const state = stateOf(shown);
   const columns = bookingColumns();
   /** @type {Column<{ booking?: BookingJson }>[]} */
   const dateColumns = [
@@ -151,22 +118,20 @@ function Subscription({ reload, ...shown }) {
     columns.total,
   ];
   const customer = html`<bdi>${nameOf(buyer)}</bdi>`;
-  const papers = [
-    ...orders.map((order) => [order.name, o.title(order.number)]),
-    ...invoices.map((each) => [each.name, t.invoice(each.receipts?.[0].number ?? each.number)]),
-  ];
+  const orders = purchases.filter(isOrder).map((order) => html`<p><a href=${inArea(order)}>${o.show}</a></p>`);
   return html`
-    <${PageHeader} title=${t.title(subscription.displayName)} badge=${html`<${Badge} tone=${state.tone}>${state.text}<//>`}
+    <${PageHeader} title=${t.title(subscription.displayName)} badge=${html`${!first && html`<${Badge}>${t.ended}<//>`}<${StandingBadge} balance=${balance} />`}
       back=${isAtCounter() && { href: '/counter/bookings', text: counterWords.bookings }}>
-      ${reserved && !payingOrder && html`<${SettleButton} title=${counterWords.settle} onClick=${settle(first)} />`}
+      ${offers(subscription, 'ACTION_PAY') && html`<${SettleButton} title=${counterWords.settle} onClick=${settle(first)} />`}
       ${mayChange && html`<a class="button quiet" href="${subscriptionPath(name)}/change">${t.change}</a>`}
       ${mayChange && html`<button class="quiet" onClick=${() => setDialog(decline)}>${t.decline}</button>`}
-      ${mayChange && !isReplaced && html`<${PrintButton} ...${print} />`}
+      ${offers(subscription, 'ACTION_PRINT') && !isReplaced && html`<${PrintButton} ...${print} />`}
     <//>
     <div class="stack subscription-page">
+      <${BalanceBar} balance=${balance} />
       ${payingOrder && html`<${Note} title=${counterWords.beingPaid}><a href=${inArea(payingOrder)}>${o.show}</a><//>`}
       ${isReplaced && html`<${Card} title=${t.printNew} text=${t.printNewText}><${PrintButton} ...${print} /><//>`}
-      ${payouts.length > 0 && html`<${Payouts} payouts=${payouts} settle=${settle} />`}
+      ${offers(subscription, 'ACTION_PAY_OUT') && html`<${Payouts} ...${subscription} settle=${settle} />`}
       <${Card}>
         <${Facts} rows=${[
           [
@@ -175,10 +140,7 @@ function Subscription({ reload, ...shown }) {
           ],
           [t.seats, first && html`<${Tickets} tickets=${subscription.tickets} />`],
           [t.sum, total && html`<b>${exactMoney(total)}</b> · ${t.dates(events.length)}`],
-          [
-            b.money,
-            papers.length > 0 && papers.map(([paper, text]) => html`<p><a href=${inArea(paper)}>${text}</a></p>`),
-          ],
+          [o.order, orders.length > 0 && orders],
         ]} />
       <//>
       <${Card} title=${t.toCome}>
@@ -188,17 +150,20 @@ function Subscription({ reload, ...shown }) {
     ${dialog}`;
 }
 
-/** @param {{ payouts: BookingJson[], settle: (booking: BookingJson, due: object) => () => void }} props */
-function Payouts({ payouts, settle }) {
+/** @param {SubscriptionJson & { settle: (booking: BookingJson, due: object) => () => void }} props */
+function Payouts({ balance, purchases = [], settle }) {
   const title = counterWords.payOut;
-  const total = sum(payouts.map(({ counter }) => counter?.payoutDue ?? {}));
-  /** @param {BookingJson} payer */
-  const link = (payer) =>
-    html`<a href=${inArea(payer.name)}>${(isOrder(payer.name) ? o.title : b.title)(payer.number ?? '')}</a>`;
+  const total = balance?.owedAtCounter;
+  const { value: pages = [] } = useLoaded(
+    () => allPages((pageToken) => api(COUNTER, 'ListPayoutsDue', { parent: 'events/-', pageSize: 1000, pageToken })),
+    [],
+  );
+  const payers = pages
+    .flatMap(({ bookings = [] }) => bookings.flatMap(({ booking }) => booking ?? []))
+    .filter((each) => purchases.includes(each.balance?.purchase ?? ''));
   return html`
     <${Card} title=${t.owed(exactMoney(total))}>
-      <div class="cluster">${payouts.map(link)}</div>
-      ${hasRole('BOX_OFFICE') && html`<button class="primary" onClick=${settle(payouts[0], { title, total, payers: payouts })}>${title}: ${exactMoney(total)}</button>`}
+      <button class="primary" disabled=${payers.length === 0} onClick=${settle(payers[0], { title, total, payers })}>${title}: ${exactMoney(total)}</button>
     <//>`;
 }
 

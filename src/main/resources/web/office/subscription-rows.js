@@ -4,13 +4,11 @@ import { lastPart } from '../shared/ids.js';
 import { html } from '../shared/preact.js';
 import { listSeries } from '../shared/series.js';
 import { useLoaded } from '../shared/store.js';
-import { sum } from '../shared/words.js';
 import { api, hasRole } from '../staff/api.js';
 import { inArea } from '../staff/area.js';
 import { t } from './subscription-words.js';
 
 /** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
-/** @import { Money } from '../shared/words.js' */
 /** @import { Column } from '../staff/table.js' */
 
 /** @typedef {{ booking?: BookingJson, dateCount?: number }} Row only a subscription's row has `dateCount` */
@@ -41,7 +39,7 @@ export function bySubscription(rows) {
 }
 
 /**
- * Replaces the rows of each subscription by one, whose booking has the sums of all.
+ * Replaces the rows of each subscription by one, whose booking has the subscription's balance and value.
  *
  * @template {Row} Each
  * @param {Each[]} rows
@@ -56,25 +54,32 @@ export function foldSubscriptions(rows) {
     const standing = all.filter(({ booking = {} }) => hasSeats(booking));
     const last = all.filter(({ booking }) => !booking?.exchanged && !booking?.counter?.successor);
     const dates = [standing, last].find((some) => some.length > 0) ?? all;
-    /** @type {(some: Each[], amountOf: (booking: BookingJson) => Money | undefined) => Money | undefined} */
-    const add = (some, amountOf) => {
-      const amounts = some.flatMap(({ booking = {} }) => amountOf(booking) ?? []);
-      return amounts.length > 0 ? sum(amounts) : undefined;
-    };
     const [first] = dates;
-    const counter = {
-      ...first.booking?.counter,
-      paymentDue: add(all, (each) => each.counter?.paymentDue),
-      payoutDue: add(all, (each) => each.counter?.payoutDue),
-      payByTime: dates.flatMap(({ booking }) => booking?.counter?.payByTime ?? []).sort()[0],
-    };
-    const sums = { total: add(dates, (each) => each.total), refundPending: add(all, (each) => each.refundPending) };
+    const balance = first.booking?.subscriptionBalance ?? { standing: first.booking?.balance?.standing };
     return {
       ...first,
-      booking: { ...first.booking, ...sums, counter },
+      booking: { ...first.booking, balance, total: balance.value },
       dateCount: new Set(dates.map(({ booking }) => eventOf(booking))).size,
     };
   });
+}
+
+/**
+ * Makes one group of each purchase. The member with which the purchase began comes first, if it is listed.
+ *
+ * @template Each
+ * @param {Each[]} rows
+ * @param {(row: Each) => Pick<BookingJson, 'name' | 'balance'> | undefined} memberOf
+ */
+export function byPurchase(rows, memberOf) {
+  /** @type {Map<unknown, Each[]>} */
+  const groups = new Map();
+  for (const row of rows) {
+    const { name, balance: { purchase = name } = {} } = memberOf(row) ?? {};
+    const others = groups.get(purchase) ?? [];
+    groups.set(purchase, name === purchase ? [row, ...others] : [...others, row]);
+  }
+  return [...groups.values()];
 }
 
 /** Returns what shows a subscription's series and its number of dates in a cell. @param {Row[]} rows */

@@ -29,6 +29,9 @@ export function can(booking, action) {
   return hasSeats(booking) && (!received || action === 'ACTION_SEND_ON');
 }
 
+/** @type {(orderOrSubscription: { actions?: Booking_ActionJson[] }, action: Booking_ActionJson) => boolean} */
+export const offers = ({ actions = [] }, action) => actions.includes(action);
+
 /** @param {BookingJson} booking */
 export const isUnfinished = (booking) => statusOf(booking) === 'STATUS_PAYING';
 

@@ -237,7 +237,6 @@ export const de = {
     'Das Geld ließ sich nicht einziehen, darum wurden die Plätze freigegeben. Es wurde nichts abgebucht.',
   beingCharged: (price) => `Die Plätze gehören Ihnen. Wir buchen ${price} ab; danach erscheinen hier Ihre Karten.`,
   paid: (price) => `Sie haben ${price} bezahlt.`,
-  noPaymentRecorded: 'Zu dieser Buchung haben wir keine Zahlung. Zeigt Ihre Bank dafür einen Betrag, geht er zurück.',
 
   myTickets: 'Meine Karten',
   noTickets: 'Sie haben noch keine Karten.',
@@ -256,7 +255,6 @@ export const de = {
   cancelNo: 'Karten behalten',
   cancelled: 'Storniert',
   cancelReason: (reason) => `Grund der Theaterkasse: ${reason}`,
-  refunded: (price) => `Wir haben ${price} erstattet. Banken zeigen das nach einigen Tagen.`,
   refundPending: (price) => `Eine Erstattung von ${price} ist noch nicht abgeschlossen.`,
   refundFailed: (price) =>
     `Die Erstattung von ${price} ist fehlgeschlagen. Der Betrag steht Ihnen weiter zu; Näheres weiß die Theaterkasse.`,

@@ -235,7 +235,6 @@ export const en = {
   paymentFailedText: 'The money could not be collected, so the seats were released. Nothing was charged.',
   beingCharged: (price) => `The seats are yours. We are collecting ${price}; your tickets appear here after that.`,
   paid: (price) => `You paid ${price}.`,
-  noPaymentRecorded: 'We have no payment for this booking. Any amount that your bank shows for it goes back to you.',
 
   myTickets: 'My tickets',
   noTickets: 'You have no tickets yet.',
@@ -254,7 +253,6 @@ export const en = {
   cancelNo: 'Keep the tickets',
   cancelled: 'Cancelled',
   cancelReason: (reason) => `The box office’s reason: ${reason}`,
-  refunded: (price) => `We have refunded ${price}. Banks take a few days to show it.`,
   refundPending: (price) => `A refund of ${price} is not complete yet.`,
   refundFailed: (price) => `The refund of ${price} has failed. We still owe it to you; the box office can tell you more.`,
   disputes: {

@@ -16,7 +16,6 @@ import {
   money,
   price,
   shortDate,
-  sum,
   translated,
   w,
   zonedClock,
@@ -122,7 +121,7 @@ async function load(name, link) {
     sendsMail(),
   ]);
   return {
-    groups: grouped(lines, (line) => (line.booking?.series ? `${line.booking.series} ${line.keeping}` : line)),
+    groups: grouped(lines, (line) => line.booking?.subscription ?? line),
     closed: grouped(over.flat(), (each) =>
       each.seriesDisplayName ? [each.seriesDisplayName, each.keeping, each.outcome, each.orderLink].join() : each,
     ),
@@ -132,8 +131,9 @@ async function load(name, link) {
   };
 }
 
-/** @param {Line[]} lines */
-const totalOf = (lines) => sum(lines.map(({ booking }) => booking?.counter?.paymentDue ?? {}));
+/** @param {Line[]} lines one reservation, or the dates of one subscription */
+const totalOf = ([{ booking }]) =>
+  (booking?.subscriptionBalance ?? booking?.balance)?.value ?? booking?.counter?.paymentDue ?? {};
 
 /** @param {Line[]} lines */
 const isLocked = (lines) => lines.some(({ booking }) => booking?.counter?.payingOrder);

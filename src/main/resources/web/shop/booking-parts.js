@@ -1,6 +1,7 @@
 /** What stands around the tickets of a booking: confirmation, downloads, receipts, and the copy on this device. */
 
 import { useAction } from '../shared/action.js';
+import { balanceWords } from '../shared/balance.js';
 import { hasSeats, isValid } from '../shared/booking-status.js';
 import { saveFile, savePdf } from '../shared/download.js';
 import { Lazy } from '../shared/page-loader.js';
@@ -24,21 +25,23 @@ import { t } from './ticket-words.js';
 export const useHasMail = () => Boolean(useLoaded(sendsMail, []).value);
 
 /** @param {{ booking: BookingJson }} props */
-export function Status({ booking: { received, captured, counter, orderUnpaid } }) {
-  return html`<p class="booking-status">${received ? t.received : isFree(captured) || counter?.paymentDue || orderUnpaid ? t.booked : t.paid}</p>`;
+export function Status({ booking: { received, balance } }) {
+  return html`<p class="booking-status">${received ? t.received : balance?.standing === 'STANDING_PAID' ? t.paid : t.booked}</p>`;
 }
 
 /** @param {{ booking: BookingJson, zone?: string }} props */
 export function MoneyFacts({ booking, zone }) {
-  const { received, total, number, order, series, soleOrder } = booking;
+  const { received, total, number, order, series, soleOrder, balance } = booking;
+  const others = (balance?.members ?? []).filter(({ name }) => name !== booking.name && name?.startsWith('events/'));
   const owed = booking.orderRefunds?.find(({ state }) => state === 'STATE_FAILED' || state === 'STATE_AT_COUNTER');
   const sentences = received
     ? [isValid(booking) ? t.receivedText : hasSeats(booking) ? '' : t.takenBack]
-    : isValid(booking) && isFree(total)
+    : isValid(booking) && isFree(total) && isFree(balance?.paid) && !balance?.toPay
       ? [t.free]
       : describeMoney(booking, zone);
   return html`
     <p class="money" role="status">${sentences.join(' ')}</p>
+    ${others.length > 0 && html`<p class="hint">${balanceWords.covers} ${others.map((each) => `${t.number} ${each.number}`).join(', ')}</p>`}
     ${soleOrder && html`<${OrderExtras} ...${soleOrder} />`}
     ${owed && html`<p class="no-print"><a href="/${owed.payer}">${refundWords.takeVoucher}</a></p>`}
     ${number && html`<p class="hint">${t.number} <b class="booking-number">${number}</b></p>`}

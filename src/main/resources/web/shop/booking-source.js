@@ -177,6 +177,7 @@ function pollMs({ copy, error }) {
   const status = statusOf(booking, event);
   const isBeingCancelled = status === 'STATUS_EVENT_CANCELLED' && hasSeats(booking);
   if (status === 'STATUS_PAYING' || status === 'STATUS_CHARGING' || isBeingCancelled) return BUSY_POLL_MS;
+  if (booking.balance?.owedThroughProvider || booking.balance?.owedToVoucher) return POLL_MS;
   if (booking.orderRefunds) return booking.orderRefunds.some(({ state }) => state === 'STATE_PENDING') ? POLL_MS : 0;
   return booking.refundPending && !booking.refundFailed && !booking.counter?.payoutDue ? POLL_MS : 0;
 }

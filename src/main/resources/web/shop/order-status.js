@@ -1,8 +1,8 @@
 /** What the pages say about an order. Each sentence repeats a state that the server reported. */
 import { wayName } from '../shared/way-names.js';
-import { isFree, money, w } from '../shared/words.js';
+import { isFree, money, nanos, w } from '../shared/words.js';
 import { t } from './order-words.js';
-import { describeRefunds, refundWords } from './refund-status.js';
+import { describePurchase, refundWords } from './refund-status.js';
 
 /** @import { Order_PartJson, OrderJson } from '@api/order/v1/order_service_pb.js' */
 
@@ -20,35 +20,26 @@ export const solePart = ({ parts = [], gifts }) => (parts.length === 1 && !gifts
 /** @type {(order: OrderJson) => string | undefined} */
 export const numberOf = (order) => solePart(order)?.bookingNumber ?? order.number;
 
-/** @param {OrderJson} order */
-function describePayment(order) {
+/** @type {(order: OrderJson) => string} what was paid, what has gone back, and what is open */
+export function describeOrderMoney(order) {
   const stage = stageOf(order);
   if (stage === 'finishing') return t.finishing;
-  if (order.invoiceDueTime)
-    return order.paymentDue ? refundWords.leftToPay(money(order.paymentDue)) : refundWords.nothingToPay;
-  if (stage === 'confirmed') {
-    const way = wayName(order.wayToPay);
-    return isFree(order.money)
-      ? t.noMoneyNeeded
-      : way
-        ? t.paidWith(money(order.money), way)
-        : w.paid(money(order.money));
-  }
-  if (stage !== 'ended') return '';
-  const { state, amount } = order.payments?.find(({ method }) => method === 'card') ?? {};
-  if (state === 'STATE_TAKEN') return t.paidLate(money(amount));
-  return state === 'STATE_RELEASING' ? t.releasing : t.nothingReceived;
-}
-
-/** @type {(order: OrderJson) => string} what was paid, and what has gone back */
-export function describeOrderMoney(order) {
-  const refunds = describeRefunds(order.refunds);
-  return [
-    describePayment(order),
-    ...refunds,
-    order.unexplainedRefund && refundWords.checking,
-    Reflect.get(w.disputes, order.dispute ?? ''),
-  ]
-    .filter(Boolean)
+  if (stage === 'paying' || stage === 'atCounter') return '';
+  const card = order.payments?.find(({ method }) => method === 'card');
+  if (stage === 'ended' && card?.state !== 'STATE_TAKEN')
+    return card?.state === 'STATE_RELEASING' ? t.releasing : t.nothingReceived;
+  const way = wayName(order.wayToPay);
+  /** @param {string} paid with vouchers, and with what was paid for exchanged tickets */
+  const sayPaid = (paid) => {
+    if (stage === 'ended') return t.paidLate(paid);
+    if (isFree(order.money)) return `${w.paid(paid)} ${t.noMoneyNeeded}`;
+    if (!way) return w.paid(paid);
+    return nanos(order.money) === nanos(order.balance?.paid)
+      ? t.paidWith(paid, way)
+      : `${w.paid(paid)} ${t.partWith(money(order.money), way)}`;
+  };
+  const zone = Intl.DateTimeFormat().resolvedOptions().timeZone;
+  return describePurchase(order, { sayPaid, zone })
+    .concat(order.unexplainedRefund ? refundWords.checking : [])
     .join(' ');
 }

@@ -34,6 +34,7 @@ export const t = ownWords({
     paidWith: (amount = '', way = '') => `You paid ${amount} with ${way}.`,
     confirmation: 'Download the confirmation',
     noMoneyNeeded: 'Nothing was left to pay.',
+    partWith: (amount = '', way = '') => `${amount} of that was paid with ${way}.`,
     paidLate: (amount = '') => `Your payment of ${amount} arrived after the order had ended, so nothing was bought.`,
     releasing: 'Our payment provider has yet to confirm that it took nothing. If it did, all of it goes back to you.',
     nothingReceived: 'We have received no money for it. Any that still arrives goes back to you.',
@@ -141,6 +142,7 @@ export const t = ownWords({
     paidWith: (amount = '', way = '') => `Sie haben ${amount} mit ${way} bezahlt.`,
     confirmation: 'Bestätigung herunterladen',
     noMoneyNeeded: 'Es war nichts mehr zu zahlen.',
+    partWith: (amount = '', way = '') => `Davon wurden ${amount} mit ${way} bezahlt.`,
     paidLate: (amount = '') =>
       `Ihre Zahlung von ${amount} kam erst nach dem Ende der Bestellung an, darum wurde nichts gekauft.`,
     releasing:

@@ -1,4 +1,5 @@
 /** The buyer's credit and orders. */
+import { standingText } from '../shared/balance.js';
 import { Refusal, Title, Waiting } from '../shared/parts.js';
 import { html } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
@@ -37,6 +38,6 @@ function OrderLink({ order }) {
     <a href="/${name}">
       <time datetime=${createTime}><b>${dayOfMonth(createTime)}</b><span>${monthName(createTime)}</span></time>
       <span class="what"><strong>${goods.filter(Boolean).join(' · ')}</strong><span>${numberOf(order)}</span></span>
-      <span class="price">${t.stages[stageOf(order)]}<small>${price(total)}</small></span>
+      <span class="price">${(stageOf(order) === 'confirmed' && standingText(order.balance)) || t.stages[stageOf(order)]}<small>${price(total)}</small></span>
     </a>`;
 }

@@ -5,8 +5,8 @@ import { announce, Note, Refusal } from '../shared/parts.js';
 import { html, useEffect } from '../shared/preact.js';
 import { explain } from '../shared/refusals.js';
 import { wayName } from '../shared/way-names.js';
-import { dateAndTime, difference, isFree, money, sum, w } from '../shared/words.js';
-import { describeRefunds, refundWords } from './refund-status.js';
+import { dateAndTime, isFree, money, w } from '../shared/words.js';
+import { describePurchase } from './refund-status.js';
 import { WayOut, wayWords } from './ways-to-pay.js';
 
 /** @import { BookingJson, Hold_RefusalJson } from '@api/booking/v1/booking_service_pb.js' */
@@ -23,8 +23,6 @@ export const counterWords = ownWords({
     invoiceName: 'Invoice',
     payThere: (amount = '', time = '') =>
       `Please pay ${amount} at the box office by ${time}. You get your tickets there.`,
-    invoice: (amount = '', time = '') =>
-      `Please transfer ${amount} by ${time}. The invoice in the PDF names the account.`,
 
     lapsed: 'The reservation was not paid in time.',
   },
@@ -38,8 +36,6 @@ export const counterWords = ownWords({
     invoiceName: 'Rechnung',
     payThere: (amount = '', time = '') =>
       `Bitte zahlen Sie ${amount} bis ${time} an der Theaterkasse. Dort erhalten Sie Ihre Karten.`,
-    invoice: (amount = '', time = '') =>
-      `Bitte überweisen Sie ${amount} bis ${time}. Das Konto steht auf der Rechnung im PDF.`,
 
     lapsed: 'Die Reservierung wurde nicht rechtzeitig bezahlt.',
   },
@@ -106,35 +102,20 @@ export function RefusedPayment({ refusal, event }) {
 }
 
 /**
- * What was paid for a booking and what has gone back, as sentences.
+ * Says what is paid and open of a booking's purchase, as sentences.
  *
  * @param {BookingJson} booking
  * @param {string} [zone] the event's
  * @returns {string[]}
  */
 export function describeMoney(booking, zone) {
-  const { state, total, captured, refunded, refundFailed, dispute, counter = {} } = booking;
-  const refundPending = difference(booking.refundPending, counter.payoutDue);
+  const { state, total, balance, counter = {} } = booking;
   const pleasePay = counter.paymentLink ? counterWords.payHere : counterWords.payThere;
   if (counter.successor) return [counterWords.replacedText];
-  if (counter.payByTime) return [pleasePay(money(counter.paymentDue), dateAndTime(counter.payByTime, zone))];
+  if (counter.payByTime)
+    return [pleasePay(money(balance?.toPay ?? counter.paymentDue), dateAndTime(counter.payByTime, zone))];
   if (counter.lapsed) return [counterWords.lapsed];
-  if (isFree(total)) return [];
-  if (counter.invoiceDueTime && counter.paymentDue)
-    return [counterWords.invoice(money(counter.paymentDue), dateAndTime(counter.invoiceDueTime, zone))];
-  if (counter.invoiceDueTime && isFree(captured)) return [refundWords.nothingToPay];
-  if (state === 'STATE_COMMITTED') return [w.beingCharged(money(total))];
-  if (isFree(captured)) return [state === 'STATE_PAYMENT_FAILED' ? w.paymentFailedText : w.noPaymentRecorded];
-  const wasUnpaid = booking.orderRefunds?.some(({ offInvoice }) => offInvoice);
-  const sentences = booking.orderUnpaid ? [refundWords.orderUnpaid] : wasUnpaid ? [] : [w.paid(money(captured))];
-  if (booking.orderRefunds) return [...sentences, ...describeRefunds(booking.orderRefunds)];
-  const made = booking.refunds?.filter((refund) => refund.voucher && refund.state === 'STATE_MADE') ?? [];
-  const credit = sum(made.map(({ amount = {} }) => amount));
-  const paidBack = difference(refunded, credit);
-  if (!isFree(paidBack)) sentences.push(w.refunded(money(paidBack)));
-  if (!isFree(credit)) sentences.push(w.toVoucher(money(credit)));
-  if (!isFree(refundPending)) sentences.push((refundFailed ? w.refundFailed : w.refundPending)(money(refundPending)));
-  if (counter.payoutDue) sentences.push(refundWords.collect(money(counter.payoutDue)));
-  if (dispute && dispute !== 'DISPUTE_UNSPECIFIED') sentences.push(w.disputes[dispute]);
-  return sentences;
+  if (isFree(total) && !balance?.members) return [];
+  if (state === 'STATE_PAYMENT_FAILED' && isFree(balance?.paid)) return [w.paymentFailedText];
+  return describePurchase(booking, { zone });
 }

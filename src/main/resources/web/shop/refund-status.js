@@ -1,25 +1,22 @@
 /** Where the refunds of an order or of one of its bookings go. */
+import { balanceWords, describeBalance } from '../shared/balance.js';
 import { ownWords } from '../shared/own-words.js';
 import { wayName } from '../shared/way-names.js';
 import { money, sum, w } from '../shared/words.js';
 
-/** @import { RefundJson } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { BookingJson, RefundJson } from '@api/booking/v1/booking_service_pb.js' */
 
 export const refundWords = ownWords({
   en: {
-    through: (amount = '', way = '') => `We have refunded ${amount} through ${way}.`,
+    toCard: (amount = '') => `${amount} went back to your card. Banks take a few days to show it.`,
+    through: (amount = '', way = '') => `${amount} went back through ${way}.`,
     toSpentVoucher: (amount = '') => `${amount} went back to the voucher that you paid with.`,
     toOldBooking: (amount = '') => `${amount} went back to the booking of your old tickets.`,
-    collect: (amount = '') => `You can collect ${amount} at the box office.`,
-    settled: (amount = '') => `The box office has settled a refund of ${amount}.`,
     toPayer: (amount = '') => `Whoever paid gets ${amount} as credit, at their own email address.`,
     offInvoice: (amount = '') => `${amount} comes off your invoice.`,
     withheld: (amount = '') =>
       `The box office is checking an earlier refund, and will then write to you about ${amount}.`,
     checking: 'The box office is checking an earlier refund of this order.',
-    orderUnpaid: 'The order of these tickets is not paid yet. Its invoice names the sum and the account.',
-    leftToPay: (amount = '') => `${amount} is left to pay. The invoice in the PDF names the day and the account.`,
-    nothingToPay: 'Nothing is left to pay of the invoice.',
     credited: (amount = '') => `${amount} of it has been taken back.`,
     takeVoucher: 'Take a voucher instead',
     planned: {
@@ -33,19 +30,15 @@ export const refundWords = ownWords({
     },
   },
   de: {
-    through: (amount = '', way = '') => `Wir haben ${amount} über ${way} erstattet.`,
+    toCard: (amount = '') => `${amount} gingen auf Ihre Karte zurück. Banken zeigen das nach einigen Tagen.`,
+    through: (amount = '', way = '') => `${amount} gingen über ${way} zurück.`,
     toSpentVoucher: (amount = '') => `${amount} gingen auf den Gutschein zurück, mit dem Sie bezahlt haben.`,
     toOldBooking: (amount = '') => `${amount} gingen an die Buchung Ihrer alten Karten zurück.`,
-    collect: (amount = '') => `${amount} können Sie an der Theaterkasse abholen.`,
-    settled: (amount = '') => `Eine Erstattung von ${amount} hat die Theaterkasse erledigt.`,
     toPayer: (amount = '') => `Wer bezahlt hat, erhält ${amount} als Guthaben an die eigene E-Mail-Adresse.`,
     offInvoice: (amount = '') => `${amount} gehen von Ihrer Rechnung ab.`,
     withheld: (amount = '') =>
       `Die Theaterkasse prüft eine frühere Erstattung und schreibt Ihnen dann zu den ${amount}.`,
     checking: 'Die Theaterkasse prüft eine frühere Erstattung dieser Bestellung.',
-    orderUnpaid: 'Die Bestellung dieser Karten ist noch nicht bezahlt. Ihre Rechnung nennt Betrag und Konto.',
-    leftToPay: (amount = '') => `${amount} sind noch zu zahlen. Die Rechnung im PDF nennt Frist und Konto.`,
-    nothingToPay: 'Von der Rechnung ist nichts mehr zu zahlen.',
     credited: (amount = '') => `Davon wurden ${amount} zurückgenommen.`,
     takeVoucher: 'Stattdessen einen Gutschein nehmen',
     planned: {
@@ -65,27 +58,41 @@ export const refundWords = ownWords({
 function sentence({ state, method, wayToPay, spentVoucher, payerElsewhere }, amount) {
   if (state === 'STATE_PENDING') return w.refundPending(amount);
   if (state === 'STATE_FAILED') return w.refundFailed(amount);
-  if (state === 'STATE_AT_COUNTER') return refundWords.collect(amount);
-  if (state === 'STATE_WRITTEN_OFF') return refundWords.settled(amount);
-  if (method === 'card') return wayToPay ? refundWords.through(amount, wayName(wayToPay)) : w.refunded(amount);
+  if (state === 'STATE_AT_COUNTER') return balanceWords.collect(amount);
+  if (state === 'STATE_WRITTEN_OFF') return balanceWords.settled(amount);
+  if (method === 'card') return wayToPay ? refundWords.through(amount, wayName(wayToPay)) : refundWords.toCard(amount);
   if (method === 'voucher')
     return (spentVoucher ? refundWords.toSpentVoucher : payerElsewhere ? refundWords.toPayer : w.toVoucher)(amount);
-  return (method === 'exchange' ? refundWords.toOldBooking : refundWords.settled)(amount);
+  return (method === 'exchange' ? refundWords.toOldBooking : balanceWords.settled)(amount);
 }
 
 /** @type {typeof sentence} */
 function plannedSentence({ state, method, wayToPay, spentVoucher, payerElsewhere }, amount) {
   const { planned } = refundWords;
   if (state === 'STATE_FAILED') return planned.owed(amount);
-  if (state === 'STATE_AT_COUNTER') return refundWords.collect(amount);
+  if (state === 'STATE_AT_COUNTER') return balanceWords.collect(amount);
   if (method === 'card') return wayToPay ? planned.through(amount, wayName(wayToPay)) : planned.card(amount);
   if (method === 'voucher')
     return (spentVoucher ? planned.spentVoucher : payerElsewhere ? refundWords.toPayer : planned.credit)(amount);
   return planned.asPaid(amount);
 }
 
-/** @type {(refunds?: RefundJson[]) => string[]} */
-export const describeRefunds = (refunds) => describe(refunds, sentence);
+/**
+ * Words the balance of a booking's or order's purchase, and says where its own refunds have gone.
+ *
+ * @param {Pick<BookingJson, 'balance' | 'refunds' | 'orderRefunds' | 'dispute'>} member
+ * @param {Parameters<typeof describeBalance>[1]} options
+ * @returns {string[]}
+ */
+export function describePurchase({ balance, refunds = [], orderRefunds = refunds, dispute }, options) {
+  /** @param {RefundJson} refund */
+  const addsToBalance = ({ state, method, withheld }) =>
+    withheld || (state === 'STATE_MADE' && (method === 'card' || method === 'voucher'));
+  const told = balance?.value ? orderRefunds.filter(addsToBalance) : orderRefunds;
+  return describeBalance(balance, { ...options, refunds: describe(told, sentence) }).concat(
+    Reflect.get(w.disputes, dispute ?? '') ?? [],
+  );
+}
 
 /** @type {(shares?: RefundJson[]) => string[]} of a return that is not made yet */
 export const describeShares = (shares) => describe(shares, plannedSentence);

@@ -99,7 +99,7 @@ export const t = ownWords({
     openOld: 'Open the old booking',
     byVoucher: (/** @type {string} */ amount, /** @type {number} */ number, /** @type {string} */ balance) =>
       `${amount} came from voucher no. ${number}, which now has a balance of ${balance}.`,
-    donated: (/** @type {string} */ amount) => `You also donated ${amount}. Thank you very much.`,
+    donated: (/** @type {string} */ amount) => `That includes your donation of ${amount}. Thank you very much.`,
     hasGift: 'Your gift voucher is on the page of the order.',
     openOrder: 'Open the order',
     openExchange: 'See the exchange',
@@ -203,7 +203,7 @@ export const t = ownWords({
     openOld: 'Alte Buchung öffnen',
     byVoucher: (amount, number, balance) =>
       `${amount} kamen von Gutschein Nr. ${number}, auf dem jetzt noch ${balance} sind.`,
-    donated: (amount) => `Dazu kam Ihre Spende von ${amount}. Vielen Dank dafür.`,
+    donated: (amount) => `Darin ist Ihre Spende von ${amount} enthalten. Vielen Dank dafür.`,
     hasGift: 'Ihr Geschenkgutschein steht auf der Seite der Bestellung.',
     openOrder: 'Bestellung öffnen',
     openExchange: 'Umtausch ansehen',

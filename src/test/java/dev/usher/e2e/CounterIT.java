@@ -171,7 +171,8 @@ class CounterIT {
     page.getByText("Show booking").first().click();
     counter.awaitBooking("");
     counter.returnTickets("ill");
-    page.getByText("Owed at the counter: €11.00").click();
+    assertThat(page.locator(".balance")).containsText("Owed to the buyer€11.00");
+    page.locator(".balance a[href*=orders]").click();
     counter.settle();
     page.getByText("Refunded to vouchers").waitFor();
     findBarriers(page);
@@ -254,7 +255,7 @@ class CounterIT {
     counter.begin("i", "\tWeg 1\t");
     findBarriers(page);
     counter.press("Enter");
-    page.getByText("Invoice open").waitFor();
+    page.locator(".page-header .badge").getByText("To pay").waitFor();
     var booking = page.url();
     page.navigate(booking.replace("/counter/", "/"));
     page.getByText("Please transfer €567").waitFor();

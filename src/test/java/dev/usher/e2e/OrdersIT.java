@@ -154,7 +154,9 @@ class OrdersIT {
 
     assertThat(charges()).containsExactly(dueMinor);
     assertThat(tab.locator(".money").innerText())
-        .isEqualTo("You paid " + euros(dueMinor) + " with iDEAL | Wero.");
+        .isEqualTo(
+            "You paid %s. %s of that was paid with iDEAL | Wero.",
+            euros(dueMinor + 2050), euros(dueMinor));
     assertThat(tab.getByText("See the tickets").count()).isEqualTo(2);
     assertThat(tab.locator(".order").innerText()).contains("Its balance is now €0.");
     assertThat(Chromium.barriers(tab)).isEmpty();

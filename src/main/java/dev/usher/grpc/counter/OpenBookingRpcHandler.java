@@ -20,6 +20,7 @@ import dev.usher.grpc.Paginator;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.BookingProtoMapper;
+import dev.usher.grpc.booking.SubscriptionBalances;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.CounterView;
 import dev.usher.seats.SeatGroupView;
@@ -177,10 +178,11 @@ record OpenBookingRpcHandler(CounterLog log, Clock clock) {
             ? call.readAll(query, Comparator.comparing(OpenBookingRpcHandler::position))
             : call.read(eventId, query);
     var page = pages.pageOfNext(next, window, OpenBookingRpcHandler::position);
+    var subscriptions = SubscriptionBalances.read(page.items(), call.seats(), call);
     return call.readDirectory(
         view ->
             new Paginator.Page<>(
-                page.items().stream().map(each -> withCustomer(each, view)).toList(),
+                page.items().stream().map(each -> withCustomer(each, subscriptions, view)).toList(),
                 page.nextToken()));
   }
 
@@ -188,9 +190,11 @@ record OpenBookingRpcHandler(CounterLog log, Clock clock) {
     return CounterItems.position(booking.getEventId(), booking.getBookingId());
   }
 
-  private CounterBooking withCustomer(BookingRecord booking, AccountDirectoryView view) {
+  private CounterBooking withCustomer(
+      BookingRecord booking, SubscriptionBalances subscriptions, AccountDirectoryView view) {
     var message =
-        CounterBooking.newBuilder().setBooking(BookingProtoMapper.booking(booking).orElseThrow());
+        CounterBooking.newBuilder()
+            .setBooking(subscriptions.addTo(BookingProtoMapper.booking(booking).orElseThrow()));
     view.contactOf(booking.getUserId(), booking.getEventId(), booking.getBookingId())
         .ifPresent(to -> message.setCustomerDisplayName(to.name()).setCustomerEmail(to.email()));
     message.setBuyerDisplayName(ReceiptParties.of(view, booking).buyer().getDisplayName());

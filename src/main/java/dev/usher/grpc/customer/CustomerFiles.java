@@ -15,6 +15,7 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.BalanceMessages;
 import dev.usher.grpc.booking.BookingProtoMapper;
+import dev.usher.grpc.booking.SubscriptionBalances;
 import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.grpc.order.OrderProtoMapper;
 import dev.usher.grpc.report.OrderSearch;
@@ -92,6 +93,9 @@ record CustomerFiles(ReportSources sources, CustomerRpcHandler records) {
         call.readDirectory(view -> view.contactOf(ids.getFirst()))
             .orElseThrow(() -> ApiErrors.notFound(in.getName()));
     var bought = addBookings(file, rows, contact);
+    var subscriptions = SubscriptionBalances.read(bought, call.seats(), call);
+    file.getBookingsBuilderList()
+        .forEach(row -> row.setBooking(subscriptions.addTo(row.getBooking())));
 
     orders.forEach(order -> file.addOrders(OrderSearch.summary(order)));
     addSums(file, bought, orders, ids, call);

@@ -22,6 +22,7 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.account.LinkEnds;
 import dev.usher.grpc.booking.BalanceMessages;
 import dev.usher.grpc.booking.BookingProtoMapper;
+import dev.usher.grpc.booking.SubscriptionBalances;
 import dev.usher.grpc.counter.CounterCustomer;
 import dev.usher.grpc.counter.ReservationFields;
 import dev.usher.grpc.counter.TillPayment;
@@ -134,10 +135,11 @@ record BillRpcHandler(OrderReads reads, Predicate<User> isUnproved) {
     var signer = reads.vouchers().codes(call).signer();
     var owner = found.user().filter(user -> user.userId().equals(call.userId()));
     var message = Bill.newBuilder().setName(name);
+    var subscriptions = SubscriptionBalances.of(bill);
     for (var item : bill.items()) {
       message
           .addReservationsBuilder()
-          .setBooking(BookingProtoMapper.booking(item.booking()).orElseThrow())
+          .setBooking(subscriptions.addTo(BookingProtoMapper.booking(item.booking()).orElseThrow()))
           .addAllSeats(OrderProtoMapper.seats(item.booking(), item.event(), item.seats()))
           .setSeriesDisplayName(bill.seriesName(item.booking().getSeriesId()))
           .setKeeping(item.keeping().getId())

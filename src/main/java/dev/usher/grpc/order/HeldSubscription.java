@@ -10,6 +10,7 @@ import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.BalanceMessages;
 import dev.usher.grpc.booking.BookingProtoMapper;
+import dev.usher.grpc.booking.OfferedActions;
 import dev.usher.replica.statemachine.ContentEtag;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
@@ -175,6 +176,7 @@ record HeldSubscription(
             .setDisplayName(series.getDisplayName())
             .setEtag(etag());
     var purchases = purchases(call);
+    shown.addAllActions(OfferedActions.ofSubscription(bookings(), purchases, call));
     purchases.forEach(each -> shown.addPurchases(each.name()));
     BalanceMessages.sum(purchases.stream().map(Purchase::balance)).ifPresent(shown::setBalance);
     if (dates.isEmpty()) {

@@ -31,6 +31,7 @@ import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.booking.BuyerRules;
+import dev.usher.grpc.booking.OfferedActions;
 import dev.usher.grpc.payment.PaymentChoice;
 import dev.usher.payment.HouseWays;
 import dev.usher.replica.ClusterFeature;
@@ -115,6 +116,7 @@ public final class OrderRpcHandler {
             .map(Contact::email)
             .orElse("");
     var shown = reads.show(order, call).toBuilder().setEmail(email);
+    shown.addAllActions(OfferedActions.ofOrder(order, call));
     if (order.terms().getDelivered()) {
       addStatuses(shown, order.terms(), call);
     }

@@ -17,6 +17,7 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.BookingMessages;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.grpc.booking.OldCodeLookup;
+import dev.usher.grpc.booking.SubscriptionBalances;
 import dev.usher.grpc.booking.TicketCodeService;
 import dev.usher.grpc.report.NameQuery.Fit;
 import dev.usher.seats.SeatGroupView;
@@ -152,13 +153,16 @@ public final class BookingSearch {
                 .toList(),
             call);
     var response = SearchBookingsResponse.newBuilder();
+    var subscriptions =
+        SubscriptionBalances.read(
+            hits.stream().map(hit -> hit.status().booking()).toList(), sources.seats(), call);
     var bookings =
         BookingMessages.of(hits.stream().map(Hit::status).toList(), sources.seats(), call)
             .iterator();
     for (var hit : hits) {
       var found =
           FoundBooking.newBuilder()
-              .setBooking(bookings.next())
+              .setBooking(subscriptions.addTo(bookings.next()))
               .setEvent(hit.event())
               .setBuyer(people.of(hit.booking(), buyerOf(hit.booking())))
               .setMatch(hit.match());

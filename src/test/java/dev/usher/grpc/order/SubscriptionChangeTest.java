@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.util.Timestamps;
 import com.google.type.Money;
 import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.Booking.Action;
 import dev.usher.api.booking.v1.Hold;
+import dev.usher.api.counter.v1.ListReservationsResponse;
 import dev.usher.api.counter.v1.Shift;
 import dev.usher.api.customer.v1.CustomerFile;
 import dev.usher.api.ledger.v1.ListEventBookingsResponse;
+import dev.usher.api.order.v1.Bill;
 import dev.usher.api.order.v1.ListSubscribersResponse;
 import dev.usher.api.order.v1.Order;
 import dev.usher.api.order.v1.Subscription;
@@ -288,6 +291,46 @@ class SubscriptionChangeTest {
                       : List.of("a-2=32 a-3=32", "a-2=16 a-3=16"));
         });
     assertBooksAgree();
+  }
+
+  @Test
+  void listsHaveTheBalanceOfAllDatesAndEachRoleHasItsActions() {
+    subscribe("reserved");
+    var whole = scene.call(Subscription.class, "clerk", "GetSubscription", "name: '$date'");
+    var ofOneEvent =
+        scene
+            .call(ListReservationsResponse.class, "clerk", "ListReservations", "parent: '$tosca'")
+            .getBookings(0)
+            .getBooking();
+    var onBill =
+        scene
+            .call(Bill.class, "clerk", "GetBill", "name: '$date/bill'")
+            .getReservations(0)
+            .getBooking();
+
+    assertThat(ofOneEvent.getBalance().getToPay().getUnits()).isEqualTo(32);
+    assertThat(whole.getBalance().getToPay().getUnits()).isEqualTo(96);
+    assertThat(List.of(ofOneEvent, onBill))
+        .map(Booking::getSubscriptionBalance)
+        .containsOnly(whole.getBalance());
+    assertThat(whole.getActionsList())
+        .contains(Action.ACTION_EXCHANGE, Action.ACTION_TAKE_BACK, Action.ACTION_PRINT);
+    assertThat(
+            scene
+                .call(Subscription.class, "FINANCE", "GetSubscription", "name: '$date'")
+                .getActionsList())
+        .containsExactly(Action.ACTION_PAY);
+  }
+
+  @Test
+  void anInvoicedOrderOffersEachRoleItsOwnWayToPay() {
+    subscribe("invoice");
+    scene.put("$invoiced", scene.field("clerk", "GetBooking order", "name: '$date'"));
+
+    assertThat(scene.call(Order.class, "clerk", "GetOrder", "name: '$invoiced'").getActionsList())
+        .containsExactly(Action.ACTION_PRINT, Action.ACTION_PAY, Action.ACTION_RESEND);
+    assertThat(scene.call(Order.class, "FINANCE", "GetOrder", "name: '$invoiced'").getActionsList())
+        .containsExactly(Action.ACTION_PRINT, Action.ACTION_BANK_TRANSFER);
   }
 
   @Test

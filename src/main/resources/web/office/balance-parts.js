@@ -1,0 +1,58 @@
+/** How the staff's pages show the balance of a purchase. */
+
+import { balanceWords, linesOf, standingText } from '../shared/balance.js';
+import { html } from '../shared/preact.js';
+import { inArea } from '../staff/area.js';
+import { Badge, Figures } from '../staff/layout.js';
+import { houseZone, when } from '../staff/words.js';
+import { exactMoney } from './amounts.js';
+import { b } from './booking-words.js';
+import { o } from './order-words.js';
+
+/** @import { PurchaseBalanceJson as Balance } from '@api/booking/v1/balance_pb.js' */
+
+const TONES = {
+  STANDING_RESERVED: 'warn',
+  STANDING_PAYING: 'warn',
+  STANDING_TO_PAY: 'warn',
+  STANDING_OWED: 'warn',
+  STANDING_PAID: 'good',
+  STANDING_DISPUTED: 'bad',
+};
+
+/** @param {{ balance?: Balance }} props */
+export const StandingBadge = ({ balance }) =>
+  standingText(balance) &&
+  html`<${Badge} tone=${Reflect.get(TONES, balance?.standing ?? '')}>${standingText(balance)}<//>`;
+
+/** Whether money has yet to move for something that was sold. @param {Balance} [balance] */
+export const isOutstanding = (balance) =>
+  ['STANDING_TO_PAY', 'STANDING_OWED', 'STANDING_REFUNDING'].includes(balance?.standing ?? '');
+
+/** @param {{ name?: string, number?: string }} member a booking or an order */
+export const titleOf = ({ name = '', number = '' }) => (name.startsWith('orders/') ? o.title : b.title)(number);
+
+/** @param {Balance} balance */
+function whereOwed(balance) {
+  const parts = Object.entries(b.owedWhere).filter(([key]) => key in balance);
+  return parts
+    .map(([key, text]) => (parts.length > 1 ? `${exactMoney(Reflect.get(balance, key))} ${text}` : text))
+    .join(', ');
+}
+
+/** @param {{ balance?: Balance, shown?: (string | undefined)[] }} props `shown` names the members that the page lists itself */
+export function BalanceBar({ balance, shown = [] }) {
+  if (!balance?.value) return null;
+  const hints = { toPay: balance.payByTime && b.dueBy(when(balance.payByTime, houseZone())), owed: whereOwed(balance) };
+  const figures = linesOf(balance).map(({ key, label, amount }) => ({
+    label,
+    value: exactMoney(amount),
+    hint: Reflect.get(hints, key),
+  }));
+  const others = (balance.members ?? []).filter(({ name }) => !shown.includes(name));
+  return html`
+    <section class="balance" aria-label=${b.balance} data-open=${Boolean(balance.toPay ?? balance.owed)}>
+      <${Figures} figures=${figures} />
+      ${others.length > 0 && html`<p class="cluster hint">${balanceWords.covers} ${others.map((each) => html`<a href=${inArea(each.name)}>${titleOf(each)}</a>`)}</p>`}
+    </section>`;
+}
