@@ -31,10 +31,12 @@ public record PendingSettlementExecutor(CardTender card, TicketTender tickets) {
       return card.release(booking, BookingPayments.idAtProvider(booking));
     }
     if (!BookingPayments.refunds(
-            booking, MoneyMovement.Method.METHOD_VOUCHER, RefundRecord.State.STATE_DUE)
-        .isEmpty()) {
+                booking, MoneyMovement.Method.METHOD_VOUCHER, RefundRecord.State.STATE_DUE)
+            .isEmpty()
+        || !Exchanges.setOffs(booking, RefundRecord.State.STATE_DUE).isEmpty()) {
       return tickets
           .refundToVouchers(booking)
+          .thenCompose(tickets::makeSetOffs)
           .thenCompose(made -> settle(made).thenApply(rest -> rest.or(() -> Optional.of(made))))
           .exceptionallyCompose(
               failure -> SeatSteps.pending(booking, String.valueOf(failure.getMessage())));

@@ -267,7 +267,8 @@ public record OrderPapers(
       case METHOD_BANK_TRANSFER -> words.say("paid.transfer");
       case METHOD_ORDER -> words.say("paid.order");
       case METHOD_VOUCHER -> words.say("paid.voucher");
-      case METHOD_OTHER, METHOD_ELSEWHERE, METHOD_UNSPECIFIED, UNRECOGNIZED -> words.say("paid");
+      case METHOD_OTHER, METHOD_SET_OFF, METHOD_ELSEWHERE, METHOD_UNSPECIFIED, UNRECOGNIZED ->
+          words.say("paid");
     };
   }
 

@@ -26,6 +26,7 @@ import dev.usher.booking.recovery.RecoveryActor;
 import dev.usher.booking.recovery.RecoveryTask;
 import dev.usher.booking.recovery.ReversalRecovery;
 import dev.usher.booking.recovery.SagaRecovery;
+import dev.usher.booking.recovery.SetOffRecovery;
 import dev.usher.booking.recovery.SettlementRecovery;
 import dev.usher.booking.recovery.WishErasure;
 import dev.usher.booking.tender.CardTender;
@@ -221,6 +222,7 @@ public final class ApplicationActors implements AutoCloseable {
                     new ExchangeRecovery(seats, environment::millis),
                     new OrderRecovery(seats),
                     new PassOnRecovery(seats),
+                    new SetOffRecovery(seats),
                     orphans,
                     reversals,
                     latePayments,

@@ -146,6 +146,8 @@ public enum ClusterFeature {
   EXPLAINED_REFUNDS(ClusterVersion.V8),
   /** A series stores the words of its invitation, and how long its renewal's block lasts. */
   RENEWAL_TERMS(ClusterVersion.V8),
+  /** A change may leave money open, and one call settles the balance of a whole purchase. */
+  SETTLING(ClusterVersion.V9),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

@@ -20,9 +20,10 @@ public final class ClusterVersion {
   public static final int V6 = 6;
   public static final int V7 = 7;
   public static final int V8 = 8;
+  public static final int V9 = 9;
 
   /** The newest version that this program supports. */
-  public static final int NEWEST = V8;
+  public static final int NEWEST = V9;
 
   private ClusterVersion() {}
 }

@@ -40,7 +40,10 @@ public final class OrderInvariantChecker {
     for (var order : bookings.stream().filter(Orders::isPaid).toList()) {
       var name = Orders.name(order.getBookingId());
       long total = Orders.totalMinor(order.getOrder());
-      if (!Invoices.has(order) && total != BookingPayments.taken(order)) {
+      if (!Invoices.has(order)
+          && (order.getCounter().getSetsOff()
+              ? total > BookingPayments.taken(order)
+              : total != BookingPayments.taken(order))) {
         differences.add(
             new Difference(
                 Promise.ORDERS_ADD_UP,

@@ -1,6 +1,7 @@
 package dev.usher.booking.exchange;
 
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.CreateHold;
@@ -42,6 +43,12 @@ public record ExchangeOrder(ExchangeCommand lock, SellTickets terms) {
         .addAllLines(Exchanges.lines(locked, exchange))
         .setCurrency(locked.getCurrency())
         .setReason(exchange.getReason());
+    if (exchange.getTraced()) {
+      sale.getExchangeBuilder()
+          .setPayLater(true)
+          .setUnpaidMinor(exchange.getUnpaidMinor())
+          .setInvoiceDueMillis(Invoices.dueMs(locked));
+    }
     if (terms.getExchange().getKeepTerms()) {
       sale.getExchangeBuilder().setPromoSpelling(locked.getPromoSpelling());
       keepKinds(sale.getSeatsBuilder(), sale.getExchange().getLinesList());

@@ -67,7 +67,8 @@ public record TicketTender(SeatSteps log) implements Tender<ExchangeCommand, Boo
   private CompletionStage<BookingRecord> handBack(BookingRecord booking, RefundRecord refund) {
     var accept =
         ExchangeCommand.newBuilder().setAcceptHandBack(Exchanges.handBack(booking, refund));
-    return apply(Exchanges.payer(booking), accept).thenCompose(old -> recordMade(booking, refund));
+    return apply(Exchanges.payer(booking), accept)
+        .thenCompose(old -> recordMade(booking, refund.getNumber()));
   }
 
   /**
@@ -92,14 +93,29 @@ public record TicketTender(SeatSteps log) implements Tender<ExchangeCommand, Boo
           booking.hasOrder()
               ? refunded
               : refunded.thenCompose(before -> log.apply(issue, BookingName.ORDERS));
-      refunded = issued.thenCompose(before -> recordMade(booking, refund));
+      refunded = issued.thenCompose(before -> recordMade(booking, refund.getNumber()));
     }
     return refunded;
   }
 
-  private CompletionStage<BookingRecord> recordMade(BookingRecord booking, RefundRecord refund) {
+  /** Takes the set-offs that are due to the bookings that get them. */
+  public CompletionStage<BookingRecord> makeSetOffs(BookingRecord booking) {
+    var made = CompletableFuture.completedStage(booking);
+    for (var setOff : Exchanges.setOffs(booking, RefundRecord.State.STATE_DUE)) {
+      made =
+          made.thenCompose(
+                  before ->
+                      log.apply(
+                          SeatCommand.newBuilder().setAcceptSetOff(setOff),
+                          setOff.getBooking().getEventId()))
+              .thenCompose(accepted -> recordMade(booking, setOff.getRefundNumber()));
+    }
+    return made;
+  }
+
+  private CompletionStage<BookingRecord> recordMade(BookingRecord booking, int refundNumber) {
     var made = ExchangeCommand.newBuilder();
-    made.getRecordHandBackBuilder().setRefundNumber(refund.getNumber());
+    made.getRecordHandBackBuilder().setRefundNumber(refundNumber);
     return apply(Exchanges.refOf(booking), made);
   }
 

@@ -144,7 +144,7 @@ public final class PostingRules {
       case METHOD_TERMINAL -> Kind.TERMINAL.whole();
       case METHOD_BANK_TRANSFER -> Kind.TRANSFERS.whole();
       case METHOD_VOUCHER -> Kind.VOUCHERS.whole();
-      case METHOD_ORDER, METHOD_EXCHANGE -> Kind.CLEARING.whole();
+      case METHOD_ORDER, METHOD_EXCHANGE, METHOD_SET_OFF -> Kind.CLEARING.whole();
       case METHOD_ELSEWHERE -> Kind.OLD_SYSTEM.whole();
       case METHOD_OTHER, METHOD_UNSPECIFIED, UNRECOGNIZED -> {
         // What staff give away or void was never money.

@@ -42,6 +42,10 @@ public final class BalanceMessages {
     set(message::setOwedToVoucher, balance.get(Line.OWED_TO_VOUCHER), currency);
     set(message::setOwedAtCounter, balance.get(Line.OWED_AT_COUNTER), currency);
     set(message::setOwedAfterFailure, balance.get(Line.OWED_AFTER_FAILURE), currency);
+    set(message::setSetOff, balance.get(Line.SET_OFF), currency);
+    if (balance.isOpen()) {
+      message.setToSettle(MoneyCodec.toProto(balance.toSettle(), currency));
+    }
     balance.payByMs().ifPresent(ms -> message.setPayByTime(Timestamps.fromMillis(ms)));
     return message;
   }

@@ -85,6 +85,7 @@ record CorrectionRpcHandler(CounterLog log, BookingCoordinator bookings, Environ
       return preview(command.setCorrection(correction).build(), call);
     }
     command.setCorrection(withCause(correction, in.getReason(), in.getRequestId(), call));
+    command.setPayLater(NewInvoice.allowsLater(in.getPayLater(), call));
     if (in.hasTender()) {
       var payment = TillPayment.parse(in.getTender(), call.fields());
       command.addAllPayments(payment.payments()).setShift(payment.findShift(call));

@@ -12,6 +12,7 @@ import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.OpenOrder;
 import dev.usher.ticket.BookingName;
 import java.util.Optional;
@@ -93,5 +94,36 @@ public record NewInvoice(ReceiptBuyer buyer, int days) {
           "The house has named no bank account, so an invoice cannot say where to pay.");
     }
     call.propose("", Bytes.EMPTY, command.build());
+  }
+
+  /** Whether a request's {@code pay_later} counts. During an upgrade, changes go on without it. */
+  public static boolean allowsLater(boolean isAsked, CallContext call) {
+    return isAsked && ClusterFeature.SETTLING.isOn(call.seats().all());
+  }
+
+  /** Lets the invoice of exchanged tickets name the same buyer as the receipts of the old ones. */
+  public static void passBuyerOn(BookingRef old, BookingRef next, CallContext call) {
+    call.readDirectory(
+            view ->
+                view.receiptBuyer(old.getEventId(), old.getBookingId())
+                    .filter(
+                        buyer ->
+                            view.receiptBuyer(next.getEventId(), next.getBookingId()).isEmpty()
+                                && (buyer.getUserId().isEmpty()
+                                    || view.user(buyer.getUserId()).isPresent())))
+        .map(
+            buyer ->
+                ReceiptBuyer.newBuilder()
+                    .setEventId(next.getEventId())
+                    .setBookingId(next.getBookingId())
+                    .setUserId(buyer.getUserId())
+                    .setDisplayName(buyer.getDisplayName())
+                    .setPostalAddress(buyer.getPostalAddress()))
+        .ifPresent(
+            buyer ->
+                call.propose(
+                    "",
+                    Bytes.EMPTY,
+                    DirectoryCommand.newBuilder().setSetReceiptBuyer(buyer).build()));
   }
 }

@@ -23,10 +23,12 @@ import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.RpcRegistry;
+import dev.usher.grpc.booking.BalanceMessages;
 import dev.usher.grpc.booking.HolderViews;
 import dev.usher.grpc.booking.SeatRequests;
 import dev.usher.grpc.booking.TicketCodeService;
 import dev.usher.grpc.booking.TicketKinds;
+import dev.usher.grpc.counter.NewInvoice;
 import dev.usher.grpc.counter.TillPayment;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
@@ -84,6 +86,9 @@ public record ExchangeRpcHandler(
       return preview(order, call);
     }
     passAddress(order, call);
+    if (lock.getLock().getPayLater()) {
+      NewInvoice.passBuyerOn(order.oldBooking(), order.newBooking(), call);
+    }
     return run(order, call);
   }
 
@@ -147,6 +152,7 @@ public record ExchangeRpcHandler(
     if (in.getWaive() && lock.getReason().isEmpty() && !in.getValidateOnly()) {
       call.fields().add("reason", "is required to waive a difference", ViolationCode.REQUIRED);
     }
+    lock.setPayLater(NewInvoice.allowsLater(in.getPayLater(), call));
     return command.build();
   }
 
@@ -268,6 +274,7 @@ public record ExchangeRpcHandler(
             .setWaived(MoneyCodec.toProto(price.waivedMinor(), currency))
             .setRefund(MoneyCodec.toProto(price.refundMinor(), currency))
             .setPayout(MoneyCodec.toProto(payoutMinor, currency));
+    BalanceMessages.set(sums::setOffInvoice, price.offInvoiceMinor(), currency);
     price.lines().forEach(line -> sums.addNewPrices(TicketKinds.toProto(eventId, currency, line)));
     return sums.build();
   }

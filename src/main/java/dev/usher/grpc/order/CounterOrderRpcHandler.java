@@ -3,6 +3,7 @@ package dev.usher.grpc.order;
 import static dev.usher.environment.Waiting.await;
 
 import com.google.protobuf.Empty;
+import com.google.type.Money;
 import dev.usher.api.counter.v1.Tender;
 import dev.usher.api.order.v1.CounterOrderServiceGrpc;
 import dev.usher.api.order.v1.ListOpenOrdersRequest;
@@ -40,6 +41,7 @@ import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ExpectedAmount;
 import dev.usher.seats.proto.OrderPart;
+import dev.usher.seats.proto.OrderTerms;
 import dev.usher.seats.proto.PayOrderAtCounter;
 import dev.usher.ticket.BookingName;
 import java.time.Duration;
@@ -74,6 +76,9 @@ public final class CounterOrderRpcHandler {
     rpcs.unary(CounterOrderServiceGrpc.getSellOrderMethod(), this::sell);
     rpcs.unary(CounterOrderServiceGrpc.getPayOrderMethod(), this::pay);
     rpcs.unary(CounterOrderServiceGrpc.getListOpenOrdersMethod(), this::listOpen);
+    rpcs.unary(
+        CounterOrderServiceGrpc.getSettleMethod(),
+        (in, call) -> new SettleCall(in, this, reads, call).run());
     var bills = new BillRpcHandler(reads, isUnproved);
     rpcs.unary(OrderServiceGrpc.getGetBillMethod(), bills::get);
     rpcs.unary(CounterOrderServiceGrpc.getReserveOrderMethod(), bills::reserve);
@@ -176,7 +181,7 @@ public final class CounterOrderRpcHandler {
     return userId;
   }
 
-  private Order sell(SellOrderRequest in, CallContext call) {
+  Order sell(SellOrderRequest in, CallContext call) {
     var payment = newPayment(in.getRequestId(), call);
     var id = ResourceIds.orderId(call.userId(), in.getRequestId());
     var items = parse(in.getItems(), id, call);
@@ -195,6 +200,9 @@ public final class CounterOrderRpcHandler {
           .add(
               "pay_by_time",
               "must be empty when items has reservations; call UpdateBill to extend them");
+    }
+    if (in.hasReceived() && (in.hasInvoice() || in.hasPayByTime())) {
+      call.fields().add("received", "is only for tender and bank_transfer");
     }
     var withoutCodes =
         in.toBuilder().setItems(in.getItems().toBuilder().clearVoucherCodes()).build();
@@ -219,6 +227,12 @@ public final class CounterOrderRpcHandler {
       // The extras of reservations are known only now.
       refuseGifts(priced.getTerms().getGiftsCount(), "items.kept_extras", call);
       invoice.prepareOrder(id, priced, call);
+    }
+    if (in.hasReceived()) {
+      // A repeated call finds its reservations locked, and goes on with the terms of the first.
+      var currency =
+          priced.hasRefusal() ? in.getReceived().getCurrencyCode() : priced.getCurrency();
+      addReceived(in.getReceived(), priced.getTerms(), currency, payment, call);
     }
     var order = await(OrderReads.saga(call).begin(id, priced));
     if (!in.hasPayByTime()) {
@@ -273,7 +287,7 @@ public final class CounterOrderRpcHandler {
     call.check();
   }
 
-  private Order pay(PayOrderRequest in, CallContext call) {
+  Order pay(PayOrderRequest in, CallContext call) {
     var payment = newPayment(in.getRequestId(), call);
     var expected = TillPayment.expected(in.getExpectedMoney(), "expected_money", call.fields());
     addMoney(
@@ -283,6 +297,9 @@ public final class CounterOrderRpcHandler {
         call);
     var open = OrderReads.find(in.getName(), call);
     requirePayable(open, expected);
+    if (in.hasReceived()) {
+      addReceived(in.getReceived(), open.terms(), open.record().getCurrency(), payment, call);
+    }
     var locked = await(OrderReads.saga(call).lockAll(endIfOvertaken(open, call)));
     var paid = await(OrderReads.saga(call).pay(locked, payment.build()));
     var order = reads.finish(paid, call);
@@ -357,6 +374,22 @@ public final class CounterOrderRpcHandler {
     payment.addAllPayments(money.payments());
     if (tender != null) {
       payment.setShift(money.shift());
+    }
+  }
+
+  private static void addReceived(
+      Money received,
+      OrderTerms terms,
+      String currency,
+      PayOrderAtCounter.Builder payment,
+      CallContext call) {
+    long minor = TillOrTransfer.received(received, currency, payment.getPaymentsList(), call);
+    if (minor < Orders.moneyMinor(terms)) {
+      refuseGifts(terms.getGiftsCount(), "received", call);
+    }
+    if (minor != Orders.moneyMinor(terms)) {
+      ApiErrors.requireSupported(ClusterFeature.SETTLING.isOn(call.seats().all()));
+      payment.getReceivedBuilder().setMinor(minor).setCurrency(currency);
     }
   }
 

@@ -24,6 +24,7 @@ import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.booking.BookingRpcHandler;
 import dev.usher.grpc.booking.SeatRequests;
+import dev.usher.grpc.counter.NewInvoice;
 import dev.usher.grpc.counter.TillPayment;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
@@ -101,7 +102,7 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
     terms.getKeepingBuilder().setId(id);
     if (in.getValidateOnly()) {
       var changes = plan(in, declines, held, call);
-      parts(id, changes, call);
+      parts(in, id, changes, call);
       return sums(held, changes);
     }
     // A repeated call sends only its digest, and goes on with the order of the first.
@@ -139,7 +140,7 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
       Map<BookingRecord, List<TicketLine>> changes,
       HeldSubscription held,
       CallContext call) {
-    var parts = parts(orderId, changes, call);
+    var parts = parts(in, orderId, changes, call);
     requireExpected(in.getExpectedTotal(), sums(held, changes).getNewTotal(), call);
     if (!parts.isEmpty()) {
       pay(in, changes, parts, call);
@@ -193,7 +194,10 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
    * mail, which goes with the last part, lists all that is left.
    */
   private static List<OrderPart.Builder> parts(
-      String orderId, Map<BookingRecord, List<TicketLine>> changes, CallContext call) {
+      ChangeSubscriptionRequest in,
+      String orderId,
+      Map<BookingRecord, List<TicketLine>> changes,
+      CallContext call) {
     if (changes.size() > Orders.MAX_PARTS) {
       throw ApiErrors.invalidField(
           ErrorReason.FIELD_INVALID,
@@ -214,6 +218,7 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
               part.getRebookingBuilder()
                   .setRevision(booking.getRevision())
                   .addAllLines(lines)
+                  .setPayLater(NewInvoice.allowsLater(in.getPayLater(), call))
                   .setStaffUserId(call.userId());
           if (!lines.isEmpty() && !Reservations.isOpen(booking)) {
             change.setNewBookingId(ResourceIds.partId(key, booking.getEventId()));
@@ -281,7 +286,7 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
     changes.forEach(
         (old, lines) -> dues.put(Exchanges.refOf(old), Subscriptions.surcharge(old, lines)));
     long totalMinor = dues.values().stream().mapToLong(Long::longValue).sum();
-    if (totalMinor == 0) {
+    if (totalMinor == 0 || (!in.hasTender() && parts.getFirst().getRebooking().getPayLater())) {
       return;
     }
     if (!in.hasTender()) {
@@ -311,7 +316,9 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
     }
   }
 
-  /** Gives each new booking the email address of the booking that it replaces. */
+  /**
+   * Gives each new booking the email address and the named buyer of the booking that it replaces.
+   */
   private static void passAddressesOn(
       List<BookingRecord> old, List<OrderPart.Builder> parts, CallContext call) {
     var user = call.readDirectory(view -> view.user(old.getFirst().getUserId())).orElse(null);
@@ -319,6 +326,10 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
     for (var part : parts) {
       var nextId = part.getRebooking().getNewBookingId();
       var booking = byRef.get(part.getBooking());
+      if (part.getRebooking().getPayLater() && !nextId.isEmpty()) {
+        NewInvoice.passBuyerOn(
+            part.getBooking(), Exchanges.ref(part.getBooking().getEventId(), nextId), call);
+      }
       if (user != null && booking != null && !nextId.isEmpty()) {
         user.passAddressOn(
                 PurchaseAddress.keyOf(user, booking),

@@ -1,10 +1,15 @@
 package dev.usher.grpc.order;
 
+import com.google.type.Money;
 import dev.usher.api.counter.v1.Tender;
 import dev.usher.api.order.v1.PayOrderRequest.BankTransfer;
 import dev.usher.auth.Role;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.CallContext;
+import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.counter.TillPayment;
+import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.ShiftRef;
 import java.util.List;
@@ -34,5 +39,24 @@ record TillOrTransfer(List<MoneyMovement> payments, ShiftRef shift) {
     }
     var money = TillPayment.transfer(Objects.requireNonNull(transfer).getReference(), call);
     return new TillOrTransfer(List.of(money), ShiftRef.getDefaultInstance());
+  }
+
+  /** Reads the field {@code received}, and fails unless these payments can have brought it. */
+  static long received(
+      Money received, String currency, List<MoneyMovement> payments, CallContext call) {
+    var amount = MoneyCodec.parse(received, "received", call.fields());
+    call.check();
+    long minor = amount.orElseThrow().minor();
+    if (!received.getCurrencyCode().equals(currency)) {
+      call.fields().add("received", "must be in " + currency);
+    } else if (minor == 0) {
+      call.fields().add("received", "must be more than 0", ViolationCode.REQUIRED);
+    } else if (minor > SeatLimits.MAX_PRICE_MINOR * SeatLimits.MAX_SEATS_PER_BOOKING) {
+      call.fields().add("received", "is more than one payment can be");
+    } else if (CounterMoney.sum(payments) > minor) {
+      call.fields().add("tender.cash_part", "must not be more than the payment");
+    }
+    call.check();
+    return minor;
   }
 }

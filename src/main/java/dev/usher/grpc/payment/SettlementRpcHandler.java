@@ -234,6 +234,7 @@ public final class SettlementRpcHandler {
                     .setEventId(name.eventId())
                     .setBookingId(name.id())
                     .setRefundNumber(in.getRefundNumber())
+                    .setKeepPayouts(in.getKeepPayouts())
                     .setStaff(
                         StaffAction.newBuilder()
                             .setUserId(call.userId())

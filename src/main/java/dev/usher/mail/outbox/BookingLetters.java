@@ -102,6 +102,7 @@ final class BookingLetters {
       case KIND_WITHDRAWN -> Optional.of(withdrawn());
       case KIND_REISSUE -> newCodes("reissue", "");
       case KIND_REMINDER,
+          KIND_PAYMENT,
           KIND_SUBSCRIPTION,
           KIND_CREDIT,
           KIND_OWED,

@@ -176,7 +176,8 @@ public final class BookingPayments {
     long atTill =
         takenAtProvider(booking) == 0
             ? rest
-            : Math.clamp(notRefunded(booking, CounterMoney::isRecorded), 0, Math.max(0, rest));
+            : Math.clamp(
+                notRefunded(booking, CounterMoney::goesBackAtCounter), 0, Math.max(0, rest));
     var till =
         of(booking).stream()
             .map(MoneyMovement::getMethod)

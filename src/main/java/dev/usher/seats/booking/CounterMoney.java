@@ -6,6 +6,7 @@ import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.RefundRecord.State;
+import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.TicketLine;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,5 +87,28 @@ public final class CounterMoney {
     return booking.getState() == BookingRecord.State.STATE_RESERVED
         ? BookingMoney.value(booking)
         : Invoices.open(booking);
+  }
+
+  /** Whether a refund of such money waits at the counter. Only such money is ever set off. */
+  static boolean goesBackAtCounter(Method method) {
+    return isRecorded(method) || method == Method.METHOD_SET_OFF;
+  }
+
+  /**
+   * Returns the refunds that staff can pay out or set off: those at the counter, and failed ones
+   * unless the buyer's bank may yet take the payment back.
+   */
+  public static List<RefundRecord> payable(BookingRecordOrBuilder booking) {
+    return booking.getRefundsList().stream()
+        .filter(
+            refund ->
+                refund.getState() == State.STATE_AT_COUNTER
+                    || (refund.getState() == State.STATE_FAILED
+                        && !BookingMoney.has(booking, ReversalRecord.State.STATE_DISPUTE_OPEN)))
+        .toList();
+  }
+
+  public static long payableMinor(BookingRecordOrBuilder booking) {
+    return payable(booking).stream().mapToLong(RefundRecord::getAmountMinor).sum();
   }
 }

@@ -1,6 +1,7 @@
 package dev.usher.seats.booking;
 
 import dev.usher.seats.proto.AcceptHandBack;
+import dev.usher.seats.proto.AcceptSetOff;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecordOrBuilder;
 import dev.usher.seats.proto.BookingRef;
@@ -117,5 +118,21 @@ public final class Exchanges {
   public static List<RefundRecord> handBacks(
       BookingRecordOrBuilder booking, RefundRecord.State state) {
     return BookingPayments.refunds(booking, methodOfPayer(booking), state);
+  }
+
+  /** Returns the commands by which other bookings get a booking's set-offs in this state. */
+  public static List<AcceptSetOff> setOffs(BookingRecord from, RefundRecord.State state) {
+    return BookingPayments.refunds(from, MoneyMovement.Method.METHOD_SET_OFF, state).stream()
+        .map(
+            refund -> {
+              var to = BookingName.parse(refund.getSetOffTo()).orElseThrow();
+              return AcceptSetOff.newBuilder()
+                  .setBooking(ref(to.eventId(), to.bookingId()))
+                  .setFrom(refOf(from))
+                  .setRefundNumber(refund.getNumber())
+                  .setAmountMinor(refund.getAmountMinor())
+                  .build();
+            })
+        .toList();
   }
 }

@@ -57,8 +57,17 @@ public final class Invoices {
   }
 
   public static boolean takes(BookingRecord booking, long minor) {
-    return has(booking)
-        && (BookingPayments.of(booking).size() < MAX_PAYMENTS
-            || (open(booking) > 0 && minor >= open(booking)));
+    return has(booking) && hasRoomFor(booking, minor);
+  }
+
+  public static boolean hasRoomFor(BookingRecord booking, long minor) {
+    return BookingPayments.of(booking).size() < MAX_PAYMENTS
+        || (open(booking) > 0 && minor >= open(booking));
+  }
+
+  /** Whether the booking was invoiced or has had all its payments, so that more can be added. */
+  public static boolean takesPayments(BookingRecord booking) {
+    long taken = BookingPayments.taken(booking);
+    return has(booking) || (taken > 0 && taken == CounterMoney.sum(BookingPayments.of(booking)));
   }
 }

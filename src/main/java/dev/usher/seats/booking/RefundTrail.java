@@ -67,6 +67,7 @@ public record RefundTrail(BookingRecord booking, Optional<RefundTrail> payer) {
                     .anyMatch(spent -> spent.getReference().equals(refund.getVoucherId()))
                 ? Destination.SPENT_VOUCHER
                 : Destination.CREDIT;
+        case METHOD_SET_OFF -> refund.getForPayout() ? Destination.SETTLED : Destination.UNPAID;
         case METHOD_OTHER -> ofRest(payer, refund.getExplains());
         default -> Destination.SETTLED;
       };
@@ -78,11 +79,12 @@ public record RefundTrail(BookingRecord booking, Optional<RefundTrail> payer) {
     }
 
     public boolean isMade() {
-      return refund.getState() == State.STATE_MADE;
+      return refund.getState() == State.STATE_MADE && destination() != Destination.UNPAID;
     }
 
     public boolean isDue() {
       return !isMade()
+          && destination() != Destination.UNPAID
           && refund.getState() != State.STATE_REPLACED
           && refund.getState() != State.STATE_WRITTEN_OFF;
     }
@@ -115,13 +117,16 @@ public record RefundTrail(BookingRecord booking, Optional<RefundTrail> payer) {
     return new RefundTrail(booking, payer.map(each -> of(each, members)));
   }
 
-  /** Whether a refund of a part, an order or a changed subscription goes to its payer. */
+  /** Whether a refund of this booking goes to a payer that says where it has gone. */
   private static boolean leadsOn(BookingRecord booking) {
     return booking.getRefundsList().stream().anyMatch(refund -> leadsOn(booking, refund));
   }
 
   private static boolean leadsOn(BookingRecord booking, RefundRecord refund) {
-    return (Orders.isPart(booking) || booking.hasOrder() || Subscriptions.isRebooked(booking))
+    return (Orders.isPart(booking)
+            || booking.hasOrder()
+            || Subscriptions.isRebooked(booking)
+            || booking.getCounter().getOrigin().getTraced())
         && refund.getMethod() == Exchanges.methodOfPayer(booking);
   }
 
@@ -189,7 +194,11 @@ public record RefundTrail(BookingRecord booking, Optional<RefundTrail> payer) {
 
   private List<Share> follow(RefundRecord refund, long minor) {
     if (refund.getState() == State.STATE_REPLACED && refund.hasSuccessor()) {
-      return spread(minor, next -> next.getNumber() == refund.getSuccessor(), false);
+      return spread(
+          minor,
+          next ->
+              next.getNumber() == refund.getSuccessor() || next.getRestOf() == refund.getNumber(),
+          false);
     }
     if (!leadsOn(booking, refund)) {
       return List.of(new Share(booking, refund, minor));

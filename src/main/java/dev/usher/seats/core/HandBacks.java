@@ -33,6 +33,7 @@ public final class HandBacks {
     long withheld = command.getExplains() || BookingMoney.unexplained(payer) == 0 ? 0 : minor;
     if (payer.hasOrder()
         || exchange.getRebooked()
+        || exchange.getTraced()
         || Orders.isOrder(command.getNewBooking().getEventId())) {
       for (var refund : payer.getRefundsBuilderList().subList(first, payer.getRefundsCount())) {
         if (refund.getPartId().isEmpty()) {

@@ -113,6 +113,7 @@ public final class RefundRules {
   static boolean isCertain(BookingRecord booking, RefundRecord refund) {
     return refund.getMethod() == MoneyMovement.Method.METHOD_ORDER
         || refund.getMethod() == MoneyMovement.Method.METHOD_VOUCHER
+        || refund.getMethod() == MoneyMovement.Method.METHOD_SET_OFF
         || (booking.hasOrder() && refund.getMethod() == MoneyMovement.Method.METHOD_EXCHANGE);
   }
 
@@ -245,7 +246,7 @@ public final class RefundRules {
     }
   }
 
-  private static void add(BookingRecord.Builder booking, long timeMs, RefundRecord.Builder refund) {
+  static void add(BookingRecord.Builder booking, long timeMs, RefundRecord.Builder refund) {
     long minor = refund.getAmountMinor();
     if (minor <= 0) {
       return;

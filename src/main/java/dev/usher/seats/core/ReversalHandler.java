@@ -231,6 +231,11 @@ public final class ReversalHandler {
         BookingMoney.outstanding(booking).stream()
             .filter(refund -> number == 0 || refund.getNumber() == number)
             .filter(refund -> !RefundRules.isCertain(booking, refund))
+            .filter(
+                refund ->
+                    number != 0
+                        || !command.getKeepPayouts()
+                        || refund.getState() != RefundRecord.State.STATE_AT_COUNTER)
             .toList();
     if (refunds.isEmpty() && number != 0) {
       return Optional.of(notOutstanding(booking, number));

@@ -17,6 +17,7 @@ import dev.usher.seats.core.RefundRules;
 import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.core.SeatResults;
+import dev.usher.seats.core.SetOffs;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.promo.PromoCodeTable;
 import dev.usher.seats.proto.BookingRecord;
@@ -324,12 +325,16 @@ record CorrectionHandler(
       BookingRecord.Builder corrected,
       CorrectKind command) {
     long more = Math.max(0, BookingMoney.value(corrected) - BookingMoney.value(booking));
-    boolean isInvoiced = more > 0 && Invoices.open(booking) > 0;
+    boolean hasNoPayment = more > 0 && command.getPaymentsCount() == 0;
     boolean isSetOff =
-        more > 0
-            && command.getPaymentsCount() == 0
+        hasNoPayment
             && CounterMoney.payoutDue(booking) >= more
             && version.has(ClusterFeature.KINDS_OF_ALL_SALES);
+    boolean isInvoiced = more > 0 && Invoices.open(booking) > 0;
+    if (hasNoPayment && command.getPayLater() && !isSetOff && !isInvoiced) {
+      TillMoney.leaveOpen(timeMs, SetOffs.markSetsOff(corrected), 0);
+      isInvoiced = true;
+    }
     long due = isInvoiced || isSetOff ? 0 : more;
     if (due > 0 && command.getPaymentsCount() == 0) {
       return refused(
@@ -355,7 +360,7 @@ record CorrectionHandler(
         Bookkeeper.record(LedgerRecord.Type.TYPE_KIND_CORRECTION)
             .addAllLines(outAndIn(booking, corrected.getLinesList()))
             .addAllMoney(money)
-            .setInvoiceDueMillis(isInvoiced ? Invoices.dueMs(booking) : 0);
+            .setInvoiceDueMillis(isInvoiced ? Invoices.dueMs(corrected) : 0);
     if (isSetOff) {
       InvoiceHandler.dropPayouts(corrected);
     }

@@ -142,10 +142,18 @@ final class CounterHandler implements CounterView {
             .map(sale -> new ExchangeSale(hold, sale));
     exchange.ifPresent(sale -> sale.reprice(booking));
     var terms = exchange.map(ExchangeSale::terms).orElse(command);
+    long openMinor = exchange.map(ExchangeSale::openMinor).orElse(0L);
     var refusal =
         found.hasRefusal()
             ? Optional.of(found.getRefusal())
-            : exchange.flatMap(ExchangeSale::check).or(() -> check(timeMs, booking, terms));
+            : exchange
+                .flatMap(ExchangeSale::check)
+                .or(
+                    () ->
+                        openMinor > 0
+                            ? invoices.check(Invoices.DEFAULT_DAYS, false)
+                            : Optional.empty())
+                .or(() -> check(timeMs, booking, terms, openMinor));
     if (refusal.isPresent()) {
       rejections.reject(index, timeMs, order, List.of(), refusal.get());
       return SeatResults.refused(refusal.get());
@@ -161,7 +169,12 @@ final class CounterHandler implements CounterView {
             .setReason(
                 exchange.isPresent() ? command.getExchange().getReason() : command.getFreeReason());
     InvoiceHandler.issue(timeMs, booking, terms.getInvoiceDays());
-    return confirm(index, timeMs, booking, terms.getPaymentsList(), command.getShift(), staff);
+    if (openMinor > 0) {
+      TillMoney.leaveOpen(timeMs, booking, command.getExchange().getInvoiceDueMillis());
+    }
+    var payments =
+        CounterMoney.completed(terms.getPaymentsList(), BookingMoney.value(booking) - openMinor);
+    return confirm(index, timeMs, booking, payments, command.getShift(), staff);
   }
 
   private SeatResult repeat(BookingRecord existing, CommitBooking order) {
@@ -207,7 +220,8 @@ final class CounterHandler implements CounterView {
     return booking;
   }
 
-  private Optional<Refusal> check(long timeMs, BookingRecord.Builder booking, SellTickets command) {
+  private Optional<Refusal> check(
+      long timeMs, BookingRecord.Builder booking, SellTickets command, long openMinor) {
     if (command.hasPayByMillis()) {
       return reservations.checkNew(timeMs, booking.getEventId(), command.getPayByMillis());
     }
@@ -220,7 +234,7 @@ final class CounterHandler implements CounterView {
             () ->
                 command.getInvoiceDays() == 0
                     ? checks.paid(
-                        BookingMoney.value(booking),
+                        BookingMoney.value(booking) - openMinor,
                         booking.getCurrency(),
                         command.getPaymentsList(),
                         command.getShift())

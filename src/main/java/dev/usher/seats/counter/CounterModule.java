@@ -55,6 +55,15 @@ public record CounterModule(
         CommandCase.FENCE_SHIFT,
         books.needsLedger(
             (index, timeMs, command) -> counter.fence(command.getFenceShift().getShift())));
+    var settling = new SettleHandler(books, counter.till(), counter.payouts(core.version()), mail);
+    on.command(
+        CommandCase.SETTLE_BOOKING,
+        SeatCommand::getSettleBooking,
+        books.needsLedger(settling::settle));
+    on.command(
+        CommandCase.ACCEPT_SET_OFF,
+        SeatCommand::getAcceptSetOff,
+        books.needsLedger(settling::accept));
     var reservations = counter.reservationHandler();
     on.command(
         CommandCase.CHANGE_RESERVATION, SeatCommand::getChangeReservation, reservations::change);

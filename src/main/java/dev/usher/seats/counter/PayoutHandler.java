@@ -35,10 +35,15 @@ record PayoutHandler(Bookkeeper books, ShiftTotalsTable shifts, GroupVersion ver
             return SeatResults.done(booking);
           }
           return malformed
-              .or(() -> checkPayout(booking, command))
               .map(SeatResults::refused)
-              .orElseGet(() -> SeatResults.done(payOut(index, timeMs, booking, command)));
+              .orElseGet(() -> checkAndPayOut(index, timeMs, booking, command));
         });
+  }
+
+  SeatResult checkAndPayOut(long index, long timeMs, BookingRecord booking, RecordPayout command) {
+    return checkPayout(booking, command)
+        .map(SeatResults::refused)
+        .orElseGet(() -> SeatResults.done(payOut(index, timeMs, booking, command)));
   }
 
   private Optional<Refusal> checkPayout(BookingRecord booking, RecordPayout command) {

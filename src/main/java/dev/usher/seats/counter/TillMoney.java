@@ -1,12 +1,15 @@
 package dev.usher.seats.counter;
 
 import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.booking.Invoices;
+import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ExpectedAmount;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.ShiftRef;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,6 +40,23 @@ public final class TillMoney {
       long dueMinor, String currency, List<MoneyMovement> offered, ShiftRef shift) {
     return MoneyChecks.paymentsOrTransfer(offered)
         .or(() -> new MoneyChecks(shifts).paid(dueMinor, currency, offered, shift));
+  }
+
+  /** Checks payments of an amount that staff have typed, as {@link #check} does for a price. */
+  public Optional<Refusal> checkReceived(
+      long minor, String currency, List<MoneyMovement> offered, ShiftRef shift) {
+    return minor <= 0 || minor > MoneyChecks.MAX_PAYMENT_MINOR
+        ? SeatCommandChecks.malformed("received", "no possible amount")
+        : check(minor, currency, offered, shift);
+  }
+
+  /**
+   * Gives a booking an invoice with the usual time to pay, or with a later time that its old
+   * tickets had.
+   */
+  public static void leaveOpen(long timeMs, BookingRecord.Builder booking, long oldDueMs) {
+    long dueMs = timeMs + Duration.ofDays(Invoices.DEFAULT_DAYS).toMillis();
+    booking.getCounterBuilder().getInvoiceBuilder().setDueMillis(Math.max(dueMs, oldDueMs));
   }
 
   /** Counts checked payments in their shift (G17), and returns them with their amounts. */

@@ -132,18 +132,19 @@ record ExchangeHandler(
       return returned;
     }
     var credit = returned.getDone().getCredit();
+    long unpaid = Math.min(Invoices.open(booking), credit.getAmountMinor());
     var refusal =
         check(command)
             .or(() -> transfers.checkValid(booking, seatIds))
             .or(() -> TransferHandler.checkNotBlocked(booking))
             .or(() -> CreditHandler.checkNotSent(booking, seatIds))
-            .or(() -> checkPaid(booking))
+            .or(() -> command.getPayLater() ? Optional.empty() : checkPaid(booking))
             .or(
                 () ->
                     isByBuyer ? credits.checkExchange(timeMs, booking, seatIds) : Optional.empty())
             .or(
                 () ->
-                    credit.getRefundMinor() < credit.getAmountMinor()
+                    credit.getRefundMinor() + unpaid < credit.getAmountMinor()
                         ? Optional.of(refundedElsewhere(booking))
                         : Optional.empty());
     if (refusal.isPresent()) {
@@ -157,6 +158,8 @@ record ExchangeHandler(
                     .addAllSeatIds(seatIds)
                     .setLocked(true)
                     .setValueMinor(credit.getAmountMinor())
+                    .setUnpaidMinor(unpaid)
+                    .setTraced(command.getPayLater())
                     .setStaffUserId(command.getStaffUserId())
                     .setReason(command.getReason())
                     .setOrderDigest(command.getOrderDigest())));
@@ -254,10 +257,10 @@ record ExchangeHandler(
   }
 
   private SeatResult recordHandBack(long index, long timeMs, BookingRecord booking, int number) {
-    if (Stream.concat(
-            Exchanges.handBacks(booking, RefundRecord.State.STATE_DUE).stream(),
-            BookingPayments.refunds(booking, Method.METHOD_VOUCHER, RefundRecord.State.STATE_DUE)
-                .stream())
+    if (Stream.of(Exchanges.methodOfPayer(booking), Method.METHOD_VOUCHER, Method.METHOD_SET_OFF)
+        .flatMap(
+            method ->
+                BookingPayments.refunds(booking, method, RefundRecord.State.STATE_DUE).stream())
         .noneMatch(refund -> refund.getNumber() == number)) {
       return SeatResults.done(booking);
     }
@@ -269,6 +272,8 @@ record ExchangeHandler(
         record, refund.getMethod(), -refund.getAmountMinor(), refund.getVoucherId());
     if (refund.getMethod() == Method.METHOD_EXCHANGE) {
       record.setExchangeBooking(Exchanges.name(Exchanges.oldBooking(booking)));
+    } else if (refund.getMethod() == Method.METHOD_SET_OFF) {
+      record.setType(LedgerRecord.Type.TYPE_SET_OFF).setExchangeBooking(refund.getSetOffTo());
     }
     return SeatResults.done(books.put(index, timeMs, booking, changed, List.of(record)));
   }

@@ -15,8 +15,10 @@ import java.util.List;
  *
  * @param lines with the fees of the old tickets, and without what is waived
  * @param valueMinor of the old tickets
+ * @param unpaidMinor the part of that value that is still open on the old booking's invoice
  */
-public record ExchangePrice(List<TicketLine> lines, long valueMinor, long waivedMinor) {
+public record ExchangePrice(
+    List<TicketLine> lines, long valueMinor, long unpaidMinor, long waivedMinor) {
   /**
    * @param atCounter the new tickets as the counter sells them, without a fee
    */
@@ -24,7 +26,11 @@ public record ExchangePrice(List<TicketLine> lines, long valueMinor, long waived
     var lines = withFees(atCounter, offer.getLinesList());
     long value = TicketLines.left(offer.getLinesList());
     long waived = offer.getWaive() ? Math.max(0, TicketLines.left(lines) - value) : 0;
-    return new ExchangePrice(lowered(lines, waived), value, waived);
+    return new ExchangePrice(
+        lowered(lines, waived),
+        value,
+        Math.clamp(offer.getUnpaidMinor(), 0, Math.max(0, value)),
+        waived);
   }
 
   /** Of an exchange that is made, whatever was credited since. */
@@ -34,6 +40,7 @@ public record ExchangePrice(List<TicketLine> lines, long valueMinor, long waived
             .map(line -> line.toBuilder().clearCreditedMinor().build())
             .toList(),
         exchange.getValueMinor(),
+        exchange.getUnpaidMinor(),
         newBooking.getCounter().getOrigin().getWaivedMinor());
   }
 
@@ -114,16 +121,21 @@ public record ExchangePrice(List<TicketLine> lines, long valueMinor, long waived
 
   /** What the old tickets pay. */
   public long carriedMinor() {
-    return Math.min(totalMinor(), valueMinor);
+    return Math.min(totalMinor(), valueMinor - unpaidMinor);
   }
 
   /** What the customer pays at the counter. */
   public long paymentMinor() {
-    return totalMinor() - carriedMinor();
+    return Math.max(0, totalMinor() - valueMinor);
   }
 
   /** What the old booking refunds. */
   public long refundMinor() {
-    return valueMinor - carriedMinor();
+    return valueMinor - unpaidMinor - carriedMinor();
+  }
+
+  /** Returns by how much cheaper tickets lower what was left to pay. */
+  public long offInvoiceMinor() {
+    return Math.clamp(valueMinor - totalMinor(), 0, unpaidMinor);
   }
 }

@@ -63,7 +63,7 @@ public final class ExchangeSale {
   }
 
   private Optional<Refusal> checkPaid() {
-    return price.paymentMinor() == 0 || command.getPaymentsCount() > 0
+    return price.paymentMinor() == 0 || command.getPaymentsCount() > 0 || offer.getPayLater()
         ? Optional.empty()
         : refusal(
             ErrorReason.EXCHANGE_UNPAID,
@@ -96,9 +96,19 @@ public final class ExchangeSale {
     }
     booking
         .getCounterBuilder()
+        .setSetsOff(offer.getPayLater())
         .getOriginBuilder()
+        .setTraced(offer.getPayLater())
         .setOldBooking(offer.getOldBooking())
         .setWaivedMinor(price.waivedMinor());
+  }
+
+  /**
+   * Returns what is left to pay of the new tickets. Payments cover only the difference in price.
+   */
+  public long openMinor() {
+    long paid = command.getPaymentsCount() > 0 ? price.paymentMinor() : 0;
+    return offer.getPayLater() ? price.totalMinor() - price.carriedMinor() - paid : 0;
   }
 
   /** The command with the old tickets as its first payment. */

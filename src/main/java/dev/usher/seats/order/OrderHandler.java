@@ -12,6 +12,7 @@ import dev.usher.seats.core.HandBacks;
 import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatCore;
 import dev.usher.seats.core.SeatResults;
+import dev.usher.seats.core.SetOffs;
 import dev.usher.seats.counter.TillMoney;
 import dev.usher.seats.outbox.MailRules;
 import dev.usher.seats.outbox.MailTables;
@@ -195,18 +196,15 @@ record OrderHandler(
                       : " is paid already; take no money."));
     }
     var due = order.attempt().orElseThrow().getOrder();
+    boolean isOtherAmount =
+        TillMoney.checkExpected(command.getReceived(), due.getTotalMinor(), due.getCurrency())
+            .isPresent();
     var refusal =
         SeatCommandChecks.ids(
                 "staff_user_id", command.getStaffUserId(), "request_id", command.getRequestId())
             .or(
                 () ->
-                    command.getInvoiceDays() != 0
-                        ? checkInvoice(order.terms(), command)
-                        : till.check(
-                            due.getTotalMinor(),
-                            due.getCurrency(),
-                            command.getPaymentsList(),
-                            command.getShift()));
+                    isOtherAmount ? checkOtherAmount(order, command) : checkPrice(order, command));
     if (refusal.isPresent()) {
       return SeatResults.refused(refusal.get());
     }
@@ -215,11 +213,50 @@ record OrderHandler(
         .getCounterBuilder()
         .setNoCustomer(order.terms().getNoCustomer())
         .setRequestId(command.getRequestId());
-    TillMoney.invoice(timeMs, draft, command.getInvoiceDays());
-    var money = till.take(due.getTotalMinor(), command.getPaymentsList(), command.getShift());
-    return SeatResults.done(
-        new OrderCommit(sale.attempts(), sale.rejections(), books())
-            .sell(index, timeMs, draft, money, by(command.getStaffUserId())));
+    var commit = new OrderCommit(sale.attempts(), sale.rejections(), books());
+    if (!isOtherAmount) {
+      TillMoney.invoice(timeMs, draft, command.getInvoiceDays());
+      var money = till.take(due.getTotalMinor(), command.getPaymentsList(), command.getShift());
+      return SeatResults.done(
+          commit.sell(index, timeMs, draft, money, by(command.getStaffUserId())));
+    }
+    TillMoney.leaveOpen(timeMs, draft, 0);
+    var invoiced = commit.sell(index, timeMs, draft, List.of(), by(command.getStaffUserId()));
+    var record = by(command.getStaffUserId()).setType(LedgerRecord.Type.TYPE_INVOICE_PAYMENT);
+    var money =
+        till.take(command.getReceived().getMinor(), command.getPaymentsList(), command.getShift());
+    var paid = SetOffs.receive(invoiced, timeMs, money, record);
+    return SeatResults.done(books().put(index, timeMs, invoiced, paid, List.of(record)));
+  }
+
+  private Optional<Refusal> checkPrice(StoredOrder order, PayOrderAtCounter command) {
+    return command.getInvoiceDays() != 0
+        ? checkInvoice(order.terms(), command)
+        : till.check(
+            order.record().getTotalMinor(),
+            order.record().getCurrency(),
+            command.getPaymentsList(),
+            command.getShift());
+  }
+
+  /**
+   * A gift could be spent before it is paid, so an order with gifts takes no less than its price.
+   */
+  private Optional<Refusal> checkOtherAmount(StoredOrder order, PayOrderAtCounter command) {
+    var due = order.record();
+    var received = command.getReceived();
+    if (!received.getCurrency().equals(due.getCurrency())
+        || (received.getMinor() < due.getTotalMinor() && order.terms().getGiftsCount() > 0)) {
+      return Optional.of(SeatResults.priceChanged(due.getTotalMinor(), due.getCurrency()));
+    }
+    return till.checkInvoice(Invoices.DEFAULT_DAYS, List.of())
+        .or(
+            () ->
+                till.checkReceived(
+                    received.getMinor(),
+                    due.getCurrency(),
+                    command.getPaymentsList(),
+                    command.getShift()));
   }
 
   private Optional<Refusal> checkInvoice(OrderTerms terms, PayOrderAtCounter command) {

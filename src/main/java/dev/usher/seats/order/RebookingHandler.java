@@ -2,7 +2,9 @@ package dev.usher.seats.order;
 
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.ExchangeView;
+import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
@@ -11,6 +13,7 @@ import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatCore;
 import dev.usher.seats.core.SeatResults;
 import dev.usher.seats.counter.CounterModule;
+import dev.usher.seats.counter.TillMoney;
 import dev.usher.seats.hold.HoldModule;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.outbox.MailRules;
@@ -115,6 +118,7 @@ record RebookingHandler(
     var exchange = ExchangeCommand.newBuilder().setBooking(Exchanges.refOf(booking));
     exchange
         .getLockBuilder()
+        .setPayLater(lock.getPart().getRebooking().getPayLater())
         .setNewBooking(Orders.ref(lock.getOrderId()))
         .setStaffUserId(lock.getStaffUserId());
     var tried =
@@ -127,6 +131,9 @@ record RebookingHandler(
   private Optional<Refusal> checkTill(OrderPart part, BookingRecord booking) {
     var change = part.getRebooking();
     long dueMinor = Subscriptions.surcharge(booking, change.getLinesList());
+    if (dueMinor > 0 && change.getPayLater() && change.getPaymentsCount() == 0) {
+      return counter.till().checkInvoice(Invoices.DEFAULT_DAYS, List.of());
+    }
     return dueMinor == 0 && change.getPaymentsCount() == 0
         ? Optional.empty()
         : counter
@@ -268,13 +275,15 @@ record RebookingHandler(
   private BookingRecord exchange(long index, long timeMs, BookingRecord old, Rebooking change) {
     var next = Exchanges.ref(old.getEventId(), change.getNewBookingId());
     long valueMinor = TicketLines.left(Reservations.lines(old));
-    long carriedMinor = Math.min(valueMinor, TicketLines.left(change.getLinesList()));
+    long unpaidMinor = change.getPayLater() ? Math.min(valueMinor, Invoices.open(old)) : 0;
+    long carriedMinor = Math.min(valueMinor - unpaidMinor, TicketLines.left(change.getLinesList()));
     var given = old.toBuilder();
     given
         .addExchangesBuilder()
         .setNewBooking(next)
         .addAllSeatIds(old.getSeatIdsList())
         .setValueMinor(valueMinor)
+        .setUnpaidMinor(unpaidMinor)
         .setCarriedMinor(carriedMinor)
         .setRebooked(true)
         .setStaffUserId(change.getStaffUserId());
@@ -296,6 +305,7 @@ record RebookingHandler(
     draft
         .getCounterBuilder()
         .setNoCustomer(old.getCounter().getNoCustomer())
+        .setSetsOff(change.getPayLater())
         .getOriginBuilder()
         .setOldBooking(Exchanges.refOf(old))
         .setRebookings(Subscriptions.rebookings(old) + 1);
@@ -305,6 +315,9 @@ record RebookingHandler(
         Bookkeeper.addMoney(LedgerRecord.newBuilder(), Method.METHOD_EXCHANGE, carriedMinor, "")
             .addAllMoney(
                 counter.till().takeLate(change.getPaymentsList(), change.getShift(), sale));
+    if (change.getPayLater() && CounterMoney.sum(payments.getMoneyList()) < draft.getTotalMinor()) {
+      TillMoney.leaveOpen(timeMs, draft, Invoices.dueMs(old));
+    }
     return core.books().sell(index, timeMs, draft, payments.getMoneyList(), sale);
   }
 

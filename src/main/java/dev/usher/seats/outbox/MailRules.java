@@ -189,6 +189,11 @@ public final class MailRules {
     return confirmation(booking).toBuilder().setKind(Kind.KIND_TICKETS).build();
   }
 
+  /** Returns the mail that confirms a payment, and says what is left. */
+  public static MailJob payment(BookingRecord booking) {
+    return confirmation(booking).toBuilder().setKind(Kind.KIND_PAYMENT).build();
+  }
+
   public static boolean isForWish(MailJob job) {
     return job.getForWish() || job.getKind() == Kind.KIND_OFFER;
   }

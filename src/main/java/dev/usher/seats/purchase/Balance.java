@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * The money of one or more purchases in one currency, in minor units. It always adds up:
  *
  * <pre>
- * value − paid + paid back + written off + charged back − uncredited = to pay − owed
+ * value − paid − set off + paid back + written off + charged back − uncredited = to pay − owed
  * </pre>
  *
  * <p>A balance is the sum of the {@linkplain #shareOf shares} of a purchase's members. Each share
@@ -38,6 +38,8 @@ public final class Balance {
     /** The prices of tickets, gifts and donation, less their credits. */
     VALUE,
     PAID,
+    /** Another purchase has passed this amount on. Set-offs within a purchase add up to 0. */
+    SET_OFF,
     PAID_BACK,
     WRITTEN_OFF,
     /** The buyer's bank has taken this amount back. */
@@ -52,6 +54,8 @@ public final class Balance {
     OWED_TO_VOUCHER,
     OWED_AT_COUNTER,
     OWED_AFTER_FAILURE,
+    /** Staff can pay this much of what is owed. It is no part of the equation. */
+    PAYABLE,
     /** One member is handing this amount to another. It is no part of the equation. */
     HANDING_ON
   }
@@ -116,7 +120,12 @@ public final class Balance {
     var byPayer = Exchanges.methodOfPayer(member);
     long fromPayer = Purchase.hasPayer(member) ? BookingPayments.sum(member, byPayer::equals) : 0;
     share.add(Line.VALUE, Invoices.charged(member) - fromPayer);
-    share.add(Line.PAID, BookingPayments.taken(member) - fromPayer);
+    long setOff =
+        member.getCounter().getSetsOff()
+            ? BookingPayments.sum(member, Method.METHOD_SET_OFF::equals)
+            : 0;
+    share.add(Line.PAID, BookingPayments.taken(member) - fromPayer - setOff);
+    share.add(Line.SET_OFF, setOff);
     share.add(Line.PAID_BACK, BookingMoney.refunded(member));
     share.add(Line.WRITTEN_OFF, BookingMoney.writtenOff(member));
     share.addDebt(member);
@@ -125,6 +134,7 @@ public final class Balance {
         || BookingPayments.awaitsRefund(member)) {
       member.getRefundsList().forEach(refund -> share.addRefund(refund, byPayer));
       share.addWhatIsAtProvider(member);
+      share.add(Line.PAYABLE, CounterMoney.payableMinor(member));
     }
     return share;
   }
@@ -146,9 +156,10 @@ public final class Balance {
     long minor = refund.getAmountMinor();
     boolean isDue = refund.getState() == RefundRecord.State.STATE_DUE;
     boolean isMade = refund.getState() == RefundRecord.State.STATE_MADE;
-    if (refund.getMethod() == byPayer && (isDue || isMade)) {
-      // The buyer gets nothing by this refund. The payer's share falls once it has taken it over.
-      add(Line.VALUE, minor);
+    boolean isSetOff = refund.getMethod() == Method.METHOD_SET_OFF;
+    if ((isSetOff || refund.getMethod() == byPayer) && (isDue || isMade)) {
+      // The buyer gets nothing by this refund. The other member's share falls once it has arrived.
+      add(isSetOff ? Line.SET_OFF : Line.VALUE, isSetOff ? -minor : minor);
       add(isDue ? Line.HANDING_ON : Line.PAID_BACK, isDue ? minor : -minor);
     } else if (refund.getState() == RefundRecord.State.STATE_AT_COUNTER) {
       add(Line.OWED_AT_COUNTER, minor);
@@ -237,7 +248,21 @@ public final class Balance {
   }
 
   private long kept() {
-    return get(Line.PAID) - get(Line.PAID_BACK) - get(Line.WRITTEN_OFF) - get(Line.CHARGED_BACK);
+    return get(Line.PAID)
+        + get(Line.SET_OFF)
+        - get(Line.PAID_BACK)
+        - get(Line.WRITTEN_OFF)
+        - get(Line.CHARGED_BACK);
+  }
+
+  /** Returns what staff take to clear the balance, or if negative what they pay out. */
+  public long toSettle() {
+    return unpaid() - get(Line.PAYABLE);
+  }
+
+  /** Whether settling has anything to do. It may be only a set-off, or a free reservation. */
+  public boolean isOpen() {
+    return isReserved || unpaid() > 0 || get(Line.PAYABLE) > 0;
   }
 
   /** Whether either side owes money for something that was sold. */

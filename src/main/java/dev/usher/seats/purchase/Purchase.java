@@ -6,8 +6,10 @@ import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.core.HandBacks;
+import dev.usher.seats.core.SetOffs;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
+import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.RefundRecord;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,8 +23,9 @@ import java.util.function.Predicate;
  * <em>members</em>. They form a tree, in which each member's parent is its payer: the order or the
  * old booking that has paid for it. {@link PurchaseReader} reads purchases.
  *
- * <p>A refund travels up that tree in several log entries. Nothing can stop it, so the balance
- * counts it as having arrived, and is the same before and after each of those entries.
+ * <p>A refund travels up that tree in several log entries, and a set-off across it. Nothing can
+ * stop them, so the balance counts them as having arrived, and is the same before and after each of
+ * those entries.
  */
 public final class Purchase {
   private final Map<BookingRef, BookingRecord> stored;
@@ -35,10 +38,11 @@ public final class Purchase {
   /** Takes the members by their names, each after its payer. */
   Purchase(Map<BookingRef, BookingRecord> members) {
     stored = members;
-    expected =
+    var handedBack =
         members.values().stream().anyMatch(BookingPayments::awaitsRefund)
             ? afterHandBacks(members)
             : members;
+    expected = setsOff() ? afterSetOffs(handedBack) : handedBack;
     balance = Balance.sums(expected.values().stream().map(Balance::shareOf)).getFirst();
   }
 
@@ -85,6 +89,43 @@ public final class Purchase {
                       after, refund.getCreateTimeMillis(), Exchanges.handBack(from, refund)));
     }
     return after.build();
+  }
+
+  private static Map<BookingRef, BookingRecord> afterSetOffs(
+      Map<BookingRef, BookingRecord> members) {
+    var after = new LinkedHashMap<>(members);
+    deliverSetOffs(after);
+    for (var command : SetOffPlan.againstInvoices(after.values())) {
+      var from = Objects.requireNonNull(after.get(command.getBooking())).toBuilder();
+      command.getSetOffsList().forEach(setOff -> SetOffs.send(from, 0, setOff));
+      after.put(command.getBooking(), from.build());
+    }
+    deliverSetOffs(after);
+    return after;
+  }
+
+  private static void deliverSetOffs(Map<BookingRef, BookingRecord> members) {
+    var due =
+        members.values().stream()
+            .flatMap(from -> Exchanges.setOffs(from, RefundRecord.State.STATE_DUE).stream())
+            .toList();
+    for (var setOff : due) {
+      var payment = SetOffs.asPayment(setOff);
+      members.computeIfPresent(
+          setOff.getBooking(),
+          (any, to) ->
+              BookingPayments.of(to).contains(payment)
+                  ? to
+                  : SetOffs.receive(to, 0, List.of(payment), LedgerRecord.newBuilder()).build());
+    }
+  }
+
+  /**
+   * Whether what one member owes pays what another has open, without anybody asking. Programs that
+   * know no balances expect to pay each member out, so their purchases do not.
+   */
+  public boolean setsOff() {
+    return stored.values().stream().anyMatch(member -> member.getCounter().getSetsOff());
   }
 
   public Balance balance() {

@@ -1,9 +1,9 @@
 package dev.usher.grpc.report;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static dev.usher.grpc.testing.Hledger.RULES;
+import static dev.usher.grpc.testing.Hledger.rows;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.google.protobuf.Internal;
 import com.google.protobuf.Message;
@@ -22,6 +22,7 @@ import dev.usher.booking.PendingSettlementExecutor;
 import dev.usher.grpc.testing.ApiError;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.grpc.testing.Hledger;
 import dev.usher.grpc.testing.TestReversals;
 import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.text.MoneyDecimals;
@@ -33,14 +34,11 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.commons.csv.CSVFormat;
-import org.apache.commons.csv.CSVParser;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -59,7 +57,6 @@ class StatementTest {
   private static final String JANUARY = "days { first_day: '2091-01-01' last_day: '2091-01-31' }";
   private static final String SCHOOL = "$school customer { display_name: 'School' }";
   private static final Path GUIDE = Path.of("docs/guides/statement.md");
-  private static final Path RULES = Path.of("conf/postings.rules");
 
   @AutoClose private final EdgeFixture edge = new EdgeFixture();
   private ApiScene scene;
@@ -695,36 +692,9 @@ class StatementTest {
             BigDecimal::add);
       }
       expected.values().removeIf(amount -> amount.signum() == 0);
-      assertThat(balancesByHledger(files))
+      assertThat(Hledger.balances(files))
           .containsKeys("1010 EUR", "8300 EUR", "1771 EUR", "vouchers KWD")
           .isEqualTo(expected);
-    }
-  }
-
-  private static Map<String, BigDecimal> balancesByHledger(List<String> files) throws Exception {
-    var command = new ArrayList<>(List.of("hledger", "--rules-file=" + RULES));
-    command.addAll(files);
-    command.addAll(List.of("balance", "--flat", "--no-total", "--layout=bare", "-Ocsv"));
-    var builder = new ProcessBuilder(command).redirectErrorStream(true);
-    builder.environment().put("LC_ALL", "C.UTF-8");
-    Process hledger;
-    try {
-      hledger = builder.start();
-    } catch (IOException e) {
-      return abort("hledger is not installed");
-    }
-    var output = new String(hledger.getInputStream().readAllBytes(), UTF_8);
-    assertThat(hledger.waitFor()).as(output).isZero();
-    return rows(output).stream()
-        .collect(
-            Collectors.toMap(
-                row -> row.get("account") + " " + row.get("commodity"),
-                row -> new BigDecimal(row.get("balance"))));
-  }
-
-  private static List<Map<String, String>> rows(String csv) throws IOException {
-    try (var rows = CSVParser.parse(csv, CSVFormat.RFC4180.builder().setHeader().get())) {
-      return rows.stream().map(row -> row.toMap()).toList();
     }
   }
 }

@@ -30,6 +30,7 @@ import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.KindRecord;
 import dev.usher.seats.proto.MailJob;
 import dev.usher.seats.proto.MailOutcome;
+import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.PriceList;
@@ -42,6 +43,7 @@ import dev.usher.seats.proto.SeriesRecord;
 import dev.usher.seats.proto.TakeBackImport;
 import dev.usher.seats.proto.VenueDetails;
 import dev.usher.seats.proto.WebhookCursor;
+import dev.usher.seats.purchase.SetOffPlan;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -308,6 +310,28 @@ final class RandomCommands {
                   booking ->
                       booking.getState() == State.STATE_RESERVED || Invoices.open(booking) > 0)
               .map(booking -> TestCounter.pay(booking.getBookingId(), requestId(), shift()));
+      case SETTLE_BOOKING ->
+          choose
+              .booking(Invoices::has)
+              .map(
+                  booking ->
+                      command(
+                          c ->
+                              c.setSettleBooking(
+                                  SetOffPlan.receiving(List.of(booking), 500L * random.nextInt(9))
+                                      .setStaffUserId("clerk")
+                                      .setRequestId(requestId())
+                                      .addPayments(
+                                          MoneyMovement.newBuilder()
+                                              .setMethod(
+                                                  MoneyMovement.Method.METHOD_BANK_TRANSFER)))));
+      case ACCEPT_SET_OFF ->
+          choose
+              .booking(booking -> booking.getCounter().getSetsOff())
+              .flatMap(
+                  booking ->
+                      Exchanges.setOffs(booking, RefundRecord.State.STATE_DUE).stream().findFirst())
+              .map(setOff -> command(c -> c.setAcceptSetOff(setOff)));
       case RECORD_PAYOUT ->
           choose
               .booking(booking -> CounterMoney.payoutDue(booking) > 0)

@@ -1,0 +1,100 @@
+package dev.usher.seats.purchase;
+
+import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Invoices;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
+import dev.usher.seats.proto.SettleBooking;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Divides money among the members that have an open invoice, in the order of the members. */
+public final class SetOffPlan {
+  private final Map<BookingRef, Long> unpaid = new LinkedHashMap<>();
+
+  private SetOffPlan(Collection<BookingRecord> members) {
+    members.stream()
+        .filter(member -> Invoices.open(member) > 0)
+        .forEach(debtor -> unpaid.put(Exchanges.refOf(debtor), Invoices.open(debtor)));
+  }
+
+  /** Returns the commands by which what some members owe pays what others have open. */
+  public static List<SettleBooking> againstInvoices(Collection<BookingRecord> members) {
+    var plan = new SetOffPlan(members);
+    var commands = new ArrayList<SettleBooking>();
+    for (var member : members) {
+      var setOffs = plan.divide(CounterMoney.payableMinor(member));
+      if (!setOffs.isEmpty()) {
+        commands.add(commandFor(member).addAllSetOffs(setOffs).build());
+      }
+    }
+    return commands;
+  }
+
+  /** Returns the command by which the first debtor takes a payment for all members. */
+  public static SettleBooking.Builder receiving(List<BookingRecord> members, long minor) {
+    var taker =
+        members.stream()
+            .filter(member -> Invoices.open(member) > 0)
+            .findFirst()
+            .or(() -> members.stream().filter(Invoices::takesPayments).findFirst())
+            .orElse(members.getFirst());
+    var plan = new SetOffPlan(members);
+    plan.unpaid.remove(Exchanges.refOf(taker));
+    return commandFor(taker)
+        .setReceivedMinor(minor)
+        .addAllSetOffs(plan.divide(minor - Invoices.open(taker)));
+  }
+
+  /** Returns the members that owe something which staff can pay. The first one pays for all. */
+  public static List<BookingRecord> owing(List<BookingRecord> members) {
+    return members.stream()
+        .filter(member -> CounterMoney.payableMinor(member) > 0)
+        .sorted(Comparator.comparing(member -> !Invoices.takesPayments(member)))
+        .toList();
+  }
+
+  /** Returns the commands that bring all that is owed to one member, for one payout. */
+  public static List<SettleBooking> forPayout(List<BookingRecord> members) {
+    var owing = owing(members);
+    return owing.stream()
+        .skip(1)
+        .map(
+            member ->
+                commandFor(member)
+                    .addSetOffs(
+                        SettleBooking.SetOff.newBuilder()
+                            .setTo(Exchanges.refOf(owing.getFirst()))
+                            .setAmountMinor(CounterMoney.payableMinor(member))
+                            .setForPayout(true))
+                    .build())
+        .toList();
+  }
+
+  /** Begins a command that is refused once the member has changed. */
+  public static SettleBooking.Builder commandFor(BookingRecord member) {
+    return SettleBooking.newBuilder()
+        .setBooking(Exchanges.refOf(member))
+        .setRevision(member.getRevision());
+  }
+
+  private List<SettleBooking.SetOff> divide(long minor) {
+    var setOffs = new ArrayList<SettleBooking.SetOff>();
+    long left = minor;
+    for (var debt : unpaid.entrySet()) {
+      long share = Math.min(left, debt.getValue());
+      if (share > 0) {
+        setOffs.add(
+            SettleBooking.SetOff.newBuilder().setTo(debt.getKey()).setAmountMinor(share).build());
+        debt.setValue(debt.getValue() - share);
+        left -= share;
+      }
+    }
+    return setOffs;
+  }
+}

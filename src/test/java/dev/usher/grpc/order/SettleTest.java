@@ -1,0 +1,561 @@
+package dev.usher.grpc.order;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.counter.v1.ListOpenInvoicesResponse;
+import dev.usher.api.counter.v1.Shift;
+import dev.usher.api.order.v1.Order;
+import dev.usher.api.order.v1.SettleResponse;
+import dev.usher.api.report.v1.ExportReportResponse;
+import dev.usher.api.report.v1.Statement;
+import dev.usher.booking.PendingSettlementExecutor;
+import dev.usher.booking.recovery.SetOffRecovery;
+import dev.usher.grpc.testing.ApiScene;
+import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.grpc.testing.Hledger;
+import dev.usher.grpc.testing.Interruption;
+import dev.usher.grpc.testing.TestReversals;
+import dev.usher.replica.statemachine.LocalReplica;
+import dev.usher.seats.booking.Invoices;
+import dev.usher.text.MoneyDecimals;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * A change moves the balance, and Settle clears it. A balance is written as value, paid, paid back,
+ * to pay and owed, in euros.
+ */
+class SettleTest {
+  private static final String TRANSFER = "bank_transfer { reference: 'Sheet 7' }";
+  private static final String DAYS = "days { first_day: '2020-01-01' last_day: '2099-12-31' }";
+
+  @AutoClose private final StaffScene scene = new StaffScene();
+  private final EdgeFixture edge = scene.edge;
+  private final ApiScene things = scene.things;
+  private final List<LocalReplica<?>> groups = List.of(edge.first, edge.second);
+  private int count;
+
+  @BeforeEach
+  void openTheHouse() {
+    things.get("$bankAccount");
+    things.get("$shift");
+    things.get("$confirmed");
+  }
+
+  private static String eur(long units) {
+    return " { currency_code: 'EUR' units: " + units + " } ";
+  }
+
+  private String once(String request) {
+    return request + " request_id: 'r" + ++count + "'";
+  }
+
+  private String show(int price) {
+    var id = "show-" + ++count;
+    edge.publishNextMonth(id, 30);
+    things.call(
+        "ORGANIZER",
+        "UpdateEvent",
+        "event { name: 'events/" + id + "' prices { category: 'stalls' price" + eur(price) + "} }");
+    return "events/" + id;
+  }
+
+  private static String best(int seats) {
+    return " choice { best_available { count: " + seats + " } } ";
+  }
+
+  private String counter(String method, int seats, int price, String how) {
+    return things.field(
+        "clerk",
+        method + " name",
+        once("parent: '" + show(price) + "' customer { user: '$user' }" + best(seats) + how));
+  }
+
+  private String sell(int seats, int price, String how) {
+    return counter("SellTickets", seats, price, how);
+  }
+
+  private String reserve(int seats, int price) {
+    return counter("ReserveTickets", seats, price, "");
+  }
+
+  private String exchange(String booking, int seats, int price, String how) {
+    return things.field(
+        "clerk",
+        "ExchangeTickets new_booking.name",
+        once(tickets(booking, seats) + " new_event: '" + show(price) + "'" + best(seats) + how));
+  }
+
+  private Booking booking(String name) {
+    return scene.call(Booking.class, "clerk", "GetBooking", "name: '" + name + "'");
+  }
+
+  private String tickets(String booking, int seats) {
+    return booking(booking).getSeatsList().stream()
+        .limit(seats)
+        .collect(Collectors.joining("' seats: '", "name: '" + booking + "' seats: '", "'"));
+  }
+
+  private void giveBack(String booking, int seats) {
+    things.call("clerk", "ReturnTickets", once(tickets(booking, seats) + " reason: 'Ill'"));
+  }
+
+  private String request(String name, long seen, String how) {
+    return once("name: '" + name + "' expected_balance" + eur(seen) + how);
+  }
+
+  private SettleResponse settle(String name, long seen, String how) {
+    return scene.call(
+        SettleResponse.class,
+        how.contains("bank_transfer") ? "FINANCE" : "clerk",
+        "Settle",
+        request(name, seen, how));
+  }
+
+  private String balance(String name) {
+    var shown = booking(name).getBalance();
+    assertThat(shown.hasUncredited()).as("%s", shown).isFalse();
+    return Stream.of(
+            shown.getValue(),
+            shown.getPaid(),
+            shown.getPaidBack(),
+            shown.getToPay(),
+            shown.getOwed())
+        .map(each -> Long.toString(each.getUnits()))
+        .collect(Collectors.joining(" "));
+  }
+
+  /** Returns the statement's accounts of money and debts that are not 0. */
+  private List<String> accounts() {
+    return scene
+        .call(Statement.class, "FINANCE", "GetStatement", DAYS)
+        .getCurrencies(0)
+        .getAccountsList()
+        .stream()
+        .filter(
+            row ->
+                row.getClosing().getUnits() != 0
+                    && !row.getAccount().contains("sales")
+                    && !row.getAccount().contains(":"))
+        .map(row -> row.getAccount() + " " + row.getClosing().getUnits())
+        .toList();
+  }
+
+  private static <T> T join(CompletionStage<T> stage) {
+    return EdgeFixture.await(stage.toCompletableFuture());
+  }
+
+  private void recover() {
+    var settlements = new PendingSettlementExecutor(edge.backend);
+    for (var group : edge.seats.all()) {
+      join(group.readStale(view -> view.pendingSettlements(100)))
+          .forEach(each -> join(settlements.settle(each)));
+    }
+    var setOffs = new SetOffRecovery(edge.seats);
+    join(setOffs.find(Set.of())).forEach(each -> join(setOffs.complete(each)));
+  }
+
+  @Test
+  void aCallerPaysASurchargeLaterAndGetsOnePayout() {
+    var old = sell(2, 40, "$cash");
+    assertThat(balance(old)).isEqualTo("80 80 0 0 0");
+    var next = exchange(old, 2, 55, "pay_later: true");
+    assertThat(balance(next)).isEqualTo("110 80 0 30 0").isEqualTo(balance(old));
+    settle(old, 30, TRANSFER + " received" + eur(20));
+    assertThat(balance(next)).isEqualTo("110 100 0 10 0");
+    giveBack(next, 1);
+    assertThat(balance(next)).isEqualTo("55 100 0 0 45");
+    settle(next, -45, "$cash");
+    assertThat(balance(next)).isEqualTo("55 100 45 0 0");
+  }
+
+  @Test
+  void aSchoolChangesItsDateAndTransfersTooMuch() {
+    var old = sell(24, 10, "$school");
+    assertThat(balance(old)).isEqualTo("240 0 0 240 0");
+    giveBack(old, 3);
+    assertThat(balance(old)).isEqualTo("210 0 0 210 0");
+    var next = exchange(old, 21, 12, "pay_later: true");
+    assertThat(balance(next)).isEqualTo("252 0 0 252 0");
+    assertThat(
+            scene
+                .call(
+                    ListOpenInvoicesResponse.class,
+                    "FINANCE",
+                    "ListOpenInvoices",
+                    "parent: 'events/-'")
+                .getBookingsList())
+        .extracting(each -> each.getBooking().getName() + " " + each.getBuyerDisplayName())
+        .containsExactly(next + " School");
+    settle(next, 252, TRANSFER + " received" + eur(260));
+    assertThat(balance(next)).isEqualTo("252 260 0 0 8");
+  }
+
+  @Test
+  void lessArrivesForTwoReservationsAndOneShowIsCancelled() {
+    var first = reserve(2, 40);
+    var second = reserve(2, 30);
+    var request =
+        request(first, 140, TRANSFER + " other_names: '" + second + "' received" + eur(135));
+    assertThat(things.call("FINANCE", "Settle", request))
+        .isEqualTo(things.call("FINANCE", "Settle", request));
+    assertThat(balance(first)).isEqualTo("140 135 0 5 0");
+    assertThat(booking(second).getTicketsCount()).isEqualTo(2);
+    var cancel = "name: '" + second.replaceFirst("/bookings.*", "") + "' reason: 'Ill'";
+    things.call("ORGANIZER", "CancelEvent", once(cancel));
+    // Any entry takes a step of the cancellation.
+    things.call("ORGANIZER", "CancelEvent", once(cancel));
+    assertThat(balance(first)).isEqualTo("80 135 0 0 55");
+    recover();
+    assertThat(balance(first)).isEqualTo("80 135 0 0 55");
+  }
+
+  @Test
+  @Tag("slow")
+  void hledgerAgreesWithTheStatementOfTheExamples(@TempDir Path directory) throws Exception {
+    aCallerPaysASurchargeLaterAndGetsOnePayout();
+    aSchoolChangesItsDateAndTransfersTooMuch();
+    lessArrivesForTwoReservationsAndOneShowIsCancelled();
+    var policy = ApiScene.policyOf("ExportReport");
+    var csv = new StringBuilder();
+    edge.client.stream(
+            policy.name(),
+            things.request(policy, "format: FORMAT_EXCEL_CSV postings { " + DAYS + " }"),
+            ExportReportResponse.getDefaultInstance(),
+            things.headersOf("FINANCE"))
+        .forEachRemaining(part -> csv.append(part.getContent().toStringUtf8()));
+    var file = Files.writeString(directory.resolve("postings.csv"), csv);
+
+    assertThat(accounts()).containsExactly("cash 35", "transfers 415", "owed -63");
+    assertThat(Hledger.balances(List.of("--file=" + file)).entrySet())
+        .extracting(
+            each -> each.getKey().replaceFirst("[: ].*", " ") + each.getValue().intValueExact())
+        .containsExactlyInAnyOrder("cash 35", "transfers 415", "owed -63", "sales -387");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "0, 5, '', 10 0 0 10 0",
+    "0, 50, '$cash', 100 20 0 80 0",
+    "30, 20, '', 40 30 0 10 0",
+    "30, 15, '', 30 30 0 0 0",
+    "30, 10, '', 20 30 0 0 10",
+    "30, 40, '', 80 30 0 50 0",
+    "30, 50, '', 100 30 0 70 0",
+    "30, 50, waive: true reason: \"Ours\", 80 30 0 50 0"
+  })
+  void anExchangeLowersWhatIsUnpaidFirst(int paid, int price, String how, String after) {
+    var old = sell(2, 40, "$school");
+    if (paid > 0) {
+      settle(old, 80, "$cash received" + eur(paid));
+    }
+
+    assertThat(balance(exchange(old, 2, price, "pay_later: true " + how))).isEqualTo(after);
+  }
+
+  @Test
+  void withoutTheNewFieldAnExchangeIsRefusedAsBefore() {
+    var dearer = " new_event: '" + show(55) + "'" + best(1);
+
+    assertThat(
+            things.reason(
+                "clerk", "ExchangeTickets", once(tickets(sell(1, 40, "$cash"), 1) + dearer)))
+        .isEqualTo("EXCHANGE_UNPAID");
+    assertThat(
+            things.reason(
+                "clerk",
+                "ExchangeTickets",
+                once(tickets(sell(1, 40, "$school"), 1) + dearer + "$cash")))
+        .isEqualTo("INVOICE_OPEN");
+  }
+
+  @Test
+  void aReturnPaysWhatAnotherMemberHasOpen() {
+    var old = sell(2, 40, "$cash");
+    exchange(old, 1, 55, "pay_later: true");
+
+    giveBack(old, 1);
+
+    assertThat(balance(old)).isEqualTo("55 80 0 0 25");
+    recover();
+    assertThat(balance(old)).isEqualTo("55 80 0 0 25");
+    assertThat(accounts()).containsExactly("cash 80", "owed -25");
+  }
+
+  /** Returns a purchase of which one member owes 80, and another 30. */
+  private String owedTwice() {
+    var next = exchange(sell(2, 40, "$cash"), 2, 55, "$cash");
+    giveBack(next, 2);
+    return next;
+  }
+
+  /** Returns a purchase of which one member has 40 open, and another 55. */
+  private String invoicedTwice() {
+    return exchange(sell(2, 40, "$school"), 1, 55, "pay_later: true");
+  }
+
+  @Test
+  void aPayoutThatBreaksOffIsMadeWholeOrNotAtAll() {
+    Interruption.atEachStep(
+        at -> {
+          var name = owedTwice();
+          breakOff(at, name, request(name, -110, "$cash"), "0 110 0 0 110", "0 110 110 0 0");
+          assertThat(accounts()).isEmpty();
+        });
+  }
+
+  @Test
+  void aPaymentThatBreaksOffIsRecordedWholeOrNotAtAll() {
+    Interruption.atEachStep(
+        at -> {
+          var name = invoicedTwice();
+          breakOff(
+              at,
+              name,
+              request(name, 95, "$cash received" + eur(90)),
+              "95 0 0 95 0",
+              "95 90 0 5 0");
+        });
+  }
+
+  private void breakOff(Interruption at, String name, String request, String before, String after) {
+    at.breakOffAndRepeat(
+        groups,
+        () -> {
+          var seen = balance(name);
+          recover();
+          assertThat(balance(name)).isEqualTo(seen).isIn(before, after);
+          return things.reason("clerk", "Settle", request);
+        });
+    things.call("clerk", "Settle", request);
+    assertThat(balance(name)).isEqualTo(after);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-110, 0 110 110 0 0", "95, 95 95 0 0 0"})
+  void ofTwoClerksOnlyOneMovesTheMoney(int seen, String after) {
+    Interruption.atEachStep(
+        at -> {
+          var name = seen < 0 ? owedTwice() : invoicedTwice();
+          Supplier<String> clerk =
+              () -> things.reason("clerk", "Settle", request(name, seen, "$cash"));
+
+          var reasons = at.race(groups, clerk, clerk);
+
+          assertThat(reasons.procedure() + reasons.rival()).isEqualTo("PRICE_CHANGED");
+          assertThat(balance(name)).isEqualTo(after);
+        });
+  }
+
+  @Test
+  void aWrongEntryForSeveralMembersIsCorrectedOnce() {
+    var name = invoicedTwice();
+    var first = settle(name, 95, TRANSFER).getBalance().getPurchase();
+
+    things.call(
+        "FINANCE",
+        "CorrectMethod",
+        once("name: '" + first + "' not_paid: true reason: 'Wrong payer'"));
+
+    assertThat(balance(name)).isEqualTo("95 0 0 95 0");
+    assertThat(accounts()).containsExactly("invoices 95");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "$cash, cash -40",
+    "as_voucher: true, vouchers -40",
+    "bank_transfer {}, transfers -40"
+  })
+  void aFailedRefundIsPaidInAnyWay(String how, String account) {
+    var event = show(40);
+    var name =
+        things.field(
+            "owner",
+            "CreateBooking name",
+            once(
+                "parent: '%s' booking { seats: '%1$s/seats/A-1' } payment_method: '$card'"
+                    .formatted(event)));
+    giveBack(name, 1);
+    TestReversals.failLastRefund(edge, name, "declined");
+    assertThat(balance(name)).isEqualTo("0 40 0 0 40");
+
+    var voucher = settle(name, -40, how).getVoucher();
+
+    assertThat(balance(name)).isEqualTo("0 40 40 0 0");
+    assertThat(booking(name).getRefundFailed()).isFalse();
+    assertThat(voucher.getCode().isEmpty()).isEqualTo(!how.contains("voucher"));
+    assertThat(accounts()).containsExactly("provider 40", account);
+  }
+
+  @Test
+  void oneTransferPaysTwoInvoicesAndASecondOneIsOwed() {
+    var first = sell(1, 40, "$school");
+    var second = sell(1, 30, "$school");
+
+    settle(first, 70, TRANSFER + " other_names: '" + second + "'");
+    assertThat(accounts()).containsExactly("transfers 70");
+    settle(second, 0, TRANSFER + " received" + eur(30));
+
+    var preview =
+        scene.call(
+            SettleResponse.class, "clerk", "Settle", "name: '" + first + "' validate_only: true");
+    assertThat(preview.getOwedElsewhere().getUnits()).isEqualTo(30);
+    assertThat(preview.getOwingPurchasesList()).containsExactly(second);
+  }
+
+  @Test
+  void aStaleBalanceOrAnImpossibleAmountChangesNothing() {
+    var name = invoicedTwice();
+    var reserved = reserve(1, 5);
+    var stranger = things.get("$invoice");
+    var before = booking(name);
+
+    assertThat(things.reason("clerk", "Settle", request(name, 55, "$cash")))
+        .isEqualTo("PRICE_CHANGED");
+    assertThat(things.reason("clerk", "Settle", request(name, -95, "$cash")))
+        .isEqualTo("PRICE_CHANGED");
+    assertThat(things.reason("clerk", "Settle", request(name, 95, TRANSFER)))
+        .isEqualTo("ROLE_REQUIRED");
+    assertThat(things.reason("FINANCE", "Settle", request(name, 95, "$cash")))
+        .isEqualTo("ROLE_REQUIRED");
+    assertThat(
+            things.reason(
+                "clerk", "Settle", request(name, 100, "$cash other_names: '" + reserved + "'")))
+        .isEqualTo("FIELD_INVALID");
+    for (var how :
+        List.of(
+            "",
+            "as_voucher: true",
+            "$cash " + TRANSFER,
+            "$cash received" + eur(0),
+            "$cash received" + eur(-5),
+            "$cash received" + eur(1L << 50),
+            "$cash received { currency_code: 'USD' units: 5 }",
+            "$cash other_names: '" + stranger + "'",
+            "tender { method: METHOD_TERMINAL shift: '$shift' slip_number: '1' cash_part"
+                + eur(96)
+                + "}")) {
+      assertThat(things.reason("clerk", "Settle", request(name, 95, how)))
+          .as(how)
+          .isEqualTo("FIELD_INVALID");
+    }
+    assertThat(booking(name)).isEqualTo(before);
+  }
+
+  @Test
+  void theLastOfTooManyPaymentsMustPayTheRest() {
+    var name = sell(1, 40, "$school");
+    for (int i = 0; i < Invoices.MAX_PAYMENTS; i++) {
+      settle(name, 40 - i, "$cash received" + eur(1));
+    }
+
+    assertThat(things.reason("clerk", "Settle", request(name, 20, "$cash received" + eur(19))))
+        .isEqualTo("BANK_TRANSFER_REFUSED");
+    settle(name, 20, "$cash");
+    assertThat(balance(name)).isEqualTo("40 40 0 0 0");
+  }
+
+  @Test
+  void aClosedShiftTakesAForgottenPaymentOnlyWithAReason() {
+    var name = sell(1, 40, "$school");
+    var closed =
+        scene.call(Shift.class, "clerk", "CloseShift", "name: '$shift' counted_cash" + eur(50));
+
+    assertThat(things.reason("clerk", "Settle", request(name, 40, "$cash")))
+        .isEqualTo("SHIFT_CLOSED");
+    settle(name, 40, "$cash late_reason: 'Paid after all'");
+
+    assertThat(accounts()).containsExactly("cash 40");
+    assertThat(scene.call(Shift.class, "clerk", "GetShift", "name: '$shift'").getExpectedCash())
+        .isEqualTo(closed.getExpectedCash());
+  }
+
+  @Test
+  void aSubscriberAddsSeatsTwiceAndPaysOnce() {
+    var first = show(40);
+    things.call(
+        "ORGANIZER",
+        "SaveSeries",
+        "series { name: 'series/two' display_name: 'Two' events: '%s' events: '%s' same_seat: true published: true prices { category: 'stalls' price %s } }"
+            .formatted(first, show(40), eur(60)));
+    var seats = new StringBuilder("seats: '" + first + "/seats/A-1'");
+    var holds =
+        scene
+            .call(
+                Order.class,
+                "clerk",
+                "HoldSeries",
+                "name: 'series/two' at_counter: true choices { " + seats + " }")
+            .getPartsList()
+            .stream()
+            .map(part -> "holds: '" + part.getHold() + "'")
+            .collect(Collectors.joining(" "));
+    var name =
+        things.field(
+            "clerk",
+            "SellOrder parts.booking",
+            once("items { " + holds + " } customer { user: '$user' } $school"));
+
+    for (int seat = 2; seat <= 3; seat++) {
+      seats.append(" seats: '%s/seats/A-%d'".formatted(first, seat));
+      things.call(
+          "clerk",
+          "ChangeSubscription",
+          once("name: '" + name + "' pay_later: true choice { " + seats + " }"));
+    }
+    assertThat(balance(name)).isEqualTo("180 0 0 180 0");
+    settle(name, 180, TRANSFER);
+    assertThat(accounts()).containsExactly("transfers 180");
+
+    things.call("clerk", "DeclineSubscription", once("name: '" + name + "'"));
+    settle(name, -180, TRANSFER);
+    assertThat(balance(name)).isEqualTo("0 180 180 0 0");
+    assertThat(accounts()).isEmpty();
+  }
+
+  @Test
+  void aDearerKindIsPaidLater() {
+    var name = things.get("$childSale");
+    var paid = booking(name).getBalance().getPaid();
+
+    var after =
+        scene
+            .call(
+                Booking.class,
+                "clerk",
+                "CorrectKind",
+                once(tickets(name, 1) + " kind_id: 'full' reason: 'Adult' pay_later: true"))
+            .getBalance();
+
+    assertThat(after.getPaid()).isEqualTo(paid);
+    assertThat(MoneyDecimals.of(after.getToSettle()).add(MoneyDecimals.of(paid)))
+        .isEqualByComparingTo("12.50");
+  }
+
+  @Test
+  void aWriteOffCanLeaveAPayout() {
+    var name = owedTwice();
+
+    things.reason(
+        "FINANCE",
+        "WriteOffSettlement",
+        "booking: '" + name + "' reason: 'Dispute' keep_payouts: true");
+
+    assertThat(balance(name)).isEqualTo("0 110 0 0 110");
+  }
+}
