@@ -40,6 +40,7 @@ import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.RecordPayout;
 import dev.usher.seats.proto.SettleBooking;
 import dev.usher.seats.purchase.Balance;
+import dev.usher.seats.purchase.OlderSettling;
 import dev.usher.seats.purchase.Purchase;
 import dev.usher.seats.purchase.PurchaseReader;
 import dev.usher.seats.purchase.SetOffPlan;
@@ -96,7 +97,7 @@ final class SettleCall {
         || members().stream().anyMatch(member -> Orders.isPartOf(member, orderId))) {
       return payReservations();
     }
-    ApiErrors.requireSupported(ClusterFeature.SETTLING.isOn(call.seats().all()));
+
     var settled = settle();
     try {
       return outcome(settled);
@@ -296,10 +297,7 @@ final class SettleCall {
     var steps = new SettleSteps(OrderReads.saga(call).log());
     boolean wasStale = false;
     for (int round = 0; round < MAX_ROUNDS; round++, read()) {
-      var done =
-          members().stream()
-              .filter(member -> member.getCounter().getSettleIdsList().contains(requestId))
-              .findFirst();
+      var done = members().stream().filter(this::hasThisRequest).findFirst();
       if (done.isPresent()) {
         return done;
       }
@@ -315,6 +313,11 @@ final class SettleCall {
         continue;
       }
       requirePossible(money);
+      if (!ClusterFeature.SETTLING.isOn(call.seats().all())) {
+        var older = OlderSettling.commandFor(members(), money);
+        ApiErrors.requireSupported(older.isPresent());
+        return Optional.of(call.propose("", older.orElseThrow()).getBooking());
+      }
       if (await(steps.next(members(), isPayout()))) {
         continue;
       }
@@ -331,6 +334,11 @@ final class SettleCall {
       }
     }
     throw ApiErrors.outcomeUnknown();
+  }
+
+  private boolean hasThisRequest(BookingRecord member) {
+    return member.getCounter().getSettleIdsList().contains(requestId)
+        || OlderSettling.hasRequest(member, requestId);
   }
 
   private ApiErrors.CallException balanceChanged() {

@@ -16,6 +16,7 @@ import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.Hledger;
 import dev.usher.grpc.testing.Interruption;
 import dev.usher.grpc.testing.TestReversals;
+import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.statemachine.LocalReplica;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.text.MoneyDecimals;
@@ -557,5 +558,28 @@ class SettleTest {
         "booking: '" + name + "' reason: 'Dispute' keep_payouts: true");
 
     assertThat(balance(name)).isEqualTo("0 110 0 0 110");
+  }
+
+  @Test
+  void duringAnUpgradeASingleBookingIsStillSettled() {
+    try (var older = new StaffScene(ClusterVersion.V8)) {
+      older.things.call(
+          "ORGANIZER",
+          "UpdateEvent",
+          "event { name: '$event' prices { category: 'stalls' price" + eur(40) + "} }");
+      var part = request("$invoice", 40, TRANSFER + " received" + eur(10));
+      older.things.call("FINANCE", "Settle", part);
+      older.things.call("FINANCE", "Settle", part);
+      assertThat(
+              older.refusal("clerk", "Settle", request("$invoice", 30, "$cash received" + eur(10))))
+          .isEqualTo("NOT_READY");
+      older.things.call("clerk", "Settle", request("$invoice", 30, "$cash"));
+      older.things.call("clerk", "ReturnTickets", once("name: '$invoice' reason: 'Ill'"));
+
+      var last =
+          older.call(SettleResponse.class, "clerk", "Settle", request("$invoice", -40, "$cash"));
+
+      assertThat(last.getBalance().getPaidBack().getUnits()).isEqualTo(40);
+    }
   }
 }
