@@ -3,6 +3,7 @@ package dev.usher.grpc.order;
 import static dev.usher.environment.Waiting.await;
 
 import com.google.protobuf.Message;
+import com.google.type.Money;
 import dev.usher.api.counter.v1.Tender;
 import dev.usher.api.order.v1.Order;
 import dev.usher.api.order.v1.OrderItems;
@@ -85,7 +86,7 @@ final class SettleCall {
     if (open.isPresent()) {
       return in.getValidateOnly()
           ? preview(Balance.shareOf(open.get()), open.get().record())
-          : payOrder();
+          : payOrder(open.get().isOpen() ? in.getExpectedBalance() : moneyOf(open.get().record()));
     }
     read();
     requireOneCustomer();
@@ -95,7 +96,12 @@ final class SettleCall {
     var orderId = ResourceIds.orderId(call.userId(), in.getRequestId());
     if (members().stream().allMatch(Reservations::isOpen)
         || members().stream().anyMatch(member -> Orders.isPartOf(member, orderId))) {
-      return payReservations();
+      return payReservations(
+          members().stream()
+              .filter(member -> Exchanges.refOf(member).equals(Orders.ref(orderId)))
+              .findFirst()
+              .map(SettleCall::moneyOf)
+              .orElse(in.getExpectedBalance()));
     }
 
     var settled = settle();
@@ -129,7 +135,7 @@ final class SettleCall {
               != 1
           && (in.hasReceived() || expectedMinor() != 0)) {
         fields.add("tender", "give one of tender, bank_transfer and as_voucher");
-      } else if (in.getAsVoucher() && !isPayout()) {
+      } else if (in.getAsVoucher() && (in.hasReceived() || expectedMinor() > 0)) {
         fields.add("as_voucher", "is only for money that is owed");
       }
     }
@@ -247,25 +253,26 @@ final class SettleCall {
                 .setPurchase(purchases.size() == 1 ? purchases.getFirst().name() : ""));
   }
 
-  private SettleResponse payOrder() {
+  /**
+   * Returns what the call that has paid this order expected. Its repetition may have read the
+   * balance anew.
+   */
+  private static Money moneyOf(BookingRecord order) {
+    return MoneyCodec.toProto(Orders.moneyMinor(order.getOrder()), order.getCurrency());
+  }
+
+  private SettleResponse payOrder(Money expected) {
     var request =
-        withMoney(
-                PayOrderRequest.newBuilder()
-                    .setName(in.getName())
-                    .setExpectedMoney(in.getExpectedBalance()))
+        withMoney(PayOrderRequest.newBuilder().setName(in.getName()).setExpectedMoney(expected))
             .build();
     return sold(orders.pay(request, call.withRequest(request)));
   }
 
-  private SettleResponse payReservations() {
+  private SettleResponse payReservations(Money expected) {
     var items =
         OrderItems.newBuilder().addAllReservations(named.stream().map(Exchanges::name).toList());
     var request =
-        withMoney(
-                SellOrderRequest.newBuilder()
-                    .setItems(items)
-                    .setExpectedMoney(in.getExpectedBalance()))
-            .build();
+        withMoney(SellOrderRequest.newBuilder().setItems(items).setExpectedMoney(expected)).build();
     return sold(orders.sell(request, call.withRequest(request)));
   }
 
@@ -359,6 +366,10 @@ final class SettleCall {
   private void requirePossible(SettleBooking money) {
     if (members().stream().anyMatch(Reservations::isOpen)) {
       call.fields().add("other_names", "must be all reservations, or none");
+    }
+    // A repetition may expect the balance of 0 that its first call has left. A new call may not.
+    if (in.getAsVoucher() && !isPayout()) {
+      call.fields().add("as_voucher", "is only for money that is owed");
     }
     if (money.getPayout().getCashPartMinor() > Math.abs(expectedMinor())) {
       call.fields().add("tender.cash_part", "must not be more than the payout");
