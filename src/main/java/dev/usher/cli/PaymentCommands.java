@@ -363,6 +363,9 @@ final class PaymentCommands {
         description = "Only this refund, as numbered by usher settlement list.")
     int refund;
 
+    @Option(names = "--keep-payouts", description = "Leave owed what waits at the counter.")
+    boolean keepPayouts;
+
     @Override
     protected int run(UsherClient client) {
       var name = booking.orOrder();
@@ -373,6 +376,7 @@ final class PaymentCommands {
                   .setBooking(name)
                   .setReason(reason)
                   .setRefundNumber(refund)
+                  .setKeepPayouts(keepPayouts)
                   .build());
       return print(response, () -> "Written off: " + name);
     }

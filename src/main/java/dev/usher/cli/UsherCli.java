@@ -18,6 +18,7 @@ import dev.usher.cli.counter.ExchangeTicketsCommand;
 import dev.usher.cli.counter.InvoiceCommands;
 import dev.usher.cli.counter.OrderCommands;
 import dev.usher.cli.counter.SeriesCommands;
+import dev.usher.cli.counter.SettleCommand;
 import dev.usher.cli.counter.ShiftCommands;
 import dev.usher.cli.counter.VoucherCommands;
 import dev.usher.cli.event.CatalogCommands;
@@ -265,6 +266,7 @@ public final class UsherCli {
             CatalogCommands.unblock(),
             CatalogCommands.codeGroup(),
             CounterCommands.group(),
+            new SettleCommand(),
             InvoiceCommands.group(),
             OrderCommands.group(),
             VoucherCommands.group(),

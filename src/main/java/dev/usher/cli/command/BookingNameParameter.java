@@ -17,7 +17,11 @@ public final class BookingNameParameter {
 
   /** Also takes {@code orders/ID}. */
   public String orOrder() {
-    return name.matches("orders/[^/]+") ? name : validated();
+    return orOrder(name);
+  }
+
+  public static String orOrder(String name) {
+    return name.matches("orders/[^/]+") ? name : validated(name);
   }
 
   public static String validated(String name) {

@@ -12,6 +12,7 @@ import dev.usher.cli.command.BookingNameParameter;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.command.SeatLookup;
 import dev.usher.cli.term.Amounts;
+import dev.usher.cli.term.BalanceText;
 import java.util.List;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
@@ -87,8 +88,8 @@ final class CorrectionCommands {
       header = "Correct the kind of tickets sold at the counter.",
       description = {
         "",
-        "If the tickets then cost more, give --cash or --terminal. If they cost less, the"
-            + " difference is owed at the counter."
+        "If the tickets then cost more, give --cash, --terminal or --later. If they cost less,"
+            + " the difference is owed at the counter."
       },
       footer = {
         "",
@@ -122,6 +123,9 @@ final class CorrectionCommands {
     @Option(names = "--dry-run", description = "Only show the new total.")
     boolean dryRun;
 
+    @Option(names = "--later", description = "Leave a higher price to pay within 14 days.")
+    boolean later;
+
     @Mixin final RequestIdOption requestId = new RequestIdOption();
 
     @Override
@@ -133,6 +137,7 @@ final class CorrectionCommands {
               .setName(name)
               .addAllSeats(new SeatLookup(client, name).seats(seats))
               .setKindId(kind)
+              .setPayLater(later)
               .setReason(reason)
               .setValidateOnly(dryRun)
               .setRequestId(requestId.id());
@@ -141,9 +146,10 @@ final class CorrectionCommands {
       }
       var after =
           requestId.call(cli, client, CounterServiceGrpc.getCorrectKindMethod(), request.build());
+      var sums = BalanceText.sumsOf(after);
       var owed =
-          after.getCounter().hasPayoutDue()
-              ? "\nOwed at the counter: " + Amounts.text(after.getCounter().getPayoutDue())
+          sums.hasOwedAtCounter()
+              ? "\nOwed at the counter: " + Amounts.text(sums.getOwedAtCounter())
               : "";
       return print(
           after,
@@ -153,7 +159,7 @@ final class CorrectionCommands {
                       dryRun ? "would be" : "is",
                       Amounts.text(after.getTotal()),
                       Amounts.text(before),
-                      owed));
+                      sums.hasToPay() ? "\n" + BalanceText.next(sums) : owed));
     }
   }
 }

@@ -27,8 +27,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "",
       "The old tickets pay for the new ones, and stop working. A surplus goes back the way the old"
-          + " tickets were paid. For a shortfall, give --cash, --terminal or --waive. Requires the"
-          + " role box-office."
+          + " tickets were paid. For a shortfall, give --cash, --terminal, --later or --waive."
+          + " Requires the role box-office."
     },
     footer = {
       "",
@@ -66,6 +66,12 @@ public final class ExchangeTicketsCommand extends ApiCommand {
   boolean keepTerms;
 
   @Option(
+      names = "--later",
+      description = "Leave a shortfall to pay within 14 days. The old tickets may be unpaid.",
+      order = 24)
+  boolean later;
+
+  @Option(
       names = "--waive",
       description = "Waive a shortfall by lowering the new prices. Needs --reason.",
       order = 24)
@@ -95,6 +101,7 @@ public final class ExchangeTicketsCommand extends ApiCommand {
             .setNewEvent(newEvent)
             .setChoice(newSeats.choice(lookup))
             .setWaive(waive)
+            .setPayLater(later)
             .setKeepTerms(keepTerms)
             .setReason(reason)
             .setValidateOnly(dryRun)
@@ -116,7 +123,8 @@ public final class ExchangeTicketsCommand extends ApiCommand {
     lines.add("Old tickets: " + Amounts.text(sums.getOldValue()));
     lines.add("New tickets: " + Amounts.text(sums.getNewTotal()));
     add(lines, "Waived", sums.getWaived());
-    add(lines, dryRun ? "To pay" : "Paid", sums.getPayment());
+    add(lines, dryRun || !tender.method.isGiven() ? "To pay" : "Paid", sums.getPayment());
+    add(lines, "Taken off the invoice", sums.getOffInvoice());
     add(lines, "Refund", sums.getRefund());
     add(lines, "Of that, owed at the counter", sums.getPayout());
     if (!dryRun) {

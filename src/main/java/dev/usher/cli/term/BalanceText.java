@@ -22,6 +22,7 @@ public final class BalanceText {
         Stream.of(
                 Map.entry("value", balance.getValue()),
                 Map.entry("paid", balance.getPaid()),
+                Map.entry("set off", balance.getSetOff()),
                 Map.entry("paid back", balance.getPaidBack()),
                 Map.entry("written off", balance.getWrittenOff()),
                 Map.entry("charged back", balance.getChargedBack()),
