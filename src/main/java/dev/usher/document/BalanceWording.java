@@ -12,7 +12,6 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -64,14 +63,9 @@ public record BalanceWording(
     return Instant.ofEpochMilli(balance.payByMs().orElseThrow()).atZone(zone);
   }
 
-  /**
-   * Adds further purchases of the same reader. The unpaid ones come first, to give the reference.
-   */
+  /** Adds further purchases of the same reader. */
   public BalanceWording plus(BalanceWording other) {
-    var all =
-        Stream.concat(purchases.stream(), other.purchases.stream())
-            .sorted(Comparator.comparing(each -> each.debtors().isEmpty()))
-            .toList();
+    var all = Stream.concat(purchases.stream(), other.purchases.stream()).toList();
     return new BalanceWording(words, zone, bankAccount, all, maySee.or(other.maySee));
   }
 
@@ -83,8 +77,11 @@ public record BalanceWording(
     return purchases.stream().flatMap(purchase -> purchase.members().stream());
   }
 
+  /** Whether the reader may see the sums, and no exchange is just moving them. */
   public boolean showsSums() {
-    return !purchases.isEmpty() && purchases.stream().allMatch(each -> each.isVisible(maySee));
+    return !purchases.isEmpty()
+        && purchases.stream()
+            .allMatch(each -> each.isVisible(maySee) && each.exchangingSinceMs().isEmpty());
   }
 
   /** Whether something is left to pay for tickets that are issued. */
@@ -102,17 +99,24 @@ public record BalanceWording(
     return hasPaid(minor) && balance().get(Line.VALUE) == minor && sums().size() <= 2;
   }
 
+  /** Returns the beginning of the first purchase that is unpaid, or else of the first purchase. */
+  private BookingRecord referred() {
+    return purchases.stream()
+        .filter(each -> !each.debtors().isEmpty())
+        .findFirst()
+        .orElse(purchases.getFirst())
+        .first();
+  }
+
   /** Whether the reference is the number of a receipt, as for a booking that stands alone. */
   boolean refersToReceipt() {
-    var first = purchases.getFirst().first();
+    var first = referred();
     return !Purchase.isLinked(first) && first.getReceiptsCount() > 0 && !first.hasOrder();
   }
 
-  /**
-   * Returns the one reference for a transfer. The office's search finds the first purchase by it.
-   */
+  /** Returns the one reference for a transfer. The office's search finds it. */
   public String reference() {
-    var first = purchases.getFirst().first();
+    var first = referred();
     return refersToReceipt()
         ? ReceiptNumbers.format(first.getReceipts(0).getNumber())
         : BookingNumber.of(first.getEventId(), first.getBookingId());
@@ -135,10 +139,16 @@ public record BalanceWording(
   /** Returns the {@link #request}, followed by what the buyer has paid too much. */
   public String requestOrSurplus() {
     var request = request();
-    long surplus = request.isEmpty() || isUnpaid() ? 0 : balance().get(Line.OWED_AT_COUNTER);
-    return surplus == 0
-        ? request
-        : request + " " + words.say("refund.counter", words.money(surplus, balance().currency()));
+    if (request.isEmpty() || isUnpaid()) {
+      return request;
+    }
+    return BookingPapers.join(" ", request, payout());
+  }
+
+  /** Says what waits for the buyer at the counter. */
+  public String payout() {
+    long minor = showsSums() ? balance().get(Line.OWED_AT_COUNTER) : 0;
+    return minor == 0 ? "" : words.say("refund.counter", words.money(minor, balance().currency()));
   }
 
   /** Returns the value, and the other amounts of the balance that are not 0. */
@@ -150,6 +160,7 @@ public record BalanceWording(
     return Stream.of(
             Map.entry("balance.value", balance.get(Line.VALUE)),
             Map.entry("paid", balance.get(Line.PAID)),
+            Map.entry("balance.set-off", balance.get(Line.SET_OFF)),
             Map.entry("balance.paid-back", balance.get(Line.PAID_BACK)),
             Map.entry("balance.written-off", balance.get(Line.WRITTEN_OFF)),
             Map.entry("balance.charged-back", balance.get(Line.CHARGED_BACK)),

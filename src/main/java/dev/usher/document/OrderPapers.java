@@ -226,6 +226,9 @@ public record OrderPapers(
     sums.add(sum("total", Orders.totalMinor(terms)));
     for (var payment :
         order.isOpen() ? terms.getPrepaidList() : BookingPayments.of(order.record())) {
+      if (payment.getMethod() == MoneyMovement.Method.METHOD_SET_OFF) {
+        continue;
+      }
       sums.add(
           new Sum(
               paidWith(words, payment, BookingPayments.way(order.record())),

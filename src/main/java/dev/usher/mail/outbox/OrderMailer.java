@@ -21,17 +21,21 @@ import dev.usher.mail.letter.Letter;
 import dev.usher.mail.outbox.JobMailer.Addressee;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.booking.RefundTrail.Destination;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.outbox.MailRules;
+import dev.usher.seats.proto.AcceptSetOff;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MailJob;
 import dev.usher.seats.proto.OrderPart;
+import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.purchase.Purchase;
 import dev.usher.seats.purchase.PurchaseReader;
 import dev.usher.ticket.BookingName;
@@ -44,10 +48,11 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
- * Reads for the mails of orders, and for those about a booking's credit or failed refund. Its calls
- * block, and throw if a group cannot be reached.
+ * Reads for the mails of orders, and for those about a booking's payment, credit or failed refund.
+ * Its calls block, and throw if a group cannot be reached.
  */
 record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
   /**
@@ -66,17 +71,20 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
         || job.getForOrder()
         || job.getKind() == MailJob.Kind.KIND_CREDIT
         || job.getKind() == MailJob.Kind.KIND_OWED
+        || job.getKind() == MailJob.Kind.KIND_PAYMENT
         || job.getKind() == MailJob.Kind.KIND_SUBSCRIPTION;
   }
 
   /**
-   * Whether to wait until an order has taken over a refund, or has locked its holds. A mail that
-   * waits no longer says less.
+   * Whether to wait until an order has taken over a refund or has locked its holds, an exchange has
+   * ended, or a payment has reached all its purchases. A mail that waits no longer may say less.
    */
   boolean isEarly(long nowMs) {
     var sinceMs =
         switch (job.getKind()) {
           case KIND_REFUND, KIND_CANCELLED -> refundUnderWaySinceMs();
+          case KIND_TICKETS -> exchangeUnderWaySinceMs();
+          case KIND_PAYMENT -> setOffUnderWaySinceMs();
           case KIND_SUBSCRIPTION -> new SubscriptionMailer(this).refundUnderWaySinceMs();
           case KIND_RESERVATION ->
               Orders.isOrder(job.getEventId()) ? lockUnderWaySinceMs() : OptionalLong.empty();
@@ -87,10 +95,28 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
   }
 
   private OptionalLong refundUnderWaySinceMs() {
-    return readOwn(view -> view.booking(job.getEventId(), job.getBookingId()))
+    return booking()
         .filter(booking -> booking.getRefundsCount() > 0)
         .map(booking -> purchaseOf(booking).refundsOf(booking).underWaySinceMs())
         .orElse(OptionalLong.empty());
+  }
+
+  private OptionalLong exchangeUnderWaySinceMs() {
+    return booking()
+        .filter(booking -> booking.getCounter().hasOrigin() && Invoices.has(booking))
+        .map(booking -> purchaseOf(booking).exchangingSinceMs())
+        .orElse(OptionalLong.empty());
+  }
+
+  private OptionalLong setOffUnderWaySinceMs() {
+    return booking().stream()
+        .flatMap(booking -> booking.getRefundsList().stream())
+        .filter(
+            refund ->
+                !refund.getSetOffTo().isEmpty()
+                    && refund.getState() == RefundRecord.State.STATE_DUE)
+        .mapToLong(RefundRecord::getCreateTimeMillis)
+        .max();
   }
 
   private OptionalLong lockUnderWaySinceMs() {
@@ -121,7 +147,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     }
     if (job.getKind() != MailJob.Kind.KIND_TICKETS
         && job.getKind() != MailJob.Kind.KIND_RESERVATION) {
-      return aboutRefund(to);
+      return aboutMoney(to);
     }
     var order =
         order()
@@ -243,8 +269,8 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
                                 refunds(purchaseOf(stored.booking()), stored.booking(), to))));
   }
 
-  private Supplier<Optional<Letter>> aboutRefund(Addressee to) {
-    var booking = readOwn(view -> view.booking(job.getEventId(), job.getBookingId())).orElse(null);
+  private Supplier<Optional<Letter>> aboutMoney(Addressee to) {
+    var booking = booking().orElse(null);
     if (booking == null) {
       return Optional::empty;
     }
@@ -252,12 +278,20 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     var words = house.wordsFor(to.language());
     var zone = settings().zone(mailer.papers().clusterZone());
     var purchase = purchaseOf(booking);
+    boolean isPayment = job.getKind() == MailJob.Kind.KIND_PAYMENT;
     var letters =
         new RefundLetters(
             house,
             words,
             refunds(purchase, booking, to),
-            balance(words, zone, List.of(purchase), to));
+            balance(words, zone, isPayment ? paidWith(purchase, booking) : List.of(purchase), to));
+    if (isPayment) {
+      var received =
+          recordsOfJob().stream()
+              .filter(each -> each.getType() == LedgerRecord.Type.TYPE_INVOICE_PAYMENT)
+              .findFirst();
+      return () -> received.map(letters::payment);
+    }
     if (job.getKind() == MailJob.Kind.KIND_OWED) {
       return letters::owed;
     }
@@ -274,6 +308,19 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
             .flatMap(share -> voucher(share.refund().getVoucherId(), house, to));
     requireSameAddress(to);
     return () -> credit.map(voucher -> letters.credit(voucher, mailer.printer()));
+  }
+
+  /** Returns a purchase, and the others to which this member has passed money on. */
+  private List<Purchase> paidWith(Purchase own, BookingRecord member) {
+    var others =
+        Exchanges.setOffs(member, RefundRecord.State.STATE_MADE).stream()
+            .map(AcceptSetOff::getBooking)
+            .filter(ref -> own.member(ref).isEmpty())
+            .toList();
+    var found = mailer.await(PurchaseReader.readNamed(others, seats, TIMEOUT));
+    return Stream.concat(Stream.of(own), others.stream().flatMap(ref -> found.find(ref).stream()))
+        .distinct()
+        .toList();
   }
 
   /** Reads nothing for a booking that stands alone. */
@@ -304,7 +351,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
   }
 
   private RefundParagraphs refunds(Purchase purchase, BookingRecord member, Addressee to) {
-    return new RefundParagraphs(purchase.refundsOf(member), links(to));
+    return new RefundParagraphs(purchase.expectedRefundsOf(member), links(to));
   }
 
   BalanceWording balance(Wording words, ZoneId zone, List<Purchase> purchases, Addressee to) {
@@ -365,6 +412,10 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     return readOwn(view -> view.ledger().ofBooking(job.getEventId(), job.getBookingId())).stream()
         .filter(record -> record.getRevision() == job.getRevision())
         .toList();
+  }
+
+  private Optional<BookingRecord> booking() {
+    return readOwn(view -> view.booking(job.getEventId(), job.getBookingId()));
   }
 
   private Optional<StoredOrder> order() {

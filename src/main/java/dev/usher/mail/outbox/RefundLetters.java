@@ -1,6 +1,7 @@
 package dev.usher.mail.outbox;
 
 import dev.usher.document.BalanceWording;
+import dev.usher.document.BookingPapers;
 import dev.usher.document.Letterhead;
 import dev.usher.document.VoucherPaper;
 import dev.usher.document.Wording;
@@ -55,6 +56,16 @@ record RefundLetters(
       refunds.addTo(letter, words, record);
     }
     return end(letter.paragraph(balance.request()).paragraph(balance.summary()));
+  }
+
+  /** Confirms the money of a record, with the balance of today. */
+  Letter payment(LedgerRecord received) {
+    return end(
+        begin("payment", CounterMoney.sum(received.getMoneyList()))
+            .paragraph(
+                BookingPapers.join(
+                    " ", balance.request(), balance.isUnpaid() ? "" : balance.payout()))
+            .paragraph(balance.summary()));
   }
 
   private String kindOf(LedgerRecord record) {

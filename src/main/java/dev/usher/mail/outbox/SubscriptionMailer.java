@@ -121,7 +121,7 @@ record SubscriptionMailer(OrderMailer orders) {
   private List<Share> refunded(List<BookingPapers> old, PurchaseReader purchases) {
     var sums = new LinkedHashMap<List<?>, Share>();
     for (var date : old) {
-      var trail = purchases.of(date.booking()).refundsOf(date.booking());
+      var trail = purchases.of(date.booking()).expectedRefundsOf(date.booking());
       date.stored().records().stream()
           .filter(record -> record.getRebooked() && record.hasRefund())
           .flatMap(record -> trail.of(record).stream())

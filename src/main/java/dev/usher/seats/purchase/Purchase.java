@@ -9,6 +9,7 @@ import dev.usher.seats.core.HandBacks;
 import dev.usher.seats.core.SetOffs;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
+import dev.usher.seats.proto.ExchangeRecord;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.RefundRecord;
 import java.util.LinkedHashMap;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 
 /**
@@ -149,6 +151,20 @@ public final class Purchase {
 
   public Optional<BookingRecord> member(BookingRef ref) {
     return Optional.ofNullable(stored.get(ref));
+  }
+
+  /**
+   * Returns since when, in log time, an exchange has invoiced its new tickets and has yet to take
+   * the old ones back. Until it has, the balance may count an unpaid amount twice.
+   */
+  public OptionalLong exchangingSinceMs() {
+    return stored.values().stream()
+        .flatMap(member -> member.getExchangesList().stream())
+        .filter(ExchangeRecord::getLocked)
+        .flatMap(exchange -> member(exchange.getNewBooking()).stream())
+        .filter(Invoices::has)
+        .mapToLong(BookingRecord::getCreateTimeMillis)
+        .max();
   }
 
   /** Returns the members that have an open invoice, each after its payer. */

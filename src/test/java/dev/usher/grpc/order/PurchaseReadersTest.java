@@ -397,6 +397,7 @@ class PurchaseReadersTest {
       if (!booking.getOrder().isEmpty()) {
         assertThat(cli.run("", "order", "show", booking.getOrder()).out()).contains(line);
       }
+      assertThat(cli.run("", "settle", booking.getName()).out()).startsWith(line);
       var found = cli.run("", "search", booking.getName()).out();
       assertThat(amount(found, "(\\d+).00 EUR to pay")).isEqualTo(row.get("to pay"));
       assertThat(amount(found, "(\\d+).00 EUR (owed|failed)")).isEqualTo(row.get("owed"));

@@ -143,6 +143,10 @@ final class PurchaseScene {
           case "invoiced order" -> sellReservations("clerk", "$school");
           case "exchanged" -> exchange("$cash", "$cash");
           case "online" -> orderOnline("exchange: '" + byCard(show(25)) + "'");
+          case "later" -> exchange("$cash", "pay_later: true");
+          case "invoice moved" -> exchange("$school", "pay_later: true");
+          case "part paid" -> sellReservations("FINANCE", "bank_transfer {} received" + eur(135));
+          case "overpaid" -> sellReservations("FINANCE", "bank_transfer {} received" + eur(150));
           case "subscription" -> subscribe();
           case "order" -> {
             things.call("ORGANIZER", "UpdateHouse", "house { donation_purpose: 'The roof' }");
@@ -169,7 +173,16 @@ final class PurchaseScene {
     var first = things.get("$first");
     var booking = booking("clerk");
     var oneSeat = "name: '$it' reason: 'Asked' seats: '" + booking.getSeats(0) + "'";
-    switch (event) {
+    var seen = "name: '$it' expected_balance" + eur(booking.getBalance().getToSettle().getUnits());
+    switch (event.replaceFirst("^\\d+ ", "")) {
+      case "settled" -> act("clerk", "Settle", seen + "$cash");
+      case "arrive" ->
+          act(
+              "FINANCE",
+              "Settle",
+              seen
+                  + "bank_transfer {} received"
+                  + eur(Long.parseLong(event.replaceAll("\\D", ""))));
       case "part returned" -> act("clerk", "ReturnTickets", oneSeat);
       case "returned" -> act("clerk", "ReturnTickets", "name: '$it' reason: 'Ill'");
       case "child" -> act("clerk", "CorrectKind", oneSeat + " kind_id: 'child'");
