@@ -30,6 +30,7 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.GroupUnavailableException;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
@@ -223,6 +224,7 @@ final class SettleCall {
                     .filter(
                         each ->
                             each.getRefundsCount() > 0
+                                && !BookingPayments.isPaidLate(each)
                                 && each.getCurrency().equals(own.getCurrency()))
                     .toList());
     var found = await(PurchaseReader.read(refunding, call.seats(), call.timeout()));
@@ -370,6 +372,10 @@ final class SettleCall {
     // A repetition may expect the balance of 0 that its first call has left. A new call may not.
     if (in.getAsVoucher() && !isPayout()) {
       call.fields().add("as_voucher", "is only for money that is owed");
+    }
+    // The record of a failed purchase is purged, so it takes part in no set-off.
+    if (purchases.size() > 1 && members().stream().anyMatch(BookingPayments::isPaidLate)) {
+      call.fields().add("other_names", "must be empty for money that has bought nothing");
     }
     if (money.getPayout().getCashPartMinor() > Math.abs(expectedMinor())) {
       call.fields().add("tender.cash_part", "must not be more than the payout");

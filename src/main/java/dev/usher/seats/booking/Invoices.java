@@ -65,9 +65,12 @@ public final class Invoices {
         || (open(booking) > 0 && minor >= open(booking));
   }
 
-  /** Whether the booking was invoiced or has had all its payments, so that more can be added. */
+  /** Whether the booking was invoiced, or sold with all its payments, so that more can be added. */
   public static boolean takesPayments(BookingRecord booking) {
     long taken = BookingPayments.taken(booking);
-    return has(booking) || (taken > 0 && taken == CounterMoney.sum(BookingPayments.of(booking)));
+    return has(booking)
+        || (taken > 0
+            && !BookingPayments.isPaidLate(booking)
+            && taken == CounterMoney.sum(BookingPayments.of(booking)));
   }
 }

@@ -59,10 +59,17 @@ public final class SetOffs {
         RefundRules.add(booking, timeMs, atCounter(share, owed.getMethod()));
         taken.add(booking.getRefundsBuilderList().getLast());
         refund.setState(State.STATE_REPLACED).setSuccessor(taken.getLast().getNumber());
+        // The rest of a failed refund stays one, so a dispute or a refund by staff still replaces
+        // it.
         RefundRules.add(
             booking,
             timeMs,
-            atCounter(owed.getAmountMinor() - share, owed.getMethod()).setRestOf(owed.getNumber()));
+            RefundRecord.newBuilder()
+                .setState(owed.getState())
+                .setMethod(owed.getMethod())
+                .setFailureReason(owed.getFailureReason())
+                .setAmountMinor(owed.getAmountMinor() - share)
+                .setRestOf(owed.getNumber()));
       }
     }
     return taken;

@@ -333,7 +333,9 @@ record CorrectionHandler(
     boolean isInvoiced = more > 0 && Invoices.open(booking) > 0;
     if (hasNoPayment && command.getPayLater() && !isSetOff && !isInvoiced) {
       TillMoney.leaveOpen(timeMs, SetOffs.markSetsOff(corrected), 0);
-      isInvoiced = true;
+      // An invoice knows nothing of what has left at the provider, and would then ask for too
+      // little.
+      isInvoiced = Invoices.open(corrected) == more;
     }
     long due = isInvoiced || isSetOff ? 0 : more;
     if (due > 0 && command.getPaymentsCount() == 0) {

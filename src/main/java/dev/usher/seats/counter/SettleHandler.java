@@ -68,8 +68,9 @@ record SettleHandler(Bookkeeper books, TillMoney till, PayoutHandler payouts, Ma
     return switch (command.getMoneyCase()) {
       case RECEIVED_MINOR -> ofRequest.or(() -> checkReceived(booking, command));
       case PAYOUT -> ofRequest;
+      // A voucher would be lowered by what has left at the provider.
       case AS_VOUCHER ->
-          BookingMoney.creditable(booking).isEmpty()
+          BookingMoney.creditable(booking).isEmpty() || BookingMoney.surplus(booking) < 0
               ? refusal(
                   ErrorReason.NO_PAYOUT_DUE, booking, " is owed nothing that can become a voucher.")
               : ofRequest;
