@@ -4,9 +4,11 @@ import dev.usher.booking.audit.BookingInvariantChecker.Difference;
 import dev.usher.booking.audit.BookingInvariantChecker.Promise;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.core.SetOffs;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.ExchangeRecord;
+import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.TicketLine;
 import java.util.ArrayList;
@@ -14,11 +16,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
- * Checks that both bookings of each exchange agree (G16). Takes the bookings of all groups in any
- * order, and keeps one side of an exchange only until it has seen the other. Amounts in the
- * descriptions are in minor units.
+ * Checks that both bookings of each exchange and each set-off agree (G16). Takes the bookings of
+ * all groups in any order, and keeps one side of an exchange only until it has seen the other.
+ * Amounts in the descriptions are in minor units.
  */
 public final class ExchangeInvariantChecker {
   private record Pair(BookingRef oldBooking, BookingRef newBooking) {}
@@ -33,9 +36,18 @@ public final class ExchangeInvariantChecker {
 
   private final Map<Pair, ExchangeRecord> given = new LinkedHashMap<>();
   private final Map<Pair, Received> received = new LinkedHashMap<>();
+
+  /** A set-off as the booking that gets it lists it. */
+  private record SetOff(BookingRef to, MoneyMovement payment) {}
+
+  /** How often each set-off was sent, less how often it has arrived, unless that is 0. */
+  private final Map<SetOff, Integer> unmatched = new LinkedHashMap<>();
+
+  private final List<SetOff> setOffsUnderWay = new ArrayList<>();
   private final List<Difference> differences = new ArrayList<>();
 
   public void add(BookingRecord booking) {
+    addSetOffs(booking);
     // The exchanges of an order are its parts, which OrderInvariantChecker compares.
     for (var exchange :
         booking.hasOrder() ? List.<ExchangeRecord>of() : booking.getExchangesList()) {
@@ -52,6 +64,24 @@ public final class ExchangeInvariantChecker {
       received.put(pair, receivedBy(booking));
       match(pair);
     }
+  }
+
+  private void addSetOffs(BookingRecord booking) {
+    sent(booking, RefundRecord.State.STATE_DUE).forEach(setOffsUnderWay::add);
+    sent(booking, RefundRecord.State.STATE_MADE).forEach(setOff -> count(setOff, 1));
+    BookingPayments.of(booking).stream()
+        .filter(payment -> payment.getMethod() == MoneyMovement.Method.METHOD_SET_OFF)
+        .forEach(payment -> count(new SetOff(Exchanges.refOf(booking), payment), -1));
+  }
+
+  private static Stream<SetOff> sent(BookingRecord from, RefundRecord.State state) {
+    return Exchanges.setOffs(from, state).stream()
+        .map(each -> new SetOff(each.getBooking(), SetOffs.asPayment(each)));
+  }
+
+  private void count(SetOff setOff, int change) {
+    unmatched.merge(setOff, change, Integer::sum);
+    unmatched.remove(setOff, 0);
   }
 
   private static Received receivedBy(BookingRecord booking) {
@@ -106,6 +136,18 @@ public final class ExchangeInvariantChecker {
           }
         });
     received.keySet().forEach(pair -> report(pair, "the old booking has not given its tickets"));
+    setOffsUnderWay.forEach(setOff -> unmatched.remove(setOff, -1));
+    unmatched.forEach(
+        (setOff, count) ->
+            differences.add(
+                new Difference(
+                    Promise.EXCHANGES_ADD_UP,
+                    Exchanges.name(setOff.to()),
+                    "the set-off %s of %s %s"
+                        .formatted(
+                            setOff.payment().getReference(),
+                            setOff.payment().getAmountMinor(),
+                            count > 0 ? "has not arrived" : "was not sent"))));
     return differences;
   }
 

@@ -76,4 +76,32 @@ class ExchangeInvariantCheckerTest {
         .setState(RefundRecord.State.STATE_MADE);
     assertThat(problems(old, sold)).containsExactly("handed back 700, accepted 500");
   }
+
+  @Test
+  void aSetOffThatIsLostOrDoubledIsFound() {
+    var sent =
+        old.addRefundsBuilder()
+            .setNumber(3)
+            .setMethod(Method.METHOD_SET_OFF)
+            .setSetOffTo("events/gala/bookings/new")
+            .setAmountMinor(700)
+            .setState(RefundRecord.State.STATE_DUE);
+    assertThat(problems(old, sold)).isEmpty();
+    sent.setState(RefundRecord.State.STATE_MADE);
+    assertThat(problems(old, sold)).containsExactly("the set-off old/3 of 700 has not arrived");
+
+    var arrived =
+        sold.getCounterBuilder()
+            .addPaymentsBuilder()
+            .setMethod(Method.METHOD_SET_OFF)
+            .setReference("old/3")
+            .setAmountMinor(700)
+            .build();
+    assertThat(problems(sold, old)).isEmpty();
+    sent.setState(RefundRecord.State.STATE_DUE);
+    assertThat(problems(sold, old)).isEmpty();
+
+    sold.getCounterBuilder().addPayments(arrived);
+    assertThat(problems(old, sold)).containsExactly("the set-off old/3 of 700 was not sent");
+  }
 }
