@@ -51,6 +51,7 @@ class CounterProperties {
         CommandCase.CHANGE_RESERVATION,
         CommandCase.RETURN_TICKETS,
         CommandCase.RECORD_PAYOUT,
+        CommandCase.SETTLE_BOOKING,
         CommandCase.RECORD_BANK_TRANSFER,
         CommandCase.CORRECT_METHOD,
         CommandCase.CORRECT_KIND,
@@ -104,7 +105,11 @@ class CounterProperties {
     // A refund on its way to a voucher cannot be set against a payment that is taken back.
     assertThat(group.view().counter().openInvoices(ALL))
         .isEqualTo(all.stream().filter(b -> Invoices.open(b) > 0).toList())
-        .allMatch(booking -> BookingMoney.due(booking) <= dueToVouchers(booking));
+        // With set-offs, recovery makes up for what a booking both owes and has open.
+        .allMatch(
+            booking ->
+                booking.getCounter().getSetsOff()
+                    || BookingMoney.due(booking) <= dueToVouchers(booking));
     assertThat(group.view().pendingSettlements(100))
         .noneMatch(booking -> isPaidAtCounter(booking) && handBacksDue(booking) == 0);
     all.stream()
@@ -119,14 +124,15 @@ class CounterProperties {
 
   private static void checkMoney(SeatGroupStateFixture group, BookingRecord booking) {
     long value = booking.getState() == State.STATE_RESERVED ? 0 : BookingMoney.value(booking);
-    boolean hasTakenCredit =
-        booking.getRefundsList().stream().anyMatch(each -> !each.getVoucherId().isEmpty());
+    boolean replacesRefunds =
+        Invoices.has(booking)
+            || booking.getCounter().getSetsOff()
+            || booking.getCounter().getCorrectionIdsCount() > 0
+            || booking.getRefundsList().stream().anyMatch(each -> !each.getVoucherId().isEmpty());
     long refunds =
         booking.getRefundsList().stream()
             .filter(
-                each ->
-                    (!Invoices.has(booking) && !hasTakenCredit)
-                        || each.getState() != RefundRecord.State.STATE_REPLACED)
+                each -> !replacesRefunds || each.getState() != RefundRecord.State.STATE_REPLACED)
             .mapToLong(RefundRecord::getAmountMinor)
             .sum();
     assertThat(CounterMoney.sum(BookingPayments.of(booking)))
@@ -154,7 +160,11 @@ class CounterProperties {
   }
 
   static long handBacksDue(BookingRecord booking) {
-    return sum(Exchanges.handBacks(booking, RefundRecord.State.STATE_DUE)) + dueToVouchers(booking);
+    return sum(Exchanges.handBacks(booking, RefundRecord.State.STATE_DUE))
+        + sum(
+            BookingPayments.refunds(
+                booking, MoneyMovement.Method.METHOD_SET_OFF, RefundRecord.State.STATE_DUE))
+        + dueToVouchers(booking);
   }
 
   private static long dueToVouchers(BookingRecord booking) {

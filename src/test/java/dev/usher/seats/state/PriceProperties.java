@@ -7,6 +7,7 @@ import dev.usher.PropertySeeds.DemandsCoverage;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.KindRecord;
@@ -169,7 +170,7 @@ class PriceProperties {
         if (booking.getPromoId() != id) {
           continue;
         }
-        if (!booking.hasCounter()) {
+        if (!CounterMoney.isSoldAtCounter(booking)) {
           booked += booking.getLinesCount();
         } else if (BookingStatus.isUnpaid(booking)) {
           held += booking.getSeatIdsCount();

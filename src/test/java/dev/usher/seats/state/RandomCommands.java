@@ -30,7 +30,6 @@ import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.KindRecord;
 import dev.usher.seats.proto.MailJob;
 import dev.usher.seats.proto.MailOutcome;
-import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.PriceList;
@@ -43,7 +42,6 @@ import dev.usher.seats.proto.SeriesRecord;
 import dev.usher.seats.proto.TakeBackImport;
 import dev.usher.seats.proto.VenueDetails;
 import dev.usher.seats.proto.WebhookCursor;
-import dev.usher.seats.purchase.SetOffPlan;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -68,6 +66,7 @@ final class RandomCommands {
   private final Random random;
   private final RandomChoices choose;
   private final RandomOrders orders;
+  private final RandomSettling settling;
   private final SeatGroupView.Event event;
 
   RandomCommands(SeatGroupView view, Random random) {
@@ -75,6 +74,7 @@ final class RandomCommands {
     this.random = random;
     this.choose = new RandomChoices(view, random);
     this.orders = new RandomOrders(view, random, choose);
+    this.settling = new RandomSettling(view, random, choose);
     this.event = view.event(EVENT).orElseThrow();
   }
 
@@ -99,8 +99,10 @@ final class RandomCommands {
     return switch (kind) {
       case COMMIT_BOOKING, RECORD_CAPTURE, RECORD_REVERSALS, EXCHANGE, ORDER -> 10;
       case CREATE_HOLD, SELL_TICKETS, RETURN_TICKETS, UPDATE_HOLD, ADOPT_HOLDS, PAY_BOOKING -> 6;
-      case RECORD_REFUND, RECORD_FAILED_REFUND, RESEND_REFUNDS, CLEAR_REFUND, LEAVE_WAITLIST -> 4;
-      case MAIL -> 7;
+      case RECORD_REFUND, RECORD_FAILED_REFUND, LEAVE_WAITLIST, HOLD_AT_COUNTER, CORRECT_KIND -> 4;
+      case MAIL, SETTLE_BOOKING -> 7;
+      case ACCEPT_SET_OFF, RESEND_REFUNDS, CLEAR_REFUND -> 20;
+
       case RECORD_ATTEMPT, CANCEL_BOOKING, CREDIT_TICKETS, REDEEM_TICKET, UPDATE_EVENT -> 3;
       case COMMAND_NOT_SET -> 0;
       default -> kind.name().contains("VENUE") || kind.name().contains("EVENT") ? 1 : 2;
@@ -284,7 +286,7 @@ final class RandomCommands {
                   booking ->
                       BookingPayments.hasPendingSettlement(booking)
                           || !BookingMoney.open(booking).isEmpty())
-              .map(booking -> SeatGroupStateFixture.writtenOff(booking.getBookingId()));
+              .map(this::writeOff);
 
       case HOLD_AT_COUNTER ->
           choose.freeSeats().map(seats -> TestCounter.hold(choose.newHoldId(), seats));
@@ -310,28 +312,8 @@ final class RandomCommands {
                   booking ->
                       booking.getState() == State.STATE_RESERVED || Invoices.open(booking) > 0)
               .map(booking -> TestCounter.pay(booking.getBookingId(), requestId(), shift()));
-      case SETTLE_BOOKING ->
-          choose
-              .booking(Invoices::has)
-              .map(
-                  booking ->
-                      command(
-                          c ->
-                              c.setSettleBooking(
-                                  SetOffPlan.receiving(List.of(booking), 500L * random.nextInt(9))
-                                      .setStaffUserId("clerk")
-                                      .setRequestId(requestId())
-                                      .addPayments(
-                                          MoneyMovement.newBuilder()
-                                              .setMethod(
-                                                  MoneyMovement.Method.METHOD_BANK_TRANSFER)))));
-      case ACCEPT_SET_OFF ->
-          choose
-              .booking(booking -> booking.getCounter().getSetsOff())
-              .flatMap(
-                  booking ->
-                      Exchanges.setOffs(booking, RefundRecord.State.STATE_DUE).stream().findFirst())
-              .map(setOff -> command(c -> c.setAcceptSetOff(setOff)));
+      case SETTLE_BOOKING -> settling.settle();
+      case ACCEPT_SET_OFF -> settling.setOffStep();
       case RECORD_PAYOUT ->
           choose
               .booking(booking -> CounterMoney.payoutDue(booking) > 0)
@@ -701,7 +683,8 @@ final class RandomCommands {
   /** Makes a refund that is due, moves a reversal on, or adds one that Usher did not make. */
   private Optional<SeatCommand.Builder> reversals() {
     Predicate<BookingRecord> byCard =
-        booking -> booking.getCapturedMinor() > 0 && !booking.hasCounter();
+        booking ->
+            BookingPayments.takenAtProvider(booking) > 0 && !CounterMoney.isSoldAtCounter(booking);
     return choose
         .booking(byCard.and(BookingRecord::getRefundPending))
         .or(() -> choose.booking(byCard).filter(booking -> choose.oneIn(3)))
@@ -715,7 +698,7 @@ final class RandomCommands {
             booking.getRefundsList().stream()
                 .filter(refund -> refund.getState() == RefundRecord.State.STATE_DUE));
     if (due.isPresent() && !choose.oneIn(4)) {
-      var state = ReversalRecord.State.forNumber(1 + random.nextInt(2));
+      var state = ReversalRecord.State.forNumber(1 + random.nextInt(3));
       return SeatGroupStateFixture.reversal(id, state, choose.amount(due.get().getAmountMinor()))
           .toBuilder()
           .setNumber(due.get().getNumber())
@@ -764,6 +747,12 @@ final class RandomCommands {
     return sale.map(command -> TestPromoCodes.with(promoKey(), command));
   }
 
+  private SeatCommand.Builder writeOff(BookingRecord booking) {
+    var command = SeatGroupStateFixture.writtenOff(booking.getBookingId());
+    command.getWriteOffSettlementBuilder().setKeepPayouts(choose.oneIn(2));
+    return command;
+  }
+
   private SeatCommand.Builder correctMethod(BookingRecord booking) {
     return TestCounter.correctMethod(
         booking.getBookingId(),
@@ -776,12 +765,17 @@ final class RandomCommands {
 
   private SeatCommand.Builder correctKind(BookingRecord booking) {
     var line = choose.any(booking.getLinesList());
-    return TestCounter.correctKind(
-        booking.getBookingId(),
-        requestId(),
-        shift(),
-        line.getKindId().isEmpty() ? "reduced" : "",
-        line.getSeatId());
+    var command =
+        TestCounter.correctKind(
+            booking.getBookingId(),
+            requestId(),
+            shift(),
+            line.getKindId().isEmpty() ? "reduced" : "",
+            line.getSeatId());
+    if (choose.oneIn(2)) {
+      command.getCorrectKindBuilder().clearPayments().setPayLater(true);
+    }
+    return command;
   }
 
   /** New bookings of exchanges have ids of their own, as they have in the product. */
@@ -791,7 +785,12 @@ final class RandomCommands {
         .map(
             booking ->
                 ExchangeHandlerTest.lock(
-                    booking.getBookingId(), choose.seatsOf(booking)[0], "x" + view.revision()));
+                    booking.getBookingId(), choose.seatsOf(booking)[0], "x" + view.revision()))
+        .map(
+            command -> {
+              command.getExchangeBuilder().getLockBuilder().setPayLater(choose.oneIn(2));
+              return command;
+            });
   }
 
   private Optional<ExchangeLock> undecidedLock() {
@@ -820,10 +819,16 @@ final class RandomCommands {
                           var locked =
                               view.booking(EVENT, lock.getOldBooking().getBookingId())
                                   .orElseThrow();
-                          return SeatCommand.newBuilder()
-                              .setSellTickets(
-                                  (choose.oneIn(4) ? TestExchanges.waiving(order) : order)
-                                      .sale(locked));
+                          var command =
+                              SeatCommand.newBuilder()
+                                  .setSellTickets(
+                                      (choose.oneIn(4) ? TestExchanges.waiving(order) : order)
+                                          .sale(locked));
+                          if (command.getSellTickets().getExchange().getPayLater()
+                              && choose.oneIn(2)) {
+                            command.getSellTicketsBuilder().clearPayments();
+                          }
+                          return command;
                         }));
   }
 

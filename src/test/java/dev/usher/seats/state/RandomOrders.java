@@ -86,7 +86,8 @@ record RandomOrders(SeatGroupView view, Random random, RandomChoices choose) {
             .setTtlMillis(Duration.ofMinutes(10 + random.nextInt(50)).toMillis());
     var terms = open.getTermsBuilder().setDonationMinor(500L * random.nextInt(2));
     choose
-        .hold(any -> true)
+        .hold(hold -> hold.getAtCounter() && !hold.hasLock())
+        .or(() -> choose.hold(any -> true))
         .ifPresent(
             hold -> {
               open.setUserId(hold.getUserId());
@@ -131,6 +132,9 @@ record RandomOrders(SeatGroupView view, Random random, RandomChoices choose) {
                     .setSeatCount(reservation.getSeatIdsCount());
               });
     }
+    if (terms.getPartsCount() == 0 && choose.oneIn(3)) {
+      terms.setStaffUserId(TestCounter.CLERK);
+    }
     if (terms.getPartsCount() == 0 || choose.oneIn(3)) {
       terms.addGiftsBuilder().setVoucherId("v-" + id).setAmountMinor(2000);
     }
@@ -167,15 +171,24 @@ record RandomOrders(SeatGroupView view, Random random, RandomChoices choose) {
     if (!terms.getStaffUserId().isEmpty()) {
       var cash =
           TestCounter.pay("", "r1", 1 + random.nextInt(RandomCommands.SHIFTS)).getPayBooking();
-      return step(
-          order.id(),
-          command ->
-              command
-                  .getPayBuilder()
-                  .setStaffUserId(cash.getStaffUserId())
-                  .setRequestId("r1")
-                  .addAllPayments(cash.getPaymentsList())
-                  .setShift(cash.getShift()));
+      var pay =
+          step(
+              order.id(),
+              command ->
+                  command
+                      .getPayBuilder()
+                      .setStaffUserId(cash.getStaffUserId())
+                      .setRequestId("r1")
+                      .addAllPayments(cash.getPaymentsList())
+                      .setShift(cash.getShift()));
+      if (choose.oneIn(2)) {
+        pay.getOrderBuilder()
+            .getPayBuilder()
+            .getReceivedBuilder()
+            .setCurrency(currency())
+            .setMinor(order.record().getTotalMinor() + 500L * random.nextInt(-2, 3));
+      }
+      return pay;
     }
     var due = order.attempt().orElseThrow().getOrder().toBuilder();
     return SeatCommand.newBuilder()
@@ -216,7 +229,7 @@ record RandomOrders(SeatGroupView view, Random random, RandomChoices choose) {
           .setCapturedMinor(order.getTotalMinor());
     } else if (view.orders().undelivered().contains(id) && !hasLock(id)) {
       return Stream.of(step(id, OrderCommand.Builder::getRecordDeliveryBuilder));
-    } else if (Orders.isPaid(order) && choose.oneIn(10)) {
+    } else if (Orders.isPaid(order) && choose.oneIn(3)) {
       return Stream.of(credit(order));
     } else if (!choose.oneIn(8)) {
       return Stream.empty();
@@ -280,6 +293,7 @@ record RandomOrders(SeatGroupView view, Random random, RandomChoices choose) {
   private Stream<SeatCommand.Builder> refunds(BookingRecord booking) {
     return booking.getRefundsList().stream()
         .filter(refund -> refund.getState() == RefundRecord.State.STATE_DUE)
+        .filter(refund -> refund.getMethod() != Method.METHOD_SET_OFF)
         .filter(refund -> booking.hasOrder() || refund.getMethod() == Method.METHOD_VOUCHER)
         .map(refund -> refund(booking, refund));
   }

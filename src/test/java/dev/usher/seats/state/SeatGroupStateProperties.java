@@ -354,10 +354,16 @@ class SeatGroupStateProperties {
   private static void assertMoneyAddsUp(BookingRecord booking) {
     long captured = booking.getCapturedMinor();
     long refunded = booking.getRefundedMinor();
-    boolean paysLater = Invoices.has(booking) || booking.getCounter().getCorrectionIdsCount() > 0;
+    boolean paysLater =
+        Invoices.has(booking)
+            || booking.getCounter().getCorrectionIdsCount() > 0
+            || booking.getCounter().getSetsOff();
     // A reservation costs only the tickets that it still has when it is paid.
     boolean hasFullPrice = booking.getCounter().getPayByMillis() == 0 && !paysLater;
-    if (paysLater) {
+    // More can go back at the provider than was credited.
+    if (paysLater
+        && booking.getReversalsCount() == 0
+        && BookingMoney.refundedAtProvider(booking) == 0) {
       assertThat(BookingMoney.kept(booking) + Invoices.open(booking) - BookingMoney.due(booking))
           .isEqualTo(BookingMoney.value(booking));
     }
