@@ -53,6 +53,9 @@ final class SampleSeason {
    * @param timeToPay the time until the season's open order expires
    */
   void finish(SampleSale sale, Duration timeToPay) {
+    if (sale.hasVersion(ClusterVersion.V9)) {
+      new SampleBalances(sale, report.withArray("balances").addObject().put("id", id)).make();
+    }
     if (sale.hasVersion(ClusterVersion.V8)) {
       new SampleSubscriptions(sale, subscriptions).changeAndRenew();
       report.withArray("subscriptions").add(subscriptions);

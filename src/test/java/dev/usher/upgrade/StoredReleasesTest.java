@@ -138,6 +138,7 @@ class StoredReleasesTest {
           reported.path("customers").forEach(orders::assertSameAnswers);
           reported.path("subscriptions").forEach(orders::assertSameAnswers);
           reported.path("corrections").forEach(orders::assertSameAnswers);
+          reported.path("balances").forEach(orders::assertSameAnswers);
           reported.path("orders").forEach(orders::assertUsable);
         }
         reported.path("customers").forEach(told -> new SampleCustomers(sale).assertUsable(told));
@@ -148,6 +149,9 @@ class StoredReleasesTest {
           new SampleCorrections(sale, (ObjectNode) told).assertUsable();
         }
 
+        for (var told : reported.path("balances")) {
+          new SampleBalances(sale, (ObjectNode) told).assertUsable();
+        }
         String card = reported.at("/unfinished/0/paymentMethod").asText();
         Buyer bo = sale.buyer(sale.logIn(SampleSale.BO), card);
         SampleSale.awaitRefund(
