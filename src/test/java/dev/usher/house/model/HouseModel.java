@@ -298,7 +298,7 @@ public final class HouseModel {
   Collection<List<ModelPayer>> chains() {
     return payers()
         .collect(
-            Collectors.groupingBy(each -> each.origin, LinkedHashMap::new, Collectors.toList()))
+            Collectors.groupingBy(ModelPayer::account, LinkedHashMap::new, Collectors.toList()))
         .values();
   }
 
@@ -371,9 +371,9 @@ public final class HouseModel {
   /**
    * The terms of an exchange at the counter.
    *
-   * @param paid what the customer has added
+   * @param surcharge what the customer is asked to add
    */
-  public record Deal(boolean isWaived, boolean keepsTerms, long paid) {}
+  public record Deal(boolean isWaived, boolean keepsTerms, long surcharge) {}
 
   public ModelBooking exchanged(
       ModelBooking old,
@@ -382,7 +382,7 @@ public final class HouseModel {
       String name,
       List<Told> tickets,
       Deal deal) {
-    long paid = deal.paid();
+    long paid = deal.surcharge();
     long fees =
         given.stream()
             .mapToLong(ModelTicket::feeLeft)
@@ -546,6 +546,33 @@ public final class HouseModel {
     left.values()
         .removeIf(mails -> mails.stream().allMatch(mail -> mail.kind().equals("cancelled")));
     Expect.that(left.isEmpty(), "mail went out about bookings that do not exist: %s", left);
+  }
+
+  /** Each payment that Settle has taken causes one mail, about any member of its purchases. */
+  public void comparePaymentMails(
+      Map<String, List<ModelMail.Delivered>> byId, Predicate<String> isReachable) {
+    for (var chain : chains()) {
+      int payments = chain.stream().mapToInt(each -> each.settledPayments).sum();
+      long mails =
+          chain.stream()
+              .flatMap(
+                  each ->
+                      byId
+                          .getOrDefault(
+                              each.name.substring(each.name.lastIndexOf('/') + 1), List.of())
+                          .stream())
+              .filter(ModelMail.Delivered::isOfPayment)
+              .map(ModelMail.Delivered::id)
+              .distinct()
+              .count();
+      Expect.that(
+          mails == payments
+              || (mails < payments && !chain.stream().allMatch(each -> each.getsMail(isReachable))),
+          "%s have %d mails for %d payments",
+          chain.stream().map(ModelPayer::name).toList(),
+          mails,
+          payments);
+    }
   }
 
   /** The language of the mails of a booking or an order, and their vouchers and failed refunds. */

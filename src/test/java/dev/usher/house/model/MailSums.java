@@ -82,6 +82,10 @@ final class MailSums {
       }
       return;
     }
+    if (booking.hasSharedDebt()) {
+      // The model does not know which member had the debt when the mail was written.
+      return;
+    }
     if (mail.kind().equals("subscription")
         && !subscriptionRefunds.isEmpty()
         && subscriptionRefunds.stream().allMatch(ModelSubscription.Refund::isPlain)) {

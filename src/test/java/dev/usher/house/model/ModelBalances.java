@@ -21,6 +21,7 @@ public record ModelBalances(HouseModel house, Map<String, AtProvider> cards, boo
       String purchase,
       long value,
       long paid,
+      long setOff,
       long gotBack,
       long toPay,
       long owed,
@@ -80,6 +81,7 @@ public record ModelBalances(HouseModel house, Map<String, AtProvider> cards, boo
   private static void add(Figures sums, Shown balance) {
     sums.add("value", balance.value())
         .add("paid", balance.paid())
+        .add("set off", balance.setOff())
         .add("back", balance.gotBack())
         .add("open", balance.toPay() - balance.owed())
         .add("owed", balance.owed())

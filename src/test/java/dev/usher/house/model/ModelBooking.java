@@ -9,6 +9,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -313,6 +314,19 @@ public final class ModelBooking extends ModelPayer {
     wasTakenAsPaid = true;
   }
 
+  /** A change with {@code pay_later} has made this booking, so it may have an invoice. */
+  public void leftOpen(boolean isSurchargePaid) {
+    isOnInvoice = true;
+    if (!isSurchargePaid) {
+      paidAtCounter = 0;
+    }
+  }
+
+  @Override
+  boolean getsMail(Predicate<String> isReachable) {
+    return mail.mustArrive(isReachable);
+  }
+
   public void paid() {
     handOut();
     mail.expect("tickets", mail.buyer());
@@ -533,7 +547,9 @@ public final class ModelBooking extends ModelPayer {
     if (hasPlainMoney() && !isOnInvoice && !show.wasAsked(Kind.CANCEL)) {
       Expect.equal(refund, credit, "the refund of %s", name);
       // A dearer kind of a ticket bought online is paid at a till, and only that goes back there.
-      if (origin.equals(this) && !wantsCredit && isOnline() && hasCorrectedKind) {
+      if (setsOff()) {
+        Expect.that(payout <= refund, "%s pays %d out", name, payout);
+      } else if (origin.equals(this) && !wantsCredit && isOnline() && hasCorrectedKind) {
         Expect.that(payout <= Math.min(refund, paidAtCounter), "%s pays %d out", name, payout);
       } else if (origin.equals(this) && !wantsCredit) {
         Expect.equal(payout, paidAtCounter > 0 ? refund : 0, "the payout of %s", name);

@@ -22,6 +22,10 @@ import java.util.stream.Stream;
 public final class ModelMail {
   /** A mail in somebody's mailbox. Its repetitions have the same id. */
   public record Delivered(String id, String kind, String to, MailText text) {
+    boolean isOfPayment() {
+      return kind.equals("payment");
+    }
+
     void expectOneOf(Figure figure, Collection<Long> sums) {
       Expect.that(
           sums.contains(text.sum(figure)),
@@ -78,6 +82,10 @@ public final class ModelMail {
   /** A friend may get the tickets before their sender gets the answer. */
   public void mayGoTo(String address) {
     readers.add(address);
+  }
+
+  boolean mustArrive(Predicate<String> isReachable) {
+    return isCertain && buyers.stream().allMatch(isReachable);
   }
 
   public String holderOf(ModelTicket ticket) {
@@ -194,6 +202,8 @@ public final class ModelMail {
     var got =
         mailed.stream()
             .filter(mail -> !mail.kind().equals("owed") || !booking.mayHaveFailedRefund())
+            // The mails about payments are counted for the whole purchase.
+            .filter(mail -> !mail.isOfPayment() || !buyers.contains(mail.to()))
             .map(Delivered::withoutText)
             .distinct()
             .collect(

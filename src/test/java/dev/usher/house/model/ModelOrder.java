@@ -403,9 +403,27 @@ public final class ModelOrder extends ModelPayer {
         unneeded);
   }
 
+  @Override
+  boolean getsMail(Predicate<String> isReachable) {
+    return isMailCertain
+        && corrections == 0
+        && isReachable.test(address)
+        && partsAtItsAddress().equals(parts);
+  }
+
   /** One mail has all tickets, and another tells of a late payment. */
   public void checkMail(List<ModelMail.Delivered> mailed, Predicate<String> isReachable) {
-    mailed.forEach(this::checkAmounts);
+    mailed.stream()
+        .filter(mail -> !hasSharedDebt() || mail.kind().equals("reservation"))
+        .forEach(this::checkAmounts);
+    Expect.that(
+        !getsMail(any -> true)
+            || mailed.stream()
+                .filter(ModelMail.Delivered::isOfPayment)
+                .allMatch(mail -> mail.to().equals(address)),
+        "a payment for %s is not confirmed to %s",
+        name,
+        address);
     var kinds =
         mailed.stream()
             .map(ModelMail.Delivered::withoutText)

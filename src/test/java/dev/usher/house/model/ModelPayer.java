@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** The money of a booking or an order, apart from that in the provider's books. */
 public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
@@ -44,6 +45,21 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
   private boolean hasReplacedRefund;
 
   boolean wantsCredit;
+
+  /** In an origin: the origin with whose purchase one payment has settled this one, or itself. */
+  private ModelPayer settledWith = this;
+
+  /**
+   * In an origin: staff have asked for Settle or for paying later, so members pay each other's
+   * debts.
+   */
+  private boolean setsOff;
+
+  /** In an origin: such a call has left money open, or has taken some. */
+  private boolean hasSharedDebt;
+
+  /** In an origin: how often Settle has taken money for issued tickets. */
+  int settledPayments;
 
   /** The balances that its gift vouchers had before staff lowered them. */
   final List<Long> formerGifts = new ArrayList<>();
@@ -111,6 +127,40 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
     paidBackOtherwise(amount);
   }
 
+  /** Returns the same origin for all purchases between which money may have moved. */
+  ModelPayer account() {
+    return origin.settledWith.equals(origin) ? origin : origin.settledWith.account();
+  }
+
+  /** Call it before a request that settles the two purchases, which may be the same. */
+  public void mayBeSettledWith(ModelPayer other) {
+    origin.setsOff = true;
+    account().settledWith = other.account();
+  }
+
+  /** Call it before a request that may leave money open, or that takes any amount. */
+  public void mayShareDebt() {
+    origin.setsOff = true;
+    origin.hasSharedDebt = true;
+  }
+
+  public boolean setsOff() {
+    return origin.setsOff;
+  }
+
+  public boolean hasSharedDebt() {
+    return origin.hasSharedDebt;
+  }
+
+  /** Settle has taken this amount for the whole purchase. */
+  public void settled(long amount) {
+    origin.paidLater(amount);
+    origin.settledPayments++;
+  }
+
+  /** Whether a mail about it must arrive. */
+  abstract boolean getsMail(Predicate<String> isReachable);
+
   public void refundedByStaff() {
     isRefundedByStaff = true;
     wasTouched = true;
@@ -166,7 +216,7 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
 
   /** Staff have paid back by other means, and also at the provider. */
   public boolean mayBePaidBackTwice() {
-    return (paidBackOtherwise > 0 || origin.wantsCredit) && !isUntouchedAtProvider();
+    return (paidBackOtherwise > 0 || origin.wantsCredit || setsOff()) && !isUntouchedAtProvider();
   }
 
   boolean mayHaveFailedRefund() {

@@ -156,6 +156,7 @@ final class Auditor {
     model.compareMoney(cards);
     orders.compareWhatBuyersSee();
     model.compareMail(house.mailboxes.byBookingId(), Mailboxes::isReachable);
+    model.comparePaymentMails(house.mailboxes.byAnyId(), Mailboxes::isReachable);
     house
         .mailboxes
         .reminders()

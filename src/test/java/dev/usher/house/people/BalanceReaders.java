@@ -66,6 +66,7 @@ record BalanceReaders(SimulatedHouse house, ApiCaller finance, Auditor auditor) 
         told.getPurchase(),
         cents(told.getValue()),
         cents(told.getPaid()),
+        cents(told.getSetOff()),
         cents(told.getPaidBack()) + cents(told.getWrittenOff()) + cents(told.getChargedBack()),
         cents(told.getToPay()),
         cents(told.getOwed()),

@@ -1,6 +1,7 @@
 package dev.usher.house.people;
 
 import static dev.usher.house.people.SimulatedHouse.cents;
+import static dev.usher.house.people.SimulatedHouse.euros;
 import static dev.usher.house.people.SimulatedHouse.idOf;
 import static dev.usher.house.people.SimulatedHouse.untilRefused;
 
@@ -23,6 +24,8 @@ import dev.usher.api.order.v1.PayOrderRequest;
 import dev.usher.api.order.v1.QuoteOrderRequest;
 import dev.usher.api.order.v1.ReserveOrderRequest;
 import dev.usher.api.order.v1.SellOrderRequest;
+import dev.usher.api.order.v1.SettleRequest;
+import dev.usher.api.order.v1.SettleResponse;
 import dev.usher.api.order.v1.UpdateBillRequest;
 import dev.usher.booking.ResourceIds;
 import dev.usher.house.model.Expect;
@@ -120,6 +123,25 @@ record BillPayers(
     return new Kept(link.isEmpty() ? bill.getName() : name, bill.getUser(), link, open);
   }
 
+  /** A school reserves, and asks for an invoice at once. */
+  void keepAndInvoice() {
+    var visitor = counter.patrons().newVisitor();
+    var held = counter.fill(visitor);
+    if (held.choice().purchases.isEmpty()) {
+      return;
+    }
+    var open = keep(held, visitor, Duration.ofHours(30));
+    var errands = open.stream().map(ModelBooking::take).toList();
+    var cart = new Cart();
+    cart.choice().reservations.addAll(open);
+    open.forEach(each -> cart.items().addReservations(each.name()));
+    try {
+      invoice(find(open), false, cart);
+    } finally {
+      errands.forEach(ModelBooking.Errand::close);
+    }
+  }
+
   /** Until the evening of the shows, so that a reminder is due unless the customer comes back. */
   void keepForDays() {
     var visitor = counter.patrons().newVisitor();
@@ -201,6 +223,7 @@ record BillPayers(
                   rivals -> payByLink(kept, rivals),
                   rivals -> payByLink(kept, rivals),
                   rivals -> payByLink(kept, rivals),
+                  rivals -> sell(kept, rivals),
                   rivals -> sell(kept, rivals),
                   rivals -> payOneDate(kept, rivals)));
       payers.add(
@@ -368,10 +391,46 @@ record BillPayers(
     }
   }
 
+  /** Finance finds a little more or less than the price of the seats on the bank's statement. */
+  private void transferAnotherAmount(Kept kept) {
+    var cart = new Cart();
+    cart.choice().customer = kept.reservations().getFirst().user();
+    cart.choice().reservations.addAll(kept.reservations());
+    long price = kept.reservations().stream().mapToLong(ModelBooking::total).sum();
+    long amount = Math.max(1, price - 500 + house.upTo(1_000));
+    var request =
+        SettleRequest.newBuilder()
+            .setName(kept.reservations().getFirst().name())
+            .setExpectedBalance(euros(price))
+            .setReceived(euros(amount))
+            .setBankTransfer(PayOrderRequest.BankTransfer.getDefaultInstance());
+    kept.reservations().stream().skip(1).forEach(each -> request.addOtherNames(each.name()));
+    SettleResponse done =
+        counter
+            .finance()
+            .callExpecting(
+                request,
+                refused ->
+                    refused.reason.matches("NOT_RESERVED|PRICE_CHANGED") && mayHaveEnded(kept));
+    var order =
+        house.model.add(
+            new ModelOrder(done.getOrder().getName(), "", kept.address(), cart.choice(), ""));
+    order.invoiced();
+    order.mayShareDebt();
+    order.paidLater(amount);
+    house.model.took("bank_transfer", amount);
+    counter.book().await(order, done.getOrder(), counter.clerk());
+    house.count(Reached.OTHER_AMOUNT_PAYS_A_BILL);
+  }
+
   private void sell(Kept kept, boolean hasRivals) {
+    if (!hasRivals && house.chance(50)) {
+      transferAnotherAmount(kept);
+      return;
+    }
     var cart = cartOf(kept, hasRivals);
     var sale = SellOrderRequest.newBuilder().setItems(cart.items());
-    if (cart.choice().gifts.isEmpty() && house.chance(30)) {
+    if (cart.choice().gifts.isEmpty() && house.chance(40)) {
       invoice(kept, hasRivals, cart);
       return;
     }

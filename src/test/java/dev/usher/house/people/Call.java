@@ -105,6 +105,7 @@ final class Call {
         ? dates
         : texts(
             "name",
+            "other_names",
             "parent",
             "event",
             "events",

@@ -433,7 +433,9 @@ final class Circumstances {
   /** An order locks reservations until a moment after its end. */
   boolean mayBeLockedByAnOrder(Call call) {
     var own = booking(call).toList();
-    return today(call, ORDERS + Call.REBOOKINGS).flatMap(this::booking).anyMatch(own::contains);
+    return today(call, ORDERS + Call.REBOOKINGS + "Settle")
+        .flatMap(this::booking)
+        .anyMatch(own::contains);
   }
 
   private Stream<ModelImport> imports(Call call) {

@@ -352,6 +352,10 @@ final class Clerks {
   }
 
   void exchange(ModelBooking old, List<ModelTicket> wanted) {
+    exchange(old, wanted, house.chance(25));
+  }
+
+  ModelBooking exchange(ModelBooking old, List<ModelTicket> wanted, boolean paysLater) {
     var show = house.anyShow();
     boolean keepsTerms = house.chance(old.promoCode().isPresent() ? 70 : 25);
     var choice = choose(show, wanted.size());
@@ -363,18 +367,28 @@ final class Clerks {
             .addAllSeats(seatNames(old, tickets))
             .setNewEvent(show.name())
             .setKeepTerms(keepsTerms)
+            .setPayLater(paysLater)
             .setChoice(keepsTerms ? choice.clearKindIds() : choice);
     if (house.chance(25)) {
       request.setWaive(true).setReason(REASON);
-    } else {
+    } else if (!paysLater || house.chance(30)) {
       request.setTender(till.anyTender());
+    }
+    if (paysLater) {
+      old.mayShareDebt();
     }
     long value = tickets.stream().mapToLong(ModelTicket::value).sum();
     var preview = Preview.<ExchangeTicketsResponse>of(clerk, request);
-    // Another clerk may have paid the surplus out before the answer.
+    // Another clerk may have paid the surplus out, or taken money for the invoice.
     var done =
         preview.act(
-            answer -> answer.getSums().toBuilder().clearPayout().clearFreeChange().build(),
+            answer ->
+                answer.getSums().toBuilder()
+                    .clearPayout()
+                    .clearFreeChange()
+                    .setRefund(euros(lowering(answer.getSums())))
+                    .clearOffInvoice()
+                    .build(),
             purchase::hadOneTariff);
     Expect.that(
         preview.shown().filter(shown -> shown.getSums().getFreeChange()).isEmpty()
@@ -392,19 +406,36 @@ final class Clerks {
         "the new prices for %s",
         old.name());
     long paid = cents(done.getSums().getPayment());
-    house.model.exchanged(
-        old,
-        tickets,
-        purchase,
-        done.getNewBooking().getName(),
-        told(done.getNewBooking()),
-        new HouseModel.Deal(
-            request.getWaive(), keepsTerms, paid == 0 ? 0 : till.take(request.getTender(), paid)));
+    if (paid > 0 && request.hasTender()) {
+      till.take(request.getTender(), paid);
+    }
+    var next =
+        house.model.exchanged(
+            old,
+            tickets,
+            purchase,
+            done.getNewBooking().getName(),
+            told(done.getNewBooking()),
+            new HouseModel.Deal(request.getWaive(), keepsTerms, paid));
+    if (paysLater) {
+      next.leftOpen(request.hasTender());
+    }
+    if (done.getNewBooking().getCounter().hasPaymentDue()) {
+      house.count(
+          old.isOnInvoice()
+              ? Reached.UNPAID_TICKETS_ARE_EXCHANGED
+              : Reached.SURCHARGE_IS_LEFT_OPEN);
+    }
     if (done.getSums().getNewPricesList().stream().anyMatch(TicketPrice::hasDiscount)) {
       house.count(Reached.EXCHANGE_KEEPS_A_DISCOUNT);
     }
 
     house.count(paid > 0 ? Reached.EXCHANGE_COSTS_MORE : Reached.EXCHANGE_COSTS_NO_MORE);
+    return next;
+  }
+
+  private static long lowering(ExchangeSums sums) {
+    return cents(sums.getRefund()) + cents(sums.getOffInvoice());
   }
 
   private static void checkSums(ExchangeSums sums, ModelBooking old, long value) {
@@ -416,6 +447,8 @@ final class Clerks {
         List.of(value, total, total + cents(sums.getWaived()) - value),
         "old value, new total and difference for %s",
         old.name());
+    Expect.equal(
+        lowering(sums), Math.max(0, value - total), "what %s gets for cheaper tickets", old.name());
     old.checkRefund(Math.max(0, value - total), cents(sums.getRefund()), cents(sums.getPayout()));
   }
 

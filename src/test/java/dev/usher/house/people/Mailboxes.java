@@ -93,6 +93,10 @@ final class Mailboxes {
     return byId("o");
   }
 
+  Map<String, List<ModelMail.Delivered>> byAnyId() {
+    return byId("");
+  }
+
   private Map<String, List<ModelMail.Delivered>> byId(String prefix) {
     var all = new HashMap<String, List<ModelMail.Delivered>>();
     for (var mail : relay.accepted()) {

@@ -397,7 +397,7 @@ final class RefusalJudge {
         call ->
             known.mayBePast(
                 Timestamps.toMillis(((ReserveTicketsRequest) call.request).getPayByTime())));
-    // A scan, a refund, a dispute or a renewal's extension gives a date another revision.
+    // A scan, money, a dispute or a renewal's extension gives a date another revision.
     allow(
         "ETAG_MISMATCH",
         Call.REBOOKINGS,
@@ -408,6 +408,7 @@ final class RefusalJudge {
                     each ->
                         each.wasVisitedSince(call.begunAt)
                             || each.hasChanged()
+                            || each.setsOff()
                             || !each.hasPlainMoney()
                             || (each.isReserved()
                                 && known.today(call, "RenewSeries").findAny().isPresent())));
@@ -416,7 +417,23 @@ final class RefusalJudge {
         "NOT_RESERVED",
         Call.REBOOKINGS,
         call -> known.booking(call).anyMatch(each -> each.wasVisitedSince(call.begunAt)));
-    allow("INVOICE_OPEN", EXCHANGES, call -> known.booking(call).anyMatch(known::mayOweItsInvoice));
+    allow(
+        "INVOICE_OPEN",
+        EXCHANGES,
+        call -> !call.has("pay_later") && known.booking(call).anyMatch(known::mayOweItsInvoice));
+    // Settle and set-offs change what a single member has open.
+    allow(
+        "NOT_RESERVED|PRICE_CHANGED|BANK_TRANSFER_REFUSED|NO_PAYOUT_DUE",
+        "PayBooking RecordBankTransfer RecordPayout TakeCredit",
+        call -> model.payer(call.text("name")).filter(ModelPayer::setsOff).isPresent());
+    allow(
+        "CORRECTION_REFUSED|NO_PAYOUT_DUE",
+        "CorrectKind Settle",
+        call ->
+            (call.has("pay_later") || call.has("as_voucher"))
+                && call.names().stream()
+                    .flatMap(name -> model.payer(name).stream())
+                    .anyMatch(payer -> !payer.hasPlainMoney()));
     allow(
         "NOT_RESERVED|PRICE_CHANGED|BANK_TRANSFER_REFUSED|NO_PAYOUT_DUE",
         "PayBooking RecordBankTransfer",

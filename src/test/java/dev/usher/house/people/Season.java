@@ -57,6 +57,7 @@ public final class Season {
   private BankStatements statements;
   private Auditor auditor;
   private BalanceReaders balances;
+  private Settlers settlers;
   private Restores restores;
   private ReportReaders reports;
   private OrderBook orderBook;
@@ -102,6 +103,7 @@ public final class Season {
         new Errand(subscriptions::serve, 5, 5, 3),
         new Errand(subscriptions::sellAndServe, 3, 1, 0),
         new Errand(bills::keepForDays, 4, 0, 0),
+        new Errand(bills::keepAndInvoice, 4, 2, 1),
         new Errand(subscribers::renew, 2, 4, 1),
         new Errand(renewals::invite, 3, 2, 2),
         new Errand(
@@ -170,6 +172,10 @@ public final class Season {
             1),
         new Errand(clerks::takeTheRestOfAnInvoice, 0, 1, 1),
         new Errand(statements::recordOne, 2, 2, 2),
+        new Errand(settlers::serveASchool, 4, 3, 2),
+        new Errand(settlers::serveACaller, 2, 5, 3),
+        new Errand(settlers::payWhatIsOwed, 1, 2, 2),
+        new Errand(settlers::findATransfer, 1, 1, 1),
         new Errand(clerks::reserve, 4, 3, 2),
         new Errand(orders::change, 2, 2, 1),
         new Errand(orders::move, 2, 1, 1),
@@ -291,6 +297,7 @@ public final class Season {
     orderBook = new OrderBook(house, finance);
     baskets = new OrderBuyers(house, patrons, orderBook);
     orderClerks = new OrderClerks(house, patrons, orderBook, till, boxOffice, finance);
+    settlers = new Settlers(house, clerks, orderClerks);
     subscribers = new SeriesBuyers(house, patrons, baskets, orderClerks);
     nights = new NightChangers(house, patrons, subscribers, orderClerks);
     customers = new CustomerClerks(house, patrons, boxOffice, operators.caller());
@@ -409,7 +416,11 @@ public final class Season {
         .filter(node -> house.chance(70))
         .forEach(HouseNode::takeSnapshots);
     till.compare();
-    operators.compareWebhooks(auditor.compare());
+    var ledger = auditor.compare();
+    if (ledger.stream().anyMatch(record -> record.getType().equals("set_off"))) {
+      house.count(Reached.MONEY_IS_SET_OFF);
+    }
+    operators.compareWebhooks(ledger);
     balances.compare(true);
     renewals.compare();
     new CustomerLists(house, boxOffice).compare();
@@ -424,7 +435,7 @@ public final class Season {
     auditor.listBookings();
     restores.settleLostPayments();
     if (isFirstHour) {
-      balances.compare(false);
+      settlers.settleSome(balances.compare(false));
     }
     var refunds = house.cluster.provider().list("/v1/refunds");
     statements.recordTheRest();

@@ -233,6 +233,10 @@ record SubscriptionClerks(
     }
     var request =
         ChangeSubscriptionRequest.newBuilder().setName(first.name()).setEtag(shown.getEtag());
+    if (first.isPaid() && house.chance(60)) {
+      request.setPayLater(true);
+      dates.forEach(ModelBooking::mayShareDebt);
+    }
     wanted.forEach(
         (seat, kind) ->
             request
@@ -256,6 +260,9 @@ record SubscriptionClerks(
             cents(tender.getCashPart()) < cents(preview.getPayment())
                 ? tender
                 : tender.toBuilder().clearCashPart().build());
+    if (request.getPayLater() && house.chance(70)) {
+      request.clearTender();
+    }
     counter.clerk().callExpecting(request, isExpected);
     var changed = new HashSet<String>();
     var sums =
@@ -274,7 +281,15 @@ record SubscriptionClerks(
           "the preview of the change of %s",
           first.name());
     }
-    if (sums.payment() > 0) {
+    if (request.getPayLater()) {
+      changed.stream()
+          .flatMap(name -> house.model.booking(name).stream())
+          .filter(ModelBooking::isPaid)
+          .forEach(next -> next.leftOpen(request.hasTender()));
+    }
+    if (sums.payment() > 0 && !request.hasTender()) {
+      house.count(Reached.CHANGE_OF_A_SUBSCRIPTION_IS_LEFT_OPEN);
+    } else if (sums.payment() > 0) {
       counter.till().takeForDates(request.getTender(), sums.payment(), changed);
       house.count(Reached.CHANGE_OF_A_SUBSCRIPTION_COSTS_MORE);
     }

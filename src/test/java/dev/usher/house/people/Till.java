@@ -29,6 +29,7 @@ import dev.usher.house.world.Excuse;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -94,7 +95,7 @@ final class Till {
   }
 
   /** Enters money in the books, and returns the part that is cash. */
-  private long book(Tender tender, long amount) {
+  long book(Tender tender, long amount) {
     long inCash =
         tender.getMethod() == Tender.Method.METHOD_CASH
             ? amount
@@ -104,6 +105,10 @@ final class Till {
     // The list of a shift also has the corrections after its count.
     takings.merge(tender.getShift(), amount, Long::sum);
     return inCash;
+  }
+
+  Optional<String> anyClosedShift() {
+    return house.any(cash.keySet().stream().filter(name -> !name.equals(shift)));
   }
 
   long take(Tender tender, long amount) {
@@ -235,6 +240,12 @@ final class Till {
                   .setKindId(kind)
                   .setTender(tender)
                   .setReason("wrong key");
+          if (kind.equals("full") && house.chance(50)) {
+            request.clearTender().setPayLater(true);
+            booking.mayShareDebt();
+            booking.mayBeNotPaid();
+            house.circumstances.noteNotPaid(booking);
+          }
           var corrected =
               Preview.<Booking>of(clerk, request)
                   .act(answer -> List.of(told(answer), cents(answer.getTotal())));
@@ -243,7 +254,13 @@ final class Till {
                   .filter(each -> each.seat().equals(ticket.seat()))
                   .findFirst()
                   .orElseThrow();
-          take(tender, booking.correctedKind(ticket, kind, line));
+          long more = booking.correctedKind(ticket, kind, line);
+          if (request.hasTender()) {
+            take(tender, more);
+          } else {
+            booking.notPaid(more);
+            house.count(Reached.DEARER_KIND_IS_LEFT_OPEN);
+          }
           sales.remove(booking.name());
         });
   }
@@ -256,6 +273,7 @@ final class Till {
         && booking.series().isEmpty()
         && !booking.isExchangeOnly()
         && !booking.wasReserved()
+        && !booking.isOnInvoice()
         && !booking.hasChanged()
         && booking.hasPlainMoney();
   }

@@ -1,0 +1,186 @@
+package dev.usher.house.people;
+
+import static dev.usher.house.people.SimulatedHouse.cents;
+import static dev.usher.house.people.SimulatedHouse.euros;
+import static dev.usher.house.people.SimulatedHouse.untilRefused;
+
+import dev.usher.api.booking.v1.PurchaseBalance;
+import dev.usher.api.order.v1.PayOrderRequest;
+import dev.usher.api.order.v1.SettleRequest;
+import dev.usher.api.order.v1.SettleResponse;
+import dev.usher.api.report.v1.GetOwedReportRequest;
+import dev.usher.api.report.v1.OwedReport;
+import dev.usher.house.model.Expect;
+import dev.usher.house.model.ModelBooking;
+import dev.usher.house.model.ModelPayer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/** Clerks and finance clear the balances of purchases with Settle. */
+record Settlers(SimulatedHouse house, Clerks clerks, OrderClerks counter) {
+  /** A school changes some of its tickets before it pays, and may return one afterwards. */
+  void serveASchool() {
+    var sold = new ArrayList<ModelBooking>();
+    counter.patrons().atTheCounter(0, visitor -> sold.add(clerks.sellOnInvoice(visitor)));
+    house.withBooking(sold::contains, (old, errand) -> exchangeAndSettle(old));
+  }
+
+  void serveACaller() {
+    house.withBooking(SimulatedHouse::hasTickets, (old, errand) -> exchangeAndSettle(old));
+  }
+
+  private void exchangeAndSettle(ModelBooking old) {
+    var next = clerks.exchange(old, house.someOf(old.ticketsLeft()), true);
+    if (house.chance(60)) {
+      house.together(Collections.nCopies(house.upTo(2), () -> settle(next)));
+    }
+    if (SimulatedHouse.hasTickets(old) && house.chance(60)) {
+      clerks.takeBack(old, house.someOf(old.ticketsLeft()));
+    }
+    if (house.chance(50)) {
+      settle(old);
+    }
+  }
+
+  void payWhatIsOwed() {
+    OwedReport owed = counter.finance().call(GetOwedReportRequest.newBuilder());
+    house
+        .any(
+            owed.getItemsList().stream()
+                .flatMap(item -> house.model.payer(item.getBooking()).stream())
+                .filter(ModelPayer::isPaid))
+        .ifPresent(this::settle);
+  }
+
+  /** Money arrives for a purchase that usually has nothing open. */
+  void findATransfer() {
+    house.withBooking(
+        each -> each.isPaid() && each.total() > 0 && !each.isImported() && each.hasPlainMoney(),
+        (booking, errand) -> {
+          booking.mayShareDebt();
+          var request = SettleRequest.newBuilder().setName(booking.name());
+          move(
+              booking,
+              request
+                  .setExpectedBalance(euros(toSettle(request)))
+                  .setReceived(euros(house.upTo(3_000))),
+              true);
+        });
+  }
+
+  /** Settles half of what is open in the evening, and leaves the rest to the older methods. */
+  void settleSome(List<PurchaseBalance> all) {
+    all.stream()
+        .filter(each -> each.hasToSettle() && house.chance(50))
+        .flatMap(each -> house.model.payer(each.getPurchase()).stream())
+        .filter(ModelPayer::isPaid)
+        .toList()
+        .forEach(payer -> untilRefused(() -> settle(payer)));
+  }
+
+  private SettleResponse preview(SettleRequest.Builder request) {
+    return counter
+        .clerk()
+        .call(
+            SettleRequest.newBuilder()
+                .setName(request.getName())
+                .addAllOtherNames(request.getOtherNamesList())
+                .setValidateOnly(true));
+  }
+
+  private long toSettle(SettleRequest.Builder request) {
+    return cents(preview(request).getBalance().getToSettle());
+  }
+
+  private void settle(ModelPayer payer) {
+    var request = SettleRequest.newBuilder().setName(payer.name());
+    var shown = preview(request);
+    var all = new ArrayList<>(List.of(payer));
+    // By day, a colleague may undo the merge that has given the purchases one customer.
+    if (!house.isBusy() && shown.hasOwedElsewhere()) {
+      shown.getOwingPurchasesList().forEach(name -> all.add(house.model.payer(name).orElseThrow()));
+      request.addAllOtherNames(shown.getOwingPurchasesList());
+      shown = preview(request);
+    }
+    var balance = shown.getBalance();
+    if (!balance.hasToSettle()) {
+      return;
+    }
+    long seen = cents(balance.getToSettle());
+    request.setExpectedBalance(balance.getToSettle());
+    all.forEach(each -> each.mayBeSettledWith(payer));
+    if (balance.hasToPay()) {
+      all.forEach(ModelPayer::mayShareDebt);
+    }
+    if (seen > 0 && house.chance(50)) {
+      request.setReceived(euros(house.upTo(2 * (int) seen)));
+    }
+    if (seen == 0) {
+      call(counter.clerk(), request);
+    } else if (seen < 0 && house.chance(25)) {
+      all.forEach(ModelPayer::askForCredit);
+      var voucher = call(counter.clerk(), request.setAsVoucher(true)).getVoucher();
+      Expect.that(!voucher.getName().isEmpty(), "%s is settled without a voucher", payer.name());
+      counter.book().keep(voucher);
+    } else {
+      move(payer, request, house.chance(40));
+    }
+    if (all.size() > 1) {
+      house.count(Reached.SEVERAL_PURCHASES_ARE_SETTLED);
+    }
+    if (balance.hasOwedAfterFailure()) {
+      house.count(Reached.FAILED_REFUND_IS_SETTLED);
+    }
+  }
+
+  /** The model gets the amount that staff have typed or seen, and none from the answer. */
+  private void move(ModelPayer payer, SettleRequest.Builder request, boolean isTransfer) {
+    long amount =
+        cents(request.hasReceived() ? request.getReceived() : request.getExpectedBalance());
+    if (isTransfer) {
+      call(
+          counter.finance(),
+          request.setBankTransfer(PayOrderRequest.BankTransfer.getDefaultInstance()));
+      house.model.took("bank_transfer", amount);
+    } else {
+      moveAtTheTill(request, amount);
+    }
+    if (amount > 0) {
+      payer.settled(amount);
+    } else {
+      payer.paidBackOtherwise(-amount);
+    }
+    if (request.hasReceived()) {
+      house.count(Reached.OTHER_AMOUNT_IS_SETTLED);
+    }
+  }
+
+  private void moveAtTheTill(SettleRequest.Builder request, long amount) {
+    var till = counter.till();
+    var tender = till.anyTender().toBuilder();
+    if (cents(tender.getCashPart()) >= Math.abs(amount)) {
+      tender.clearCashPart();
+    }
+    var closed = till.anyClosedShift().filter(any -> amount > 0 && house.chance(30));
+    if (closed.isPresent()) {
+      call(
+          counter.clerk(),
+          request.setTender(tender.setShift(closed.get())).setLateReason("forgotten"));
+      till.book(request.getTender(), amount);
+      house.count(Reached.CLOSED_SHIFT_GETS_A_PAYMENT);
+    } else {
+      call(counter.clerk(), request.setTender(tender));
+      till.take(request.getTender(), amount);
+    }
+  }
+
+  /** A refusal is right if the balance is then another. */
+  private SettleResponse call(ApiCaller staff, SettleRequest.Builder request) {
+    return staff.callExpecting(
+        request,
+        refused ->
+            refused.reason.equals("PRICE_CHANGED")
+                && toSettle(request) != cents(request.getExpectedBalance()));
+  }
+}
