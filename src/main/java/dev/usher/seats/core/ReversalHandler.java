@@ -231,6 +231,11 @@ public final class ReversalHandler {
         BookingMoney.outstanding(booking).stream()
             .filter(refund -> number == 0 || refund.getNumber() == number)
             .filter(refund -> !RefundRules.isCertain(booking, refund))
+            // The old booking may have taken the refund over, and would pay it as well.
+            .filter(
+                refund ->
+                    refund.getMethod() != Method.METHOD_EXCHANGE
+                        || !version.has(ClusterFeature.SETTLING))
             .filter(
                 refund ->
                     number != 0
