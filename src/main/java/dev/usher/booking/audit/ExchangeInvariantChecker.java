@@ -4,7 +4,6 @@ import dev.usher.booking.audit.BookingInvariantChecker.Difference;
 import dev.usher.booking.audit.BookingInvariantChecker.Promise;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.Exchanges;
-import dev.usher.seats.core.SetOffs;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.ExchangeRecord;
@@ -76,7 +75,7 @@ public final class ExchangeInvariantChecker {
 
   private static Stream<SetOff> sent(BookingRecord from, RefundRecord.State state) {
     return Exchanges.setOffs(from, state).stream()
-        .map(each -> new SetOff(each.getBooking(), SetOffs.asPayment(each)));
+        .map(each -> new SetOff(each.getBooking(), Exchanges.asPayment(each)));
   }
 
   private void count(SetOff setOff, int change) {

@@ -135,4 +135,13 @@ public final class Exchanges {
             })
         .toList();
   }
+
+  /** Returns the payment that a set-off is for the booking that gets it. No two are equal. */
+  public static MoneyMovement asPayment(AcceptSetOff setOff) {
+    return MoneyMovement.newBuilder()
+        .setMethod(MoneyMovement.Method.METHOD_SET_OFF)
+        .setAmountMinor(setOff.getAmountMinor())
+        .setReference(setOff.getFrom().getBookingId() + "/" + setOff.getRefundNumber())
+        .build();
+  }
 }

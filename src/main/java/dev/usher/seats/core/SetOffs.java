@@ -3,7 +3,6 @@ package dev.usher.seats.core;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
-import dev.usher.seats.proto.AcceptSetOff;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MoneyMovement;
@@ -80,15 +79,6 @@ public final class SetOffs {
         .setState(State.STATE_AT_COUNTER)
         .setAmountMinor(minor)
         .setMethod(CounterMoney.isRecorded(cameBy) ? cameBy : Method.METHOD_CASH);
-  }
-
-  /** Returns the payment that a set-off is for the booking that gets it. No two are equal. */
-  public static MoneyMovement asPayment(AcceptSetOff setOff) {
-    return MoneyMovement.newBuilder()
-        .setMethod(Method.METHOD_SET_OFF)
-        .setAmountMinor(setOff.getAmountMinor())
-        .setReference(setOff.getFrom().getBookingId() + "/" + setOff.getRefundNumber())
-        .build();
   }
 
   /**

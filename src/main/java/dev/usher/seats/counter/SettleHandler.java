@@ -156,7 +156,7 @@ record SettleHandler(Bookkeeper books, TillMoney till, PayoutHandler payouts, Ma
     return books.withBookingOrOrder(
         keyOf(command.getBooking()),
         booking -> {
-          var payment = SetOffs.asPayment(command);
+          var payment = Exchanges.asPayment(command);
           if (BookingPayments.of(booking).contains(payment)) {
             return SeatResults.done(booking);
           }

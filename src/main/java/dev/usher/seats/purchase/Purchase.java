@@ -112,7 +112,7 @@ public final class Purchase {
             .flatMap(from -> Exchanges.setOffs(from, RefundRecord.State.STATE_DUE).stream())
             .toList();
     for (var setOff : due) {
-      var payment = SetOffs.asPayment(setOff);
+      var payment = Exchanges.asPayment(setOff);
       members.computeIfPresent(
           setOff.getBooking(),
           (any, to) ->

@@ -5,7 +5,6 @@ import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
-import dev.usher.seats.core.SetOffs;
 import dev.usher.seats.proto.AcceptSetOff;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.MoneyMovement.Method;
@@ -93,7 +92,7 @@ record RandomSettling(SeatGroupView view, Random random, RandomChoices choose) {
         view.booking(setOff.getBooking().getEventId(), setOff.getBooking().getBookingId())
             .orElseThrow();
     var command = SeatCommand.newBuilder();
-    if (!BookingPayments.of(to).contains(SetOffs.asPayment(setOff)) || choose.oneIn(4)) {
+    if (!BookingPayments.of(to).contains(Exchanges.asPayment(setOff)) || choose.oneIn(4)) {
       return command.setAcceptSetOff(setOff);
     }
     command
