@@ -1,17 +1,14 @@
-/** A customer's bill and open invoices, for the pages of staff. */
+/** A customer's bill , for the pages of staff. */
 
 import { exactMoney } from '../office/amounts.js';
-import { allPages } from '../office/catalog.js';
 import { o } from '../office/order-words.js';
 import { t as subscriptionWords } from '../office/subscription-words.js';
 import { html } from '../shared/preact.js';
 import { describeSeats, isFree } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { houseZone, when } from '../staff/words.js';
-import { COUNTER } from './till.js';
 import { t } from './words.js';
 
-/** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { Bill_ReservationJson, BillJson } from '@api/order/v1/order_service_pb.js' */
 
@@ -65,18 +62,3 @@ export function LineText({ lines }) {
 
 /** @param {Line[]} lines */
 export const payingOrderOf = (lines) => lines.map(({ booking }) => booking?.counter?.payingOrder).find(Boolean);
-
-/** The same customer's other open invoices, the earliest due first. @type {(booking: BookingJson) => Promise<BookingJson[]>} */
-export async function otherInvoices({ name, user, total }) {
-  const pages = await allPages((pageToken) =>
-    api(COUNTER, 'ListOpenInvoices', { parent: 'events/-', pageSize: 1000, pageToken }),
-  );
-  const order = (/** @type {BookingJson} */ { counter, receipts }) =>
-    `${counter?.invoiceDueTime} ${receipts?.[0]?.number}`;
-  return pages
-    .flatMap(({ bookings = [] }) => bookings.flatMap(({ booking }) => booking ?? []))
-    .filter(
-      (each) => user && each.user === user && each.name !== name && each.total?.currencyCode === total?.currencyCode,
-    )
-    .sort((a, b) => order(a).localeCompare(order(b)));
-}

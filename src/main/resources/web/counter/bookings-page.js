@@ -20,6 +20,7 @@ import { Card, Loaded } from '../staff/layout.js';
 import { Table } from '../staff/table.js';
 import { when } from '../staff/words.js';
 import { CounterFrame } from './frame.js';
+import { useSettleColumn } from './settle.js';
 import { COUNTER } from './till.js';
 import { t } from './words.js';
 
@@ -38,7 +39,7 @@ export const CounterBookingsPage = () => html`<${CounterFrame} title=${t.booking
 
 function Waiting() {
   const loaded = useLoaded(loadWaiting, []);
-  return html`<${Loaded} state=${loaded}>${(/** @type {Row[][]} */ [reservations, payouts]) => html`<${Lists} ...${{ reservations, payouts }} />`}<//>`;
+  return html`<${Loaded} state=${loaded}>${(/** @type {Row[][]} */ [reservations, payouts]) => html`<${Lists} ...${{ reservations, payouts }} reload=${loaded.reload} />`}<//>`;
 }
 
 async function loadWaiting() {
@@ -59,11 +60,14 @@ async function loadWaiting() {
       .sort((a, b) => `${a.event?.startTime} ${a.customer}`.localeCompare(`${b.event?.startTime} ${b.customer}`));
     return foldSubscriptions(byPurchase(rows, (row) => row.booking).map(([first]) => first));
   };
-  return Promise.all([list('ListReservations'), list('ListPayoutsDue')]);
+  const [reservations, payouts] = await Promise.all([list('ListReservations'), list('ListPayoutsDue')]);
+  // What one booking owes may only lower what its purchase has to pay.
+  return [reservations, payouts.filter(({ booking }) => booking?.balance?.standing !== 'STANDING_TO_PAY')];
 }
 
-/** @param {{ reservations: Row[], payouts: Row[] }} props */
-function Lists({ reservations, payouts }) {
+/** @param {{ reservations: Row[], payouts: Row[], reload: () => void }} props */
+function Lists({ reservations, payouts, reload }) {
+  const settle = useSettleColumn(reload);
   const subscriptionCell = useSubscriptionCell([...reservations, ...payouts]);
   /** @type {(Column<Row>)[]} */
   const columns = [
@@ -80,7 +84,7 @@ function Lists({ reservations, payouts }) {
     {
       title: t.amount,
       kind: 'number',
-      cell: ({ booking: { balance } = {} }) => moneyOrDash(balance?.owedAtCounter ?? balance?.toPay),
+      cell: ({ booking: { balance } = {} }) => moneyOrDash(balance?.owed ?? balance?.toPay),
     },
   ];
   /** @type {Column<Row>} */
@@ -96,6 +100,7 @@ function Lists({ reservations, payouts }) {
     <//>
     <${OpenOrders} />
     <${Card} title=${t.payouts}>
-      <${Table} label="${t.bookings}: ${t.payouts}" columns=${columns} rows=${payouts.slice(0, MAX_SHOWN)} href=${rowPath} empty=${t.noPayouts} />
-    <//>`;
+      <${Table} label="${t.bookings}: ${t.payouts}" columns=${[...columns, settle.column]} rows=${payouts.slice(0, MAX_SHOWN)} href=${rowPath} empty=${t.noPayouts} />
+    <//>
+    ${settle.dialog}`;
 }

@@ -1,72 +1,82 @@
-/** On a booking's page: corrects a wrong method or a wrong kind of ticket. */
+/** Corrects a wrong payment of a purchase, or a wrong kind of ticket. */
+
 import { exactMoney } from '../office/amounts.js';
+import { titleOf } from '../office/balance-parts.js';
 import { TicketChoice } from '../office/booking-dialogs.js';
 import { t as invoiceWords } from '../office/invoice-words.js';
+import { methodName } from '../office/report-words.js';
 import { html, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
 import { difference, nanos, w } from '../shared/words.js';
 import { api, hasRole, useRequestId } from '../staff/api.js';
 import { Confirm, Dialog } from '../staff/dialog.js';
-import { SelectField, TextField, useValues } from '../staff/fields.js';
-import { Facts } from '../staff/layout.js';
+import { AmountField, SelectField, TextField, useValues } from '../staff/fields.js';
+import { Facts, Loaded } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
-import { houseZone, when } from '../staff/words.js';
 import { FULL } from './kind-counts.js';
+import { useSurcharge, withChange } from './money-form.js';
 import { ReasonField, useTender } from './parts.js';
-import { paymentText, WithShift } from './settle.js';
-import { COUNTER, nameOfTill, send, tillOf } from './till.js';
+import { ShiftField } from './shift.js';
+import { COUNTER, send } from './till.js';
 import { t } from './words.js';
 
-/** @import { CounterDetails_PaymentJson, CounterDetailsJson } from '@api/booking/v1/booking_service_pb.js' */
-/** @import { ShiftJson } from '@api/counter/v1/counter_service_pb.js' */
+/** @import { BookingJson, CounterDetails_PaymentJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { DialogProps } from '../office/booking-dialogs.js' */
 
-const SHIFTS_OF_A_TILL = 30;
+/** @typedef {CounterDetails_PaymentJson & { number: number, payout: boolean, member: BookingJson }} Entry */
 
-/** The newest shifts of all tills, the latest first. */
-async function recentShifts() {
-  const { shifts = [] } = await api(COUNTER, 'ListShifts', { parent: 'tills/-' });
-  const pages = await Promise.all(
-    shifts.map((shift) => api(COUNTER, 'ListShifts', { parent: `tills/${tillOf(shift)}`, pageSize: SHIFTS_OF_A_TILL })),
-  );
-  return pages.flatMap((page) => page.shifts ?? []).sort((a, b) => (b.openTime ?? '').localeCompare(a.openTime ?? ''));
-}
-
-/** @typedef {CounterDetails_PaymentJson & { number: number, payout: boolean }} Entry */
-
-/** The payments and payouts that staff have typed. @type {(counter?: CounterDetailsJson) => Entry[]} */
-export const recordedEntries = (counter = {}) =>
-  [counter.payments, counter.payouts]
-    .flatMap((rows = []) => rows.map((row, i) => ({ ...row, number: i + 1, payout: rows === counter.payouts })))
+/** The payments and payouts that staff have typed. @type {(member: BookingJson) => Entry[]} */
+const recordedEntries = (member) =>
+  [member.counter?.payments, member.counter?.payouts]
+    .flatMap((rows = []) =>
+      rows.map((row, i) => ({ ...row, number: i + 1, payout: rows === member.counter?.payouts, member })),
+    )
     .filter(({ method = '', amount }) => ['cash', 'terminal', 'bank_transfer'].includes(method) && nanos(amount) > 0);
 
-/** @param {DialogProps} props */
+/** Returns the entries of all members of these purchases. @param {(string | undefined)[]} names one member of each */
+async function loadEntries(names) {
+  const read = async (name = '') => ({
+    ...(await api('report.ReportService', 'GetBookingHistory', { name })).booking,
+    name,
+  });
+  const named = await Promise.all(names.map((name) => read(name)));
+  const others = named.flatMap(({ balance }) => balance?.members ?? []).filter(({ name }) => !names.includes(name));
+  return [...named, ...(await Promise.all(others.map(({ name }) => read(name))))]
+    .flatMap(recordedEntries)
+    .filter(({ method }) => method !== 'bank_transfer' || hasRole('FINANCE'));
+}
+
+/** @param {DialogProps & { purchases?: string[] }} props a subscription names its `purchases` */
 export function MethodDialog(props) {
-  const entries = recordedEntries(props.booking.counter).filter(
-    ({ method }) => method !== 'bank_transfer' || hasRole('FINANCE'),
-  );
-  return entries.length > 0
-    ? html`<${MethodForm} ...${props} choices=${entries} />`
-    : html`<${Dialog} title=${t.correctMethod} onClose=${props.onClose}><p>${t.transferIsForFinance}</p><//>`;
+  const state = useLoaded(() => loadEntries(props.purchases ?? [props.booking.name]), []);
+  if (state.value?.length) return html`<${MethodForm} ...${props} choices=${state.value} />`;
+  if (!state.value && !state.error) return html`<span hidden aria-busy="true"></span>`;
+  return html`<${Dialog} title=${t.correctMethod} onClose=${props.onClose}><${Loaded} state=${state}>${() => html`<p>${t.transferIsForFinance}</p>`}<//><//>`;
 }
 
 /** @param {DialogProps & { choices: Entry[] }} props */
-function MethodForm({ booking: { name }, choices, onDone, onClose }) {
-  const { values, field } = useValues({ entry: '0', reference: '', shift: '', reason: '' });
-  const { number, payout, amount, method } = choices[Number(values.entry)];
+function MethodForm({ booking, choices, onDone, onClose }) {
+  const { values, field } = useValues({ entry: '0', reference: '', shift: '', tooMuch: undefined, reason: '' });
+  const {
+    number,
+    payout,
+    amount,
+    method,
+    member: { name, counter },
+  } = choices[Number(values.entry)];
+  /** @param {Entry} entry */
+  const textOf = ({ payout, method, amount, member }) =>
+    `${payout ? t.payout : t.paid}: ${methodName(method)} ${exactMoney(amount)}${member.name === booking.name ? '' : ` · ${titleOf(member)}`}`;
+  const mayBeLess = method === 'bank_transfer' && !payout;
   const others = [
     ...(hasRole('FINANCE') ? [['transfer', t.ways.transfer]] : []),
+    ...(mayBeLess ? [['less', t.less]] : []),
     ...(payout ? [] : [['unpaid', t.notPaid]]),
   ];
   const right = useTender(amount, { method: method === 'cash' ? 'terminal' : 'cash', givesChange: false, others });
   const way = String(right.method);
   const isAtTill = way === 'cash' || way === 'terminal';
   const needsShift = isAtTill && method === 'bank_transfer';
-  const shifts = useLoaded(async () => (needsShift ? recentShifts() : []), [needsShift]);
-  const shiftOptions = (shifts.value ?? []).map((each) => [
-    each.name,
-    `${nameOfTill(each)}, ${when(each.openTime, houseZone())}`,
-  ]);
   const really = isAtTill
     ? { tender: right.tender, shift: needsShift ? values.shift : undefined }
     : way === 'transfer'
@@ -74,33 +84,32 @@ function MethodForm({ booking: { name }, choices, onDone, onClose }) {
       : { notPaid: true };
   const once = useRequestId();
   const correct = async () => {
-    await once({ name, number, payout, expectedTotal: amount, ...really, reason: values.reason }, (request) =>
-      api(COUNTER, 'CorrectMethod', request),
-    );
+    const expectedTotal = counter?.paymentDue ?? { currencyCode: amount?.currencyCode };
+    await (way === 'less'
+      ? once({ name, amount: values.tooMuch, reference: values.reference, expectedTotal }, (request) =>
+          api(COUNTER, 'RecordBankTransfer', { ...request, kind: 'KIND_CORRECTION' }),
+        )
+      : once({ name, number, payout, expectedTotal: amount, ...really, reason: values.reason }, (request) =>
+          api(COUNTER, 'CorrectMethod', request),
+        ));
     onDone(t.corrected);
   };
   return html`
-    <${Confirm} title=${t.correctMethod} text=${t.methodText} label=${t.correct} action=${correct} onClose=${onClose} disabled=${isAtTill && right.isWrong} texts=${t.problems}>
-      <${SelectField} label=${t.recordedAs} options=${choices.map((each, i) => [String(i), `${each.payout ? t.payout : t.paid}: ${paymentText(each)}`])} ...${field('entry')} />
+    <${Confirm} title=${t.correctMethod} text=${t.methodText} label=${t.correct} action=${correct} onClose=${onClose} disabled=${isAtTill ? right.isWrong : !others.some(([each]) => each === way)} texts=${t.problems}>
+      <${SelectField} label=${t.recordedAs} options=${choices.map((each, i) => [String(i), textOf(each)])} ...${field('entry')} />
       <b>${t.really}</b>
       ${right.choice}
       ${isAtTill && right.fields}
-      ${needsShift && html`<${SelectField} label=${t.shiftWithMoney} required options=${[['', ''], ...shiftOptions]} ...${field('shift')} />`}
-      ${way === 'transfer' && html`<${TextField} label=${invoiceWords.reference} hint=${invoiceWords.referenceHint} maxlength="60" ...${field('reference')} />`}
+      ${needsShift && html`<${ShiftField} ...${field('shift')} />`}
+      ${way === 'less' && html`<${AmountField} label=${t.recordedTooMuch} required currency=${amount?.currencyCode} ...${field('tooMuch')} />`}
+      ${(way === 'transfer' || way === 'less') && html`<${TextField} label=${invoiceWords.reference} hint=${invoiceWords.referenceHint} maxlength="60" ...${field('reference')} />`}
       ${way === 'unpaid' && html`<p>${t.notPaidText}</p>`}
-      <${Problem} error=${shifts.error} />
-      <${ReasonField} ...${field('reason')} />
+      ${way !== 'less' && html`<${ReasonField} ...${field('reason')} />`}
     <//>`;
 }
 
-/** @param {DialogProps} props an open invoice takes the difference, and so needs no till */
-export const KindDialog = (props) =>
-  props.booking.counter?.paymentDue
-    ? html`<${KindForm} ...${props} />`
-    : html`<${WithShift} title=${t.correctKind} onClose=${props.onClose}>${(/** @type {ShiftJson} */ shift) => html`<${KindForm} ...${props} shift=${shift} />`}<//>`;
-
-/** @param {DialogProps & { shift?: ShiftJson }} props */
-function KindForm({ booking, event, shift, onDone, onClose }) {
+/** @param {DialogProps} props */
+export function KindDialog({ booking, event, onDone, onClose }) {
   const { name, seats = [] } = booking;
   const listed = useLoaded(() => api('catalog.CatalogService', 'GetEvent', { name: event?.name }), []);
   const kinds = (listed.value?.ticketKinds ?? []).map(({ kindId, displayName }) => [kindId, displayName]);
@@ -114,27 +123,29 @@ function KindForm({ booking, event, shift, onDone, onClose }) {
     [values],
   );
   const more = preview.value && difference(preview.value.total, booking.total);
-  // Without a tender, the server sets the difference off against what the counter owes.
-  const isSetOff = nanos(more) > 0 && nanos(booking.counter?.payoutDue) >= nanos(more);
-  const takes = Boolean(shift) && nanos(more) > 0 && !isSetOff;
-  const paying = useTender(more, { shift });
+  // A booking's own open invoice always takes the difference.
+  const paying = useSurcharge(more, {
+    ways: booking.counter?.paymentDue && ['later'],
+    usual: Boolean(booking.balance?.toSettle) && 'later',
+  });
   const correct = async () => {
     await send('CorrectKind', {
       name,
       ...values,
       reason,
-      ...(takes && { tender: paying.tender, expectedTotal: more }),
+      ...paying.request,
+      expectedTotal: paying.request.tender && more,
     });
-    onDone(takes && paying.change ? `${t.corrected} ${t.change}: ${exactMoney(paying.change)}` : t.corrected);
+    onDone(withChange(t.corrected, paying.change));
   };
   return html`
-    <${Confirm} isWide title=${t.correctKind} text=${t.kindText} label=${t.correct} action=${correct} onClose=${onClose} disabled=${!more || (takes && paying.isWrong)} texts=${t.problems}>
+    <${Confirm} isWide title=${t.correctKind} text=${t.kindText} label=${t.correct} action=${correct} onClose=${onClose} disabled=${!more || paying.isWrong} texts=${t.problems}>
       <${TicketChoice} booking=${booking} seats=${seats} ...${field('seats')} />
       <${SelectField} label=${t.really} options=${[['', ''], [FULL, w.fullPrice], ...kinds]} ...${field('kindId')} />
       <${Problem} error=${listed.error ?? preview.error} texts=${{ ...t.problems, KIND_NOT_SOLD: t.noOtherPrice }} />
-      ${more && html`<${Facts} kind="sums" rows=${[[takes ? t.takePayment : t.difference, exactMoney(more)]]} />`}
-      ${isSetOff && html`<p>${t.setOff}</p>`}
-      ${takes && [paying.fields, paying.choice]}
+      ${more && html`<${Facts} kind="sums" rows=${[[t.difference, exactMoney(more)]]} />`}
+      ${paying.fields}
       <${ReasonField} name="reason" value=${reason} onChange=${setReason} />
-    <//>`;
+    <//>
+    ${paying.opening}`;
 }

@@ -1,15 +1,15 @@
 /** Exchanges tickets of a booking: choose the event and the seats, see the sums, settle the difference, print. */
 
 import { exactMoney } from '../office/amounts.js';
+import { BalanceBar } from '../office/balance-parts.js';
 import { listEvents } from '../office/catalog.js';
-import { o } from '../office/order-words.js';
 import { t as subscriptionWords } from '../office/subscription-words.js';
 import { bookingName, lastPart, newRequestId } from '../shared/ids.js';
 import { ownWords } from '../shared/own-words.js';
-import { Note } from '../shared/parts.js';
+import { Note, Title } from '../shared/parts.js';
 import { html, useLayoutEffect, useMemo, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
-import { dateAndTime, difference, isFree } from '../shared/words.js';
+import { dateAndTime, isFree } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { CheckList } from '../staff/check-list.js';
 import { Confirm } from '../staff/dialog.js';
@@ -21,9 +21,10 @@ import { when } from '../staff/words.js';
 import { ChoiceFields, ChoiceTotal } from './choice-fields.js';
 import { ChoiceMap } from './choice-map.js';
 import { onOffer } from './events-page.js';
-import { CounterFrame } from './frame.js';
+import { UnlessUnanswered } from './frame.js';
+import { useSurcharge, useWayFocus } from './money-form.js';
 import { categoryOf, wishOf } from './old-wish.js';
-import { nameOfSeat, ReasonField, useTender } from './parts.js';
+import { nameOfSeat, ReasonField } from './parts.js';
 import { PrintButton } from './print.js';
 import { useCounterSale, useSeatChoice } from './seat-choice.js';
 import { COUNTER, counterPath, EXCHANGE, hasUnanswered, send } from './till.js';
@@ -31,7 +32,7 @@ import { t } from './words.js';
 
 /** @import { BookingJson, TicketJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
-/** @import { SeatChoiceJson, ShiftJson } from '@api/counter/v1/counter_service_pb.js' */
+/** @import { SeatChoiceJson } from '@api/counter/v1/counter_service_pb.js' */
 /** @import { ExchangeSumsJson } from '@api/exchange/v1/exchange_service_pb.js' */
 /** @import { Sale } from '../shared/sale.js' */
 /** @import { Money } from '../shared/words.js' */
@@ -39,7 +40,7 @@ import { t } from './words.js';
 /** @import { Wish } from './seat-choice.js' */
 
 /**
- * @typedef {{ name?: string, seats: string[], newEvent: string, keepTerms: boolean }} Order
+ * @typedef {{ name?: string, seats: string[], newEvent: string, keepTerms: boolean, payLater: boolean }} Order
  * @typedef {{ sold: BookingJson, sums: ExchangeSumsJson, waives: boolean, change?: Money }} Result
  */
 
@@ -52,11 +53,11 @@ const x = ownWords({
     choose: 'Choose…',
     oldValue: 'Old tickets',
     newTotal: 'New tickets, with the old fees',
-    toPay: 'To pay',
     waived: 'Waived',
-    refund: 'Goes back online, or to the earlier booking or its order',
+    toPay: 'Surcharge',
+    refund: 'Credited',
+    offInvoice: 'Taken off the open invoice',
     even: 'Difference',
-    waive: 'Waive',
     freeTerms: 'Subscription: another night of this production costs nothing, in the same category and kind of ticket.',
     freeChange: 'Subscriber’s free change',
     keep: (code = '') => `Keep the discount of ${code}`,
@@ -85,11 +86,11 @@ const x = ownWords({
     choose: 'Bitte wählen…',
     oldValue: 'Alte Karten',
     newTotal: 'Neue Karten, mit den alten Gebühren',
-    toPay: 'Zu zahlen',
     waived: 'Erlassen',
-    refund: 'Geht online zurück oder an die frühere Buchung oder ihre Bestellung',
+    toPay: 'Aufpreis',
+    refund: 'Gutschrift',
+    offInvoice: 'Von der offenen Rechnung abgezogen',
     even: 'Differenz',
-    waive: 'Erlassen',
     freeTerms: 'Abo: Ein anderer Termin dieser Produktion kostet nichts, in derselben Kategorie und Kartenart.',
     freeChange: 'Kostenloser Abo-Tausch',
     keep: (code = '') => `Rabatt von ${code} behalten`,
@@ -130,13 +131,14 @@ export function ExchangePage({ id, booking }) {
     return { old, events, category: await categoryOf(old, `events/${id}`) };
   }, [id, booking]);
   return html`
-    <${CounterFrame} title=${t.bookings}>${(/** @type {ShiftJson} */ shift) => html`
-      <${Loaded} state=${loaded}>${(/** @type {object} */ found) => html`<${Exchange} ...${found} parent="events/${id}" shift=${shift} />`}<//>`}
+    <div class="unseen"><${Title}>${t.bookings}<//></div>
+    <${UnlessUnanswered}>
+      <${Loaded} state=${loaded}>${(/** @type {object} */ found) => html`<${Exchange} ...${found} parent="events/${id}" />`}<//>
     <//>`;
 }
 
-/** @param {{ old: BookingJson, events: EventJson[], category?: string, parent: string, shift: ShiftJson }} props */
-function Exchange({ old, events, category, parent, shift }) {
+/** @param {{ old: BookingJson, events: EventJson[], category?: string, parent: string }} props */
+function Exchange({ old, events, category, parent }) {
   const seatOf = (/** @type {TicketJson} */ ticket) => `${parent}/seats/${lastPart(ticket.name)}`;
   const kindOf = (/** @type {TicketJson} */ ticket) =>
     old.lines?.find(({ sold }) => sold?.seat === seatOf(ticket))?.sold?.kindDisplayName;
@@ -145,7 +147,7 @@ function Exchange({ old, events, category, parent, shift }) {
   const [newEvent, setNewEvent] = useState('');
   const [keepTerms, setKeepTerms] = useState(Boolean(old.promoCode));
   const [result, setResult] = useState(/** @type {Result | undefined} */ (undefined));
-  if (result) return html`<${Exchanged} old=${old} ...${result} />`;
+  if (result) return html`<${Exchanged} ...${result} />`;
   const event = events.find(({ name }) => name === parent);
   const options = onOffer(events).map((each) => [
     each.name,
@@ -170,11 +172,11 @@ function Exchange({ old, events, category, parent, shift }) {
   return html`
     <div class="selling exchanging">
       ${oldTickets}
-      ${newEvent && html`<${NewEvent} key=${newEvent} order=${{ name: old.name, seats, newEvent, keepTerms }} ...${{ kindIds, propose }} isExchangeOnly=${old.returnTerms?.rule === 'RULE_EXCHANGE_ONLY'} shift=${shift} onDone=${setResult} />`}
+      ${newEvent && html`<${NewEvent} key=${newEvent} order=${{ name: old.name, seats, newEvent, keepTerms, payLater: true }} ...${{ kindIds, propose }} isExchangeOnly=${old.returnTerms?.rule === 'RULE_EXCHANGE_ONLY'} isOpen=${Boolean(old.balance?.toSettle)} onDone=${setResult} />`}
     </div>`;
 }
 
-/** @typedef {{ order: Order, kindIds: string[], propose?: (sale: Sale) => Wish, isExchangeOnly: boolean, shift: ShiftJson, onDone: (result: Result) => void }} Props */
+/** @typedef {{ order: Order, kindIds: string[], propose?: (sale: Sale) => Wish, isExchangeOnly: boolean, isOpen: boolean, onDone: (result: Result) => void }} Props */
 
 /** @param {Props} props */
 function NewEvent(props) {
@@ -215,15 +217,14 @@ const RefundWarning = ({ sums }) =>
   html`<${Note} title=${subscriptionWords.noReturn}><p>${subscriptionWords.noReturnText}</p><//>`;
 
 /** @type {(sums: ExchangeSumsJson, waives: boolean) => FactRows} */
-function rowsOf({ oldValue, newTotal, payment, refund, payout, freeChange }, waives) {
-  const asPaid = difference(refund, payout);
+function rowsOf({ oldValue, newTotal, payment, refund, offInvoice, freeChange }, waives) {
   return [
     [x.oldValue, exactMoney(oldValue)],
     [x.newTotal, exactMoney(newTotal)],
     !isFree(payment) && [waives ? (freeChange ? x.freeChange : x.waived) : x.toPay, exactMoney(payment)],
-    !isFree(asPaid) && [x.refund, exactMoney(asPaid)],
-    !isFree(payout) && [t.payouts, exactMoney(payout)],
-    isFree(payment) && isFree(refund) && [x.even, exactMoney(payment)],
+    !isFree(refund) && [x.refund, exactMoney(refund)],
+    offInvoice && [x.offInvoice, exactMoney(offInvoice)],
+    isFree(payment) && isFree(refund) && !offInvoice && [x.even, exactMoney(payment)],
   ];
 }
 
@@ -232,22 +233,21 @@ function rowsOf({ oldValue, newTotal, payment, refund, payout, freeChange }, wai
  *
  * @param {Props & { event: EventJson, sums: ExchangeSumsJson, choice: SeatChoiceJson, onClose: () => void }} props
  */
-function ExchangeDialog({ order, event, isExchangeOnly, shift, sums, choice, onDone, onClose }) {
+function ExchangeDialog({ order, event, isExchangeOnly, isOpen, sums, choice, onDone, onClose }) {
   const holding = useMemo(
     () => api(COUNTER, 'HoldSeats', { parent: order.newEvent, choice, requestId: newRequestId() }),
     [],
   );
   const held = useLoaded(() => holding, []);
   const [reason, setReason] = useState(sums.freeChange ? x.freeChange : '');
-  const paying = useTender(sums.payment, {
-    shift,
-    method: sums.freeChange ? 'waive' : 'cash',
-    others: [['waive', x.waive]],
+  const paying = useSurcharge(sums.payment, {
+    ways: ['cash', 'terminal', 'later', 'waive'],
+    usual: sums.freeChange ? 'waive' : isOpen && 'later',
   });
-  const way = isFree(sums.payment) ? '' : paying.method;
-  const waives = way === 'waive';
+  const box = useWayFocus(paying.entry);
+  const waives = paying.entry.way === 'waive';
   const exchange = async () => {
-    const terms = waives ? { waive: true, reason } : { tender: way ? paying.tender : undefined };
+    const terms = waives ? { waive: true, reason } : paying.request;
     const sold = await send('ExchangeTickets', {
       ...order,
       ...terms,
@@ -268,22 +268,25 @@ function ExchangeDialog({ order, event, isExchangeOnly, shift, sums, choice, onD
   };
   return html`
     <${Confirm} title=${x.confirm} label=${x.confirm} text=${held.value && x.held} sums=${rowsOf(sums, waives)} action=${exchange} onClose=${close}
-      head=${html`<${Performance} event=${event} isSale />`} texts=${problems()} disabled=${!held.value || (!waives && paying.isWrong)}>
+      head=${html`<${Performance} event=${event} isSale />`} texts=${problems()} disabled=${!held.value || paying.isWrong}>
       ${isExchangeOnly && html`<${RefundWarning} sums=${sums} />`}
       <${Problem} error=${held.error} texts=${problems()} />
-      ${waives ? html`<${ReasonField} name="reason" value=${reason} onChange=${setReason} />` : way && paying.fields}
-      ${way && paying.choice}
-    <//>`;
+      <div class="stack way-fields" ref=${box}>
+        ${paying.fields}
+        ${waives && html`<${ReasonField} name="reason" value=${reason} onChange=${setReason} />`}
+      </div>
+    <//>
+    ${paying.opening}`;
 }
 
-/** @param {Result & { old: BookingJson }} props */
-const Exchanged = ({ old, sold, sums, waives, change }) => html`
+/** @param {Result} props */
+const Exchanged = ({ sold, sums, waives, change }) => html`
   <div class="counter-booking exchanged" role="status">
     <${Card} title=${x.done(sold.number)} text=${x.doneText}>
-      <${Facts} kind="sums" rows=${[...rowsOf(sums, waives).map((row) => (row && row[0] === x.toPay ? [t.paid, row[1]] : row)), change && [t.change, exactMoney(change)]]} />
+      <${Facts} kind="sums" rows=${[...rowsOf(sums, waives), change && [t.change, exactMoney(change)]]} />
+      <${BalanceBar} balance=${sold.balance} shown=${[sold.name]} />
       <div class="cluster">
-        ${old.order && !isFree(sums.refund) && html`<a class="button primary" href=${counterPath({ name: old.order })}>${o.show}</a>`}
-        ${!isFree(sums.payout) && html`<a class="button primary" href=${counterPath(old)}>${t.payOut}: ${exactMoney(sums.payout)}</a>`}
+        ${sold.balance?.toSettle && html`<a class="button primary" href="${counterPath(sold)}#settle">${t.settle}</a>`}
         <${PrintButton} booking=${sold} />
         <a href=${counterPath(sold)}>${t.showBooking}</a>
       </div>

@@ -1,4 +1,4 @@
-/** The one dialog that settles a basket, reservations, or both: at the till, by transfer, later by link, or on invoice. */
+/** Settle's form for a basket, reservations, or both: at the till, by transfer, later by link, or on invoice. */
 
 import { exactMoney } from '../office/amounts.js';
 import { CustomerField } from '../office/customer-field.js';
@@ -9,30 +9,29 @@ import { bySubscription } from '../office/subscription-rows.js';
 import { findVoucher } from '../office/voucher-parts.js';
 import { v } from '../office/voucher-words.js';
 import { useAction } from '../shared/action.js';
-import { html, useLayoutEffect, useRef, useState } from '../shared/preact.js';
+import { html, useRef, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { serverNow } from '../shared/rpc.js';
 import { useLoaded, useStore } from '../shared/store.js';
-import { isFree } from '../shared/words.js';
+import { isFree, nanos } from '../shared/words.js';
 import { api, hasRole } from '../staff/api.js';
 import { inArea } from '../staff/area.js';
 import { Confirm, Dialog } from '../staff/dialog.js';
-import { CheckField, Switch, TextField, TimeField, useValues } from '../staff/fields.js';
+import { CheckField, TextField, TimeField, useValues } from '../staff/fields.js';
 import { Facts, Loaded } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
 import { Performance } from '../staff/performance.js';
 import { houseZone } from '../staff/words.js';
 import { extrasOf, extraText, LineText, loadBill, payingOrderOf } from './bill.js';
-import { useTender } from './parts.js';
-import { basket, COUNTER_ORDERS, caller, eventsOf, lastOrder, send, toRequest, useShifts } from './till.js';
+import { OwedElsewhere, useEntry, useMoney, useWayFocus, waysOfRoles, withChange } from './money-form.js';
+import { basket, COUNTER_ORDERS, caller, eventsOf, lastOrder, send, toRequest } from './till.js';
 import { t } from './words.js';
 
-/** @import { ShiftJson } from '@api/counter/v1/counter_service_pb.js' */
 /** @import { VoucherJson } from '@api/order/v1/order_service_pb.js' */
 /** @import { Bill, Line } from './bill.js' */
+/** @import { Way } from './money-form.js' */
 /** @import { Item } from './till.js' */
 
-/** @typedef {'cash' | 'terminal' | 'transfer' | 'later' | 'invoice'} Way */
 /**
  * @typedef {object} Props
  * @property {string} [bill] its name; without one, the dialog settles the basket
@@ -50,15 +49,11 @@ const SHORTEST_TIME_MS = 15 * 60_000;
 export function Settle(props) {
   const customer = useStore(caller);
   const name = props.bill ?? (customer && `${customer.name}/bill`);
-  const { loaded: shifts, own } = useShifts();
   const bill = useLoaded(async () => (name ? loadBill(name) : { lines: [] }), [name]);
   // The dialog and what was typed stay while another customer's bill loads.
   const last = useRef(bill.value);
   last.current = bill.value ?? (last.current && { lines: [] });
-  if (last.current && (shifts.value || shifts.error)) {
-    const shift = own?.state === 'STATE_OPEN' ? own : undefined;
-    return html`<${Settling} ...${props} shift=${shift} loaded=${last.current} state=${bill} />`;
-  }
+  if (last.current) return html`<${Settling} ...${props} loaded=${last.current} state=${bill} />`;
   if (!bill.error) return html`<span hidden aria-busy="true"></span>`;
   return html`<${Dialog} title=${t.settle} onClose=${props.onClose}><${Loaded} state=${bill} /><//>`;
 }
@@ -72,8 +67,8 @@ function usualDeadline(items, lines) {
   return eventsOf(items).length > 0 ? new Date(ms - (ms % 60_000)).toISOString() : undefined;
 }
 
-/** @param {Props & { shift?: ShiftJson, loaded: Bill, state: { error?: Error, reload: () => void } }} props */
-function Settling({ bill: name, about, way: firstWay, shift, loaded: bill, state, onDone = notify, onClose }) {
+/** @param {Props & { loaded: Bill, state: { error?: Error, reload: () => void } }} props */
+function Settling({ bill: name, about, way: firstWay, loaded: bill, state, onDone = notify, onClose }) {
   const inBasket = useStore(basket) ?? [];
   const items = name ? [] : inBasket.filter(({ voucher }) => !voucher);
   const customer = useStore(caller);
@@ -88,42 +83,50 @@ function Settling({ bill: name, about, way: firstWay, shift, loaded: bill, state
   });
   const lines = bill.lines.filter((line) => picked.includes(line.name) && !line.booking?.counter?.payingOrder);
   const hasSeats = lines.length + eventsOf(items).length > 0;
-  const isClerk = hasRole('BOX_OFFICE');
-  const ways = /** @type {Way[]} */ (
-    [isClerk && ['cash', 'terminal'], hasRole('FINANCE') && 'transfer', isClerk && hasSeats && ['later', 'invoice']]
-      .flat()
-      .filter(Boolean)
-  );
-  const { values, field } = useValues({
-    way: firstWay ?? ways[0],
-    withExtras: true,
-    reference: '',
-    payByTime: usualDeadline(items, lines),
-  });
-  const { way, payByTime } = values;
+  const canWait = hasRole('BOX_OFFICE') && hasSeats;
+  const entry = useEntry([...waysOfRoles(), canWait && 'later', canWait && 'invoice'], firstWay);
+  const { values, field } = useValues({ withExtras: true, payByTime: usualDeadline(items, lines) });
+  const { way } = entry;
+  const { payByTime } = values;
   const isNow = way !== 'later' && way !== 'invoice';
   const [vouchers, setVouchers] = useState(name ? [] : inBasket.flatMap(({ voucher }) => voucher ?? []));
   const extras = extrasOf(bill, lines);
   const keptExtras = extras.length > 0 && values.withExtras;
   const reservations = lines.map((line) => line.name);
   const invoiced = items.filter(({ gift }) => !gift);
-  const keepsGifts = way === 'invoice' && keptExtras && extras.some(({ gift }) => gift);
-  const bought = toRequest(way === 'invoice' ? invoiced : items);
+  const hasKeptGifts = keptExtras && extras.some(({ gift }) => gift);
+  const bought = toRequest(items);
   const voucherCodes = isNow ? vouchers.map(({ code = '' }) => code) : [];
-  const request = { ...bought, reservations, keptExtras: keptExtras && !keepsGifts, voucherCodes };
+  const all = { ...bought, reservations, keptExtras, voucherCodes };
   // One reservation needs no order.
-  const isPlain = lines.length === 1 && items.length + voucherCodes.length === 0 && !keptExtras && way !== 'transfer';
+  const isPlain = lines.length === 1 && items.length + voucherCodes.length === 0 && !keptExtras;
   const isEmpty = lines.length + items.length === 0;
   const prices = lines.map(({ booking }) => booking?.counter?.paymentDue);
-  const quoted = useLoaded(async () => {
+  const whole = useLoaded(async () => {
     if (isPlain || isEmpty) return { total: prices[0], money: prices[0], spentVouchers: [] };
-    return api(COUNTER_ORDERS, 'QuoteCounterOrder', { items: request });
-  }, [JSON.stringify([request, isPlain, prices])]);
+    return api(COUNTER_ORDERS, 'QuoteCounterOrder', { items: all });
+  }, [JSON.stringify([all, isPlain, prices])]);
+  // A gift voucher could be spent before it is paid, so it waits unless all the money is there.
+  const typed = isNow && hasSeats ? entry.values.typed?.amount : undefined;
+  const leavesGifts =
+    (hasKeptGifts || invoiced.length < items.length) &&
+    (way === 'invoice' || (Boolean(typed) && nanos(typed) < nanos(whole.value?.money)));
+  const request = leavesGifts ? { ...all, gifts: [], keptExtras: keptExtras && !hasKeptGifts } : all;
+  const lessGifts = useLoaded(
+    async () => (leavesGifts ? api(COUNTER_ORDERS, 'QuoteCounterOrder', { items: request }) : undefined),
+    [JSON.stringify([request, prices])],
+  );
+  const quoted = leavesGifts ? lessGifts : whole;
   const quote = quoted.value;
-  const paying = useTender(quote?.money, {
-    shift,
-    chosen: way === 'terminal' && !isFree(quote?.money) ? 'terminal' : 'cash',
-  });
+  // The fields keep their currency and the keyboard while the next quote loads.
+  const due = useRef(quote?.money);
+  due.current = quote?.money ?? due.current;
+  const money = useMoney(entry, due.current, { takesAny: hasSeats && !isFree(due.current) });
+  const first = bill.lines[0]?.name;
+  const preview = useLoaded(
+    async () => (first ? api(COUNTER_ORDERS, 'Settle', { name: first, validateOnly: true }) : {}),
+    [first],
+  );
   const payer = name ? bill : customer;
   const terms = useInvoiceTerms(payer);
   const user = !name && customer ? { user: customer.name } : undefined;
@@ -149,51 +152,39 @@ function Settling({ bill: name, about, way: firstWay, shift, loaded: bill, state
     navigate(inArea(names[0]));
   };
   const later = async () => {
-    const all = [...(await keep(payByTime)), ...reservations];
-    if (lines.length > 0) await send('UpdateBill', { name: `${all[0]}/bill`, reservations: all, payByTime });
-    finish(all, payer?.email ? t.linkSent : t.keptWithoutMail);
+    const kept = [...(await keep(payByTime)), ...reservations];
+    if (lines.length > 0) await send('UpdateBill', { name: `${kept[0]}/bill`, reservations: kept, payByTime });
+    finish(kept, payer?.email ? t.linkSent : t.keptWithoutMail);
   };
-  const invoice = async () => {
-    const sold = { invoice: terms.invoice };
-    const { name: made = '' } = await (isPlain
-      ? send('PayBooking', { ...sold, name: reservations[0], expectedTotal: quote?.money })
-      : send('SellOrder', { ...sold, items: request, customer: user, expectedMoney: quote?.money }));
-    if (keepsGifts) basket.set([...(basket.value ?? []), ...extras]);
-    if (isPlain) return finish(reservations, invoiceWords.issued);
-    notify(invoiceWords.issued);
-    navigate(inArea(made), { replace: !name });
-  };
-  const payNow = async () => {
-    if (isPlain) {
-      await send('PayBooking', { name: reservations[0], tender: paying.tender, expectedTotal: quote?.money });
-      return finish(reservations, t.paymentTaken + (paying.change ? ` ${t.change}: ${exactMoney(paying.change)}` : ''));
+  const sell = async () => {
+    const payment = isNow ? money.request : { invoice: terms.invoice };
+    if (isPlain && way !== 'transfer' && !money.request.received) {
+      await send('PayBooking', { ...payment, name: reservations[0], expectedTotal: quote?.money });
+      return finish(reservations, isNow ? withChange(t.paymentTaken, money.change) : invoiceWords.issued);
     }
-    const money = way === 'transfer' ? { bankTransfer: { reference: values.reference } } : { tender: paying.tender };
-    const order = await send('SellOrder', { items: request, customer: user, expectedMoney: quote?.money, ...money });
-    lastOrder.set({ ...lastOrder.value, change: way === 'transfer' ? undefined : paying.change });
+    const order = await send('SellOrder', { ...payment, items: request, customer: user, expectedMoney: quote?.money });
+    if (leavesGifts && hasKeptGifts) basket.set([...(basket.value ?? []), ...extras]);
+    if (!isNow) notify(invoiceWords.issued);
+    lastOrder.set({ ...lastOrder.value, change: money.change });
     navigate(inArea(order.name), { replace: !name });
   };
   const action = () =>
-    (isNow ? payNow : way === 'later' ? later : invoice)().catch((error) => {
+    (way === 'later' ? later : sell)().catch((error) => {
       state.reload();
       throw error;
     });
 
-  const box = useRef(/** @type {HTMLElement | null} */ (null));
-  useLayoutEffect(() => queueMicrotask(() => box.current?.querySelector('input')?.focus()), [way]);
-  const needsShift = !shift && (way === 'cash' || way === 'terminal');
-  const leavesExtras = keepsGifts || invoiced.length < items.length;
-  const needsCustomer = !isNow || items.some(({ subscription }) => subscription);
+  const box = useWayFocus(entry, way !== 'transfer' || Boolean(due.current));
+  if (!entry.isReady) return html`<span hidden aria-busy="true"></span>`;
+  const asksFirst = !isNow || items.some(({ subscription }) => subscription);
+  const needsCustomer = asksFirst || money.isShort;
   const customerField =
     !name && html`<${CustomerField} value=${customer ?? undefined} onChange=${caller.set} required=${needsCustomer} />`;
   const fields = {
-    cash: paying.fields,
-    terminal: html`${!isFree(quote?.money) && html`<p>${o.terminalText}</p>`}${paying.fields}`,
-    transfer: html`<p>${o.transferText} ${t.otherAmount}</p><${TextField} label=${invoiceWords.reference} hint=${invoiceWords.referenceHint} maxlength="60" ...${field('reference')} />`,
     later: html`
       <${TimeField} label=${t.payBy} hint=${items.length > 0 ? o.payByHint : t.deadlinesStay} required=${items.length > 0} zone=${houseZone()} ...${field('payByTime')} />
       <p class="hint">${payer?.email ? t.getsLink(payer.email) : t.getsNoMail}</p>`,
-    invoice: html`${terms.fields}<p class="hint">${invoiceWords.sellText} ${leavesExtras && html`<b>${t.extrasStay}</b>`}</p>`,
+    invoice: html`${terms.fields}<p class="hint">${invoiceWords.sellText}</p>`,
   };
   const sums = quote && [
     [t.total, isNow && quote.spentVouchers?.length ? exactMoney(quote.total) : ''],
@@ -201,25 +192,30 @@ function Settling({ bill: name, about, way: firstWay, shift, loaded: bill, state
     [o.toPay, exactMoney(quote.money)],
   ];
   const label = { later: items.length > 0 ? t.reserve : t.saveAndSend, invoice: invoiceWords.sell };
-  const texts = { ...t.problems, ...o.problems };
+  const texts = { ...t.problems, ...o.problems, PRICE_CHANGED: t.stale };
   return html`
     <${Confirm} title=${t.settle} label=${Reflect.get(label, way) ?? t.takePayment} ...${{ action, onClose, texts }} labels=${{ items: o.items, reservations: t.reservations }}
-      disabled=${isEmpty || !quote || needsShift || (isNow && way !== 'transfer' && paying.isWrong)}>
+      disabled=${isEmpty || !quote || money.isWrong}>
       ${eventsOf(items.filter(({ hold }) => hold)).map((event) => html`<${Performance} event=${event} isSale />`)}
       ${items.map(({ subscription }) => subscription && html`<p><strong>${o.subscription(subscription.quote.parts?.[0].seriesDisplayName)}</strong></p>`)}
       <${Lines} lines=${bill.lines} picked=${picked} onChange=${setPicked} isSole=${Boolean(name) && bill.lines.length === 1} />
       ${extras.length > 0 && html`<${CheckField} label=${extras.map(extraText).join(', ')} ...${field('withExtras')} />`}
       ${name && inBasket.length > 0 && html`<p class="hint">${t.basketStays}</p>`}
-      <${Switch} label=${t.method} options=${ways.map((each) => [each, t.ways[each]])} ...${field('way')} />
       <div role="status">${sums && html`<${Facts} kind="sums" rows=${sums} />`}</div>
+      ${money.choice}
       <${Problem} error=${state.error ?? quoted.error} texts=${texts} labels=${{ items: o.items }} />
       <div class="stack" ref=${box}>
-        ${needsCustomer && customerField}
-        ${needsShift ? html`<p>${t.needsShift} <a href="/counter">${t.openTitle}</a></p>` : fields[way]}
+        ${asksFirst && customerField}
+        ${way === 'terminal' && !isFree(quote?.money) && html`<p>${o.terminalText}</p>`}
+        ${Reflect.get(fields, way) ?? money.fields}
       </div>
+      ${money.isShort && html`<p><b>${t.issues}</b></p>`}
+      ${leavesGifts && html`<p><b>${t.extrasStay}</b></p>`}
+      <${OwedElsewhere} ...${preview.value} />
       ${isNow && hasSeats && html`<${Vouchers} vouchers=${vouchers} onChange=${setVouchers} />`}
-      ${!needsCustomer && customerField && html`<details open=${Boolean(customer)}><summary>${t.customer}</summary>${customerField}</details>`}
-    <//>`;
+      ${!asksFirst && customerField && html`<details open=${Boolean(customer) || needsCustomer}><summary>${t.customer}</summary>${customerField}</details>`}
+    <//>
+    ${money.opening}`;
 }
 
 /** All that the customer has reserved, so that nothing is left behind unnoticed. @param {{ lines: Line[], picked: string[], isSole: boolean, onChange: (picked: string[]) => void }} props */

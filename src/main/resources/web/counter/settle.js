@@ -1,112 +1,175 @@
-/** On the page of a booking or an order: takes what is due, or pays out what is owed. `Settle` takes over for a reservation. */
+/** Settle: takes any amount for a purchase, or pays out what it owes. `settle-dialog.js` has its form for seats that are not sold yet. */
 
 import { exactMoney } from '../office/amounts.js';
-import { isOrder } from '../office/booking-parts.js';
-import { methodName } from '../office/report-words.js';
-import { can } from '../shared/booking-status.js';
-import { html, useRef } from '../shared/preact.js';
-import { difference, nanos } from '../shared/words.js';
-import { Confirm, Dialog } from '../staff/dialog.js';
-import { useFirstControl } from '../staff/first-control.js';
+import { isOrder, nameOf } from '../office/booking-parts.js';
+import { allPages } from '../office/catalog.js';
+import { o } from '../office/order-words.js';
+import { isOwnMethod, methodName } from '../office/report-words.js';
+import { linesOf } from '../shared/balance.js';
+import { html, useRef, useState } from '../shared/preact.js';
+import { navigate } from '../shared/router.js';
+import { SERIES } from '../shared/series.js';
+import { useLoaded } from '../shared/store.js';
+import { difference, isFree, nanos } from '../shared/words.js';
+import { api, hasRole } from '../staff/api.js';
+import { inArea } from '../staff/area.js';
+import { Confirm, Dialog, useDialogs } from '../staff/dialog.js';
+import { CheckField } from '../staff/fields.js';
 import { Loaded } from '../staff/layout.js';
-import { Performance } from '../staff/performance.js';
-import { useTender } from './parts.js';
+import { Problem } from '../staff/notice.js';
+import { OwedElsewhere, useEntry, useMoney, useWayFocus, waysOfRoles, withChange } from './money-form.js';
 import { Settle } from './settle-dialog.js';
-import { OpenShift } from './shift.js';
-import { send, useShifts } from './till.js';
+import { COUNTER, COUNTER_ORDERS, send } from './till.js';
 import { t } from './words.js';
 
 /** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
-/** @import { ShiftJson } from '@api/counter/v1/counter_service_pb.js' */
-/** @import { DialogProps } from '../office/booking-dialogs.js' */
-/** @import { Money } from '../shared/words.js' */
+/** @import { OrderJson } from '@api/order/v1/order_service_pb.js' */
+/** @import { Column } from '../staff/table.js' */
 
-/** @typedef {{ title: string, total?: Money, isPayment?: boolean, payers?: BookingJson[] }} Due `payers` owe the total together */
+/**
+ * @typedef {object} Props
+ * @property {BookingJson} booking any member of the purchase
+ * @property {OrderJson} [order] that member, if it is an order
+ * @property {boolean} [isSubscription] settles all purchases of the booking's subscription
+ * @property {boolean} [isFurther] records a transfer, although nothing is to pay
+ * @property {() => void} reload
+ * @property {(notice: string) => void} onDone
+ * @property {() => void} onClose
+ */
 
-/** @type {(booking: BookingJson) => Due | undefined} */
-export function dueOf(booking) {
-  const { paymentDue, payoutDue } = booking.counter ?? {};
-  // The sum of a reservation's dialog has the rest of its bill too.
-  const payment =
-    booking.state === 'STATE_RESERVED' ? { title: t.settle } : { title: t.takePayment, total: paymentDue };
-  if (can(booking, 'ACTION_PAY')) return { ...payment, isPayment: true };
-  return can(booking, 'ACTION_PAY_OUT') ? { title: t.payOut, total: payoutDue } : undefined;
-}
+const MAX_PURCHASES = 32;
 
-/** @param {Due & { onClick: () => void }} props */
-export function SettleButton({ title, total, onClick }) {
-  const { ref } = useFirstControl('button');
-  return html`<span ref=${ref}><button class="primary" name="settle" onClick=${onClick}>${title}${total && `: ${exactMoney(total)}`}</button></span>`;
-}
-
-/** @param {DialogProps & { due?: Due }} props an order brings its own `due` */
+/** @param {Props} props */
 export function SettleDialog(props) {
   const { name, state } = props.booking;
-  if (state === 'STATE_RESERVED' && !isOrder(name))
-    return html`<${Settle} ...${props} bill="${name}/bill" about=${name} />`;
-  const due = props.due ?? dueOf(props.booking);
-  if (!due) return null;
-  return html`<${WithShift} title=${due.title} onClose=${props.onClose}>${(/** @type {ShiftJson} */ shift) => html`<${AtTill} ...${props} ...${due} shift=${shift} />`}<//>`;
+  return state === 'STATE_RESERVED' && !isOrder(name)
+    ? html`<${Settle} ...${props} bill="${name}/bill" about=${name} />`
+    : html`<${SettleBalance} ...${props} />`;
 }
 
-/** @param {{ title: string, onClose: () => void, children: (shift: ShiftJson) => unknown }} props shows its dialog once a shift is open */
-export function WithShift({ title, onClose, children }) {
-  const { loaded, own } = useShifts();
-  if (own?.state === 'STATE_OPEN') return children(own);
-  return html`
-    <${Dialog} title=${title} onClose=${onClose}>
-      <${Loaded} state=${loaded}>${(/** @type {ShiftJson[]} */ shifts) => html`<${OpenShift} shifts=${shifts} onOpen=${loaded.reload} />`}<//>
-    <//>`;
+/** Returns the names of a buyer's purchases that have an open invoice in one currency. @param {BookingJson} booking */
+async function unpaidPurchases({ user, total }) {
+  const pages = await allPages((pageToken) =>
+    api(COUNTER, 'ListOpenInvoices', { parent: 'events/-', pageSize: 1000, pageToken }),
+  );
+  const theirs = pages
+    .flatMap(({ bookings = [] }) => bookings)
+    .filter(({ booking }) => user && booking?.user === user && booking.total?.currencyCode === total?.currencyCode);
+  return [...new Set(theirs.flatMap(({ booking }) => booking?.balance?.purchase ?? []))];
 }
 
-/** Such as "Cash €5.00". @param {{ method?: string, amount?: Money }} payment */
-export const paymentText = ({ method, amount }) => `${methodName(method)} ${exactMoney(amount)}`;
+/**
+ * @param {Props} props
+ * @param {string[]} joined further purchases that the same money settles
+ */
+async function loadBalance({ booking: { name, balance }, isSubscription }, joined) {
+  const own = (isSubscription && (await api(SERIES, 'GetSubscription', { name })).purchases) || [
+    balance?.purchase ?? name ?? '',
+  ];
+  const names = { name: own[0], otherNames: [...own.slice(1), ...joined] };
+  const [preview, { booking: first = {}, buyer }] = await Promise.all([
+    api(COUNTER_ORDERS, 'Settle', { ...names, validateOnly: true }),
+    api('report.ReportService', 'GetBookingHistory', { name: own[0] }),
+  ]);
+  // One transfer often pays several invoices.
+  const unpaid =
+    hasRole('FINANCE') && preview.balance?.standing === 'STANDING_TO_PAY' ? await unpaidPurchases(first) : [];
+  const joinable = unpaid.filter((each) => !own.includes(each)).slice(0, MAX_PURCHASES - own.length);
+  return { ...preview, names, buyer, joinable, counter: first.counter };
+}
 
-/** @param {DialogProps & Due & { shift: ShiftJson }} props */
-function AtTill({ booking, event, title, total, isPayment, payers = [booking], shift, onDone, onClose }) {
-  const { name, counter } = booking;
-  const paidOut = useRef(new Set()).current;
-  const wasByTerminal = counter?.payments?.some(({ method }) => method === 'terminal');
-  const paying = useTender(total, {
-    shift,
-    method: wasByTerminal ? 'terminal' : 'cash',
-    givesChange: Boolean(isPayment),
-  });
-  const paid = !isPayment && [t.paid, counter?.payments?.map(paymentText).join(', ')];
-  /** Each payer records its own share. The cash part goes to the first ones. */
-  const payOut = async () => {
-    let cash = paying.tender.cashPart;
-    for (const payer of payers) {
-      const due = payers.length > 1 ? payer.counter?.payoutDue : total;
-      const tender =
-        cash && nanos(cash) >= nanos(due)
-          ? { method: 'METHOD_CASH', shift: shift.name }
-          : { ...paying.tender, cashPart: nanos(cash) > 0 ? cash : undefined };
-      cash &&= difference(cash, due);
-      if (!paidOut.has(payer.name)) await send('RecordPayout', { name: payer.name, tender, expectedTotal: due });
-      paidOut.add(payer.name);
-    }
+/** @param {Props} props */
+function SettleBalance(props) {
+  const { order, isFurther, reload, onDone } = props;
+  const [joined, setJoined] = useState(/** @type {string[]} */ ([]));
+  const state = useLoaded(() => loadBalance(props, joined), [joined]);
+  // What was typed stays while a stale balance is read again.
+  const last = useRef(state.value);
+  last.current = state.value ?? last.current;
+  const { names, balance = {}, counter = {}, buyer, joinable = [] } = last.current ?? {};
+  const zero = { currencyCode: balance.value?.currencyCode };
+  const { toSettle = zero } = balance;
+  const isPayout = !isFurther && nanos(toSettle) < 0;
+  const isReserved = balance.standing === 'STANDING_RESERVED';
+  const takes = Boolean(isFurther) || nanos(toSettle) > 0;
+  const needsWay = takes || isPayout || isReserved;
+  const total = isPayout ? difference(zero, toSettle) : nanos(toSettle) > 0 ? toSettle : zero;
+  const entry = useEntry(
+    isFurther
+      ? ['transfer']
+      : [...waysOfRoles(), isPayout && 'voucher', isPayout && counter.imported && hasRole('BOX_OFFICE') && 'elsewhere'],
+    isPayout && Boolean(counter.payments?.some(({ method }) => method === 'terminal')) && 'terminal',
+  );
+  const { way } = entry;
+  const money = useMoney(entry, total, { isPayout, takesAny: takes, mayBeLate: takes && !isReserved });
+  const box = useWayFocus(entry, Boolean(names));
+  const isPageStale = useRef(false);
+  const onClose = () => {
+    props.onClose();
+    if (isPageStale.current) reload();
   };
-  const record = async () => {
-    const request = { name, tender: paying.tender };
-    if (isPayment && isOrder(name) && !counter?.invoiceDueTime) await send('PayOrder', request);
-    else if (isPayment) await send('PayBooking', { ...request, expectedTotal: total });
-    else await payOut();
-    const change = paying.change ? ` ${t.change}: ${exactMoney(paying.change)}` : '';
-    onDone(isPayment ? t.paymentTaken + change : t.paidOut);
+  if (!names || !entry.isReady)
+    return state.error
+      ? html`<${Dialog} title=${t.settle} onClose=${onClose}><${Loaded} state=${state} /><//>`
+      : html`<span hidden aria-busy="true"></span>`;
+
+  const action = async () => {
+    const others = { voucher: { asVoucher: true }, elsewhere: { tender: { method: 'METHOD_ELSEWHERE' } } };
+    const request = {
+      ...names,
+      expectedBalance: toSettle,
+      ...(needsWay && (Reflect.get(others, way) ?? money.request)),
+    };
+    const { name } = await send('Settle', request).catch((error) => {
+      isPageStale.current = true;
+      if (error.reason === 'PRICE_CHANGED') state.reload();
+      throw error;
+    });
+    isPageStale.current = false;
+    onDone(withChange(isPayout ? t.paidOut : t.settled, money.change));
+    if (name?.startsWith('vouchers/')) navigate(inArea(name));
   };
+  const lacksGifts = isReserved && money.isShort && Boolean(order?.gifts);
+  const isIdle = !balance.toSettle && !isFurther;
+  const methods = new Set(counter.payments?.filter(isOwnMethod).map(({ method }) => methodName(method)));
+  const sums = [
+    isPayout && [t.firstPaid, [...methods].join(', ')],
+    ...linesOf(balance)
+      .filter(({ key, amount }) => !isFree(amount) && !(key === 'owed' && isPayout && nanos(amount) === nanos(total)))
+      .map(({ label, amount }) => [label, exactMoney(amount)]),
+    (isPayout || (balance.toPay && balance.owed)) && [isPayout ? t.payOut : t.takePayment, exactMoney(total)],
+  ];
+  const hint =
+    isPayout && Reflect.get({ transfer: t.sentBack, voucher: o.asCreditHint, elsewhere: t.elsewhereText }, way);
   return html`
-    <${Confirm} title=${title} label=${title} sums=${[paid, [t.total, exactMoney(total)]]} action=${record} onClose=${onClose} texts=${t.problems}
-      head=${event && html`<${Performance} event=${event} isSale=${isPayment && !counter?.invoiceDueTime} />`} disabled=${paying.isWrong}>
-      ${paying.fields}
-      ${paying.choice}
-    <//>`;
+    <${Confirm} title=${t.settle} label=${isPayout ? t.payOut : takes ? t.takePayment : t.settle} ...${{ action, onClose, sums }} texts=${{ ...t.problems, PRICE_CHANGED: t.stale }}
+      head=${html`<p><b><bdi>${nameOf(buyer)}</bdi></b></p>`} disabled=${!state.value || isIdle || lacksGifts || (needsWay && money.isWrong)}>
+      <${Problem} error=${state.error} retry=${state.reload} />
+      ${joinable.length + joined.length > 0 && html`<${CheckField} label=${t.withOthers(joined.length || joinable.length)} name="withOthers" value=${joined.length > 0} onChange=${(isOn = false) => setJoined(isOn ? joinable : [])} />`}
+      ${needsWay ? html`${money.choice}<div class="stack way-fields" ref=${box}>${money.fields}</div>` : html`<p>${isIdle ? t.nothingOpen : t.covered}</p>`}
+      ${hint && html`<p class="hint">${hint}</p>`}
+      ${isReserved && money.isShort && html`<p><b>${lacksGifts ? t.giftsNeedAll : t.issues}</b></p>`}
+      <${OwedElsewhere} ...${last.current} />
+    <//>
+    ${money.opening}`;
 }
 
-/** @param {DialogProps} props for an imported booking */
-export function PaidElsewhereDialog({ booking: { name, counter }, onDone, onClose }) {
-  const request = { name, expectedTotal: counter?.payoutDue, tender: { method: 'METHOD_ELSEWHERE' } };
-  return html`
-    <${Confirm} title=${t.elsewhere} label=${t.elsewhere} text=${t.elsewhereText} sums=${[[t.total, exactMoney(counter?.payoutDue)]]}
-      action=${() => send('RecordPayout', request).then(() => onDone(t.paidOut))} onClose=${onClose} texts=${t.problems} />`;
+/**
+ * Returns a list's column with Settle, and the dialog that it has opened.
+ *
+ * @param {() => void} reload
+ * @returns {{ column: Column<{ booking?: BookingJson, dateCount?: number }>, dialog: unknown }}
+ */
+export function useSettleColumn(reload) {
+  const { open, dialog } = useDialogs({}, reload);
+  return {
+    dialog,
+    column: {
+      title: t.settle,
+      kind: 'actions',
+      cell: ({ booking, dateCount }) =>
+        booking?.balance?.toSettle &&
+        html`<button class="quiet" onClick=${open(SettleDialog, { booking, isSubscription: Boolean(dateCount) })}>${t.settle}</button>`,
+    },
+  };
 }

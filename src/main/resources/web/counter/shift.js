@@ -6,16 +6,19 @@ import { html, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
 import { isFree } from '../shared/words.js';
 import { api, useRequestId } from '../staff/api.js';
-import { Confirm } from '../staff/dialog.js';
+import { Confirm, Dialog } from '../staff/dialog.js';
 import { AmountField, Form, SelectField, TextField, useValues } from '../staff/fields.js';
 import { Card, Facts, Loaded } from '../staff/layout.js';
-import { when } from '../staff/words.js';
-import { COUNTER, chooseTill, counterPath, nameOfTill, numberOf, ownTill, tillOf } from './till.js';
+import { Problem } from '../staff/notice.js';
+import { houseZone, when } from '../staff/words.js';
+import { COUNTER, chooseTill, counterPath, nameOfTill, numberOf, ownTill, tillOf, useShifts } from './till.js';
 import { t } from './words.js';
 
 /** @import { ShiftJson } from '@api/counter/v1/counter_service_pb.js' */
 /** @import { Money } from '../shared/words.js' */
 /** @import { Content, FactRows } from '../staff/layout.js' */
+
+const SHIFTS_OF_A_TILL = 30;
 
 /** @type {(shift: ShiftJson) => FactRows} */
 export const sumsOf = (shift) => [
@@ -115,4 +118,34 @@ export function CloseShift({ shift, onClosed, children }) {
       ${children}
     </div>
     ${isAsking && html`<${Confirm} title=${t.closeTitle} text=${t.closeFinal} label=${t.close} sums=${sums} action=${close} onClose=${() => setAsking(false)} />`}`;
+}
+
+/** @param {{ title: string, onClose: () => void, children: (shift: ShiftJson) => unknown }} props shows its dialog once a shift is open */
+export function WithShift({ title, onClose, children }) {
+  const { loaded, own } = useShifts();
+  if (own?.state === 'STATE_OPEN') return children(own);
+  return html`
+    <${Dialog} title=${title} onClose=${onClose}>
+      <${Loaded} state=${loaded}>${(/** @type {ShiftJson[]} */ shifts) => html`<${OpenShift} shifts=${shifts} onOpen=${loaded.reload} />`}<//>
+    <//>`;
+}
+
+/** The newest shifts of all tills, the latest first. */
+async function recentShifts() {
+  const { shifts = [] } = await api(COUNTER, 'ListShifts', { parent: 'tills/-' });
+  const pages = await Promise.all(
+    shifts.map((shift) => api(COUNTER, 'ListShifts', { parent: `tills/${tillOf(shift)}`, pageSize: SHIFTS_OF_A_TILL })),
+  );
+  return pages.flatMap((page) => page.shifts ?? []).sort((a, b) => (b.openTime ?? '').localeCompare(a.openTime ?? ''));
+}
+
+/** Asks which shift had some money. @param {{ onlyClosed?: boolean }} props the others are those of a field */
+export function ShiftField({ onlyClosed, ...field }) {
+  const { value = [], error, reload } = useLoaded(recentShifts, []);
+  const options = /** @type {ShiftJson[]} */ (value)
+    .filter(({ state }) => !onlyClosed || state === 'STATE_CLOSED')
+    .map((each) => [each.name, `${nameOfTill(each)}, ${when(each.openTime, houseZone())}`]);
+  return html`
+    <${SelectField} label=${t.shiftWithMoney} required options=${[['', ''], ...options]} ...${field} />
+    <${Problem} error=${error} retry=${reload} />`;
 }

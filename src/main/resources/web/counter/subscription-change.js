@@ -1,4 +1,5 @@
 /** Changes the seats, their number or their kinds at all of a subscription's dates to come. */
+
 import { exactMoney } from '../office/amounts.js';
 import { nameOf } from '../office/booking-parts.js';
 import { loadSubscription, namingDate, problems, Tickets } from '../office/subscription-page.js';
@@ -16,13 +17,11 @@ import { Confirm, Dialog } from '../staff/dialog.js';
 import { Empty, Facts, Loaded, PageHeader } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
 import { UnlessUnanswered } from './frame.js';
-import { useTender } from './parts.js';
+import { useSurcharge, useWayFocus, withChange } from './money-form.js';
 import { Hall } from './series-page.js';
-import { WithShift } from './settle.js';
 import { send } from './till.js';
-import { t as counterWords } from './words.js';
 
-/** @import { SeatChoiceJson, ShiftJson } from '@api/counter/v1/counter_service_pb.js' */
+/** @import { SeatChoiceJson } from '@api/counter/v1/counter_service_pb.js' */
 /** @import { HoldSeriesRequestJson, SeriesJson, SubscriptionChangeJson, SubscriptionJson } from '@api/order/v1/series_service_pb.js' */
 /** @import { Held } from '../office/subscription-page.js' */
 /** @import { CallError } from '../shared/rpc.js' */
@@ -89,7 +88,7 @@ function Change({ series, reload, ...held }) {
     ${wanted && html`<${ChangeDialog} ...${held} ...${wanted} reload=${reload} onClose=${() => setWanted(undefined)} />`}`;
 }
 
-/** Asks the server for the sums. Only a surcharge needs a shift. @param {Asked} props */
+/** Asks the server for the sums. @param {Asked} props */
 function ChangeDialog(props) {
   const { name, subscription, choice, events, reload } = props;
   const [isOutdated, setOutdated] = useState(false);
@@ -98,7 +97,7 @@ function ChangeDialog(props) {
     setOutdated(OUTDATED.includes(error.reason));
     return namingDate(events)(error);
   };
-  const request = { name, choice, etag: subscription.etag };
+  const request = { name, choice, etag: subscription.etag, payLater: true };
   const preview = useLoaded(
     () => api(SERIES, 'ChangeSubscription', { ...request, validateOnly: true }).catch(refused),
     [],
@@ -110,18 +109,17 @@ function ChangeDialog(props) {
   /** @param {object} [tender] */
   const change = (tender) =>
     send('ChangeSubscription', { ...request, tender, expectedTotal: sums.newTotal }).catch(refused);
-  /** @param {ShiftJson} [shift] */
-  const confirm = (shift) => html`<${Confirmation} ...${props} ...${frame} ...${{ sums, shift, change }} />`;
-  return isFree(sums.payment) ? confirm() : html`<${WithShift} ...${frame}>${confirm}<//>`;
+  return html`<${Confirmation} ...${props} ...${frame} ...${{ sums, change }} />`;
 }
 
-/** @param {Asked & { sums: SubscriptionChangeJson, shift?: ShiftJson, change: (tender?: object) => Promise<unknown> }} props */
-function Confirmation({ name, subscription, events, choice, seats, sums, shift, change, onClose }) {
+/** @param {Asked & { sums: SubscriptionChangeJson, change: (tender?: object) => Promise<unknown> }} props */
+function Confirmation({ name, subscription, events, choice, seats, sums, change, onClose }) {
   const { newTotal, payment, refund } = sums;
-  const paying = useTender(payment, { shift });
+  const paying = useSurcharge(payment, { usual: Boolean(subscription.balance?.toSettle) && 'later' });
+  const box = useWayFocus(paying.entry);
   const action = async () => {
-    await change(shift && paying.tender);
-    notify(t.changed + (paying.change ? ` ${counterWords.change}: ${exactMoney(paying.change)}` : ''));
+    await change(paying.request.tender);
+    notify(withChange(t.changed, paying.change));
     navigate(`${subscriptionPath(name)}#changed`, { replace: true });
   };
   const kinds = events.flatMap(({ ticketKinds = [] }) => ticketKinds);
@@ -142,6 +140,7 @@ function Confirmation({ name, subscription, events, choice, seats, sums, shift, 
   const text = subscription.reserved ? t.staysReserved : `${t.replaces} ${isFree(refund) ? '' : t.refundWay}`;
   return html`
     <${Confirm} title=${t.changeTitle} label=${t.change} sums=${rows} ...${{ head, text, action, onClose }} texts=${problems()} disabled=${paying.isWrong}>
-      ${shift && html`${paying.fields}${paying.choice}`}
-    <//>`;
+      <div class="stack way-fields" ref=${box}>${paying.fields}</div>
+    <//>
+    ${paying.opening}`;
 }

@@ -14,7 +14,7 @@ import { api, staff } from '../staff/api.js';
 /** @import { CallError } from '../shared/rpc.js' */
 /** @import { Money } from '../shared/words.js' */
 
-/** @typedef {{ method: 'SellTickets' | 'ReserveTickets' | 'UpdateReservation' | 'PayBooking' | 'RecordPayout' | 'CorrectKind' | 'ExchangeTickets' | 'SellOrder' | 'PayOrder' | 'ReserveOrder' | 'UpdateBill' | 'ChangeSubscription' | 'DeclineSubscription', request: { requestId: string, name?: string, items?: OrderItemsJson, customer?: object } }} MoneyCall */
+/** @typedef {{ method: 'SellTickets' | 'ReserveTickets' | 'UpdateReservation' | 'PayBooking' | 'Settle' | 'CorrectKind' | 'ExchangeTickets' | 'SellOrder' | 'PayOrder' | 'ReserveOrder' | 'UpdateBill' | 'ChangeSubscription' | 'DeclineSubscription', request: { requestId: string, name?: string, items?: OrderItemsJson, customer?: object } }} MoneyCall */
 /** @typedef {BookingJson & { names?: string[] }} Sent of an order only the name, of a subscription that of its page; `names` are those of new reservations */
 /** @typedef {{ quote: OrderJson, dates: EventJson[], seats: string[]}} Subscription */
 /** @typedef {{ hold?: HoldJson, event?: EventJson, subscription?: Subscription, gift?: Money, donation?: Money, voucher?: VoucherJson }} Item a hold with its event, or one of the others */
@@ -164,6 +164,12 @@ async function make({ method, request }) {
     takeFromBasket(request.items);
     return { name: (made[0] ?? reservations[0])?.booking?.name, names: made.map(({ booking }) => booking?.name ?? '') };
   }
+  if (method === 'Settle') {
+    const { order, voucher } = await api(COUNTER_ORDERS, method, request);
+    if (order) lastOrder.set({ gifts: order.gifts });
+    return { name: voucher?.name ?? request.name };
+  }
+  // A tab may have kept an unanswered PayOrder from the pages of an older release.
   if (method !== 'SellOrder' && method !== 'PayOrder') return api(COUNTER, method, request);
   const { name, gifts } = await api(COUNTER_ORDERS, method, request);
   takeFromBasket(request.items);
@@ -181,8 +187,8 @@ export async function repeatUnanswered() {
     if (booking.hold === terminalHold.get()?.name) terminalHold.set(null);
     return booking;
   } catch (caught) {
-    const { code, reason } = /** @type {CallError} */ (caught);
-    if (REFUSALS.includes(code) || REFUSED_AS_FULL.includes(reason)) unanswered.set(null);
+    const { code, reason, metadata } = /** @type {CallError} */ (caught);
+    if (REFUSALS.includes(code) || REFUSED_AS_FULL.includes(reason) || metadata?.olderNodes) unanswered.set(null);
     throw caught;
   } finally {
     isSending.set(false);

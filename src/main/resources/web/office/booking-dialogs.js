@@ -8,7 +8,7 @@ import { difference, isFree, sum } from '../shared/words.js';
 import { api, useRequestId } from '../staff/api.js';
 import { CheckList } from '../staff/check-list.js';
 import { Confirm, Dialog } from '../staff/dialog.js';
-import { AmountField, CheckField, Form, TextField, useValues } from '../staff/fields.js';
+import { AmountField, CheckField, Form, SelectField, TextField, useValues } from '../staff/fields.js';
 import { Facts } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
 import { Performance } from '../staff/performance.js';
@@ -52,7 +52,7 @@ export const ReasonField = (props) =>
 
 /** @param {RefundJson} share */
 function destinationOf({ state, method, wayToPay, spentVoucher, offInvoice, withheld }) {
-  if (offInvoice) return b.shares.offInvoice;
+  if (offInvoice || method === 'set_off') return b.shares.offInvoice;
   if (withheld) return b.shares.withheld;
   if (method === 'other') return b.shares.settled;
   if (state === 'STATE_FAILED') return b.shares.owed;
@@ -153,25 +153,26 @@ export function CreditDialog({ booking, event, explainsRefund, onDone, onClose }
     <//>`;
 }
 
-/** Only the refunds that have failed: others may still be under way. @param {DialogProps} props */
+/** Writes off one refund that has failed: others may still be under way. @param {DialogProps} props */
 export function WriteOffDialog({ booking, onDone, onClose }) {
-  const { values, field } = useValues({ reason: '' });
+  const { values, field } = useValues({ refund: '0', reason: '' });
   const failed = (booking.refunds ?? []).filter(({ state }) => state === 'STATE_FAILED');
   // One that staff made at the provider has no number.
-  const refunds = failed.length > 0 ? failed : [{ number: 0, amount: booking.refundPending }];
+  const refunds = failed.length > 0 ? failed : [{ number: 0, amount: booking.balance?.owedAfterFailure }];
+  const { number, amount } = refunds[Number(values.refund)];
   const action = async () => {
-    for (const { number } of refunds) {
-      await api('payment.PaymentService', 'WriteOffSettlement', {
-        booking: booking.name,
-        refundNumber: number,
-        ...values,
-      });
-    }
+    await api('payment.PaymentService', 'WriteOffSettlement', {
+      booking: booking.name,
+      refundNumber: number,
+      keepPayouts: true,
+      reason: values.reason,
+    });
     onDone(b.done(''));
   };
   return html`
     <${Confirm} title=${b.writeOff} text=${b.writeOffText} label=${b.writeOff} action=${action} onClose=${onClose}
-      sums=${[[b.paidBack, exactMoney(sum(refunds.map(({ amount }) => amount ?? {})))]]}>
+      sums=${[[b.failedRefund, exactMoney(amount)]]}>
+      ${refunds.length > 1 && html`<${SelectField} label=${b.failedRefund} options=${refunds.map((each, i) => [String(i), exactMoney(each.amount)])} ...${field('refund')} />`}
       <${ReasonField} ...${field('reason')} />
     <//>`;
 }

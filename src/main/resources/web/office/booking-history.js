@@ -19,9 +19,13 @@ import { isOwnMethod, methodName, t } from './report-words.js';
 export const History = ({ booking, entries = [] }) =>
   entries.length === 0
     ? html`<${Empty} text=${booking.state === 'STATE_RESERVED' ? b.onlyReserved : b.noHistory} />`
-    : html`<ol class="history">${joinScans(entries)
+    : html`<ol class="history">${joinScans(entries.filter((entry) => !isInternal(entry, booking)))
         .toReversed()
         .map((entry) => html`<${Entry} booking=${booking} ...${entry} />`)}</ol>`;
+
+/** A set-off within one purchase changes nothing for the buyer. @type {(entry: HistoryEntryJson, booking: BookingJson) => boolean} */
+const isInternal = ({ record }, { balance }) =>
+  record?.type === 'set_off' && (balance?.members ?? []).some(({ name }) => name === record.exchangeBooking);
 
 /** A group that was let in within a minute is one entry. @param {HistoryEntryJson[]} entries */
 function joinScans(entries) {
@@ -57,10 +61,15 @@ function Entry({ booking, record = {}, staff, holder, mailQueued }) {
   const types = {
     ...b.types,
     ...(isOrder(booking.name) && { hand_back: b.handedBack }),
+    ...(money.some(({ method }) => method === 'exchange') && { refund_made: b.passedBack }),
     ...(booking.order && { refund_made: o.passedOn }),
     ...(isInvoiced && { order: o.invoiced }),
   };
-  const linkText = isOrder(record.exchangeBooking) ? o.show : isOrder(booking.name) ? b.partOfOrder : b.otherOfExchange;
+  const linkText = isOrder(record.exchangeBooking)
+    ? o.show
+    : isOrder(booking.name) || type === 'set_off'
+      ? b.partOfOrder
+      : b.otherOfExchange;
   // The ledger calls a friend who sends a ticket on the buyer, too.
   const buyer = type === 'transfer' ? b.byHolder : b.byBuyer;
   const actors = { buyer, staff: b.byStaff, event_cancellation: b.byCancellation };

@@ -1,13 +1,12 @@
 /** One booking, in the office and at the counter: who bought what, its money, mail and history, and what staff can do with it. */
 
-import { otherInvoices } from '../counter/bill.js';
-import { KindDialog, MethodDialog } from '../counter/corrections.js';
+import { KindDialog } from '../counter/corrections.js';
 import { UnlessUnanswered } from '../counter/frame.js';
 import { loadPdf, loadPdfOfAll, PrintButton, printPdf } from '../counter/print.js';
-import { dueOf, PaidElsewhereDialog, SettleButton, SettleDialog } from '../counter/settle.js';
+import { SettleDialog } from '../counter/settle.js';
 import { t as counterWords } from '../counter/words.js';
 import { useAction } from '../shared/action.js';
-import { can, isValid } from '../shared/booking-status.js';
+import { can, isValid, offers } from '../shared/booking-status.js';
 import { savePdf } from '../shared/download.js';
 import { bookingName } from '../shared/ids.js';
 import { Note } from '../shared/parts.js';
@@ -17,9 +16,9 @@ import { useLoaded } from '../shared/store.js';
 import { dateAndTime, isFree } from '../shared/words.js';
 import { api, hasRole } from '../staff/api.js';
 import { inArea, isAtCounter } from '../staff/area.js';
-import { Icon } from '../staff/icons.js';
+import { useDialogs } from '../staff/dialog.js';
 import { Badge, Card, Facts, Loaded, PageHeader } from '../staff/layout.js';
-import { notify, Problem } from '../staff/notice.js';
+import { Problem } from '../staff/notice.js';
 import { Table } from '../staff/table.js';
 import { houseZone, when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
@@ -31,17 +30,17 @@ import { b } from './booking-words.js';
 import { CustomerLink } from './customer-field.js';
 import { FailedRefund } from './failed-refunds.js';
 import { loadHall } from './hall-places.js';
-import { BankTransferDialog } from './invoice-dialogs.js';
 import { t as invoiceWords } from './invoice-words.js';
-import { CreditInsteadDialog, SeriesOfPart, VoucherRefunds } from './order-parts.js';
+import { SeriesOfPart, VoucherRefunds } from './order-parts.js';
 import { o } from './order-words.js';
 import { ReceiptBuyerDialog } from './receipt-buyer.js';
 import { REPORTS } from './report-parts.js';
 import { isOwnMethod, methodName, t } from './report-words.js';
-import { canChange, PaymentLink, ReservationDialog, RestOfBill } from './reservation-parts.js';
+import { PaymentLink, ReservationDialog, ReserveAgainDialog, RestOfBill } from './reservation-parts.js';
 import { t as reservationWords } from './reservation-words.js';
 import { search } from './search.js';
 import { MoveDialog } from './seat-move.js';
+import { MainVerb, Verbs } from './verbs.js';
 
 /** @import { BookingLineJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { BookingHistoryJson } from '@api/report/v1/report_service_pb.js' */
@@ -49,32 +48,6 @@ import { MoveDialog } from './seat-move.js';
 /** @import { Column } from '../staff/table.js' */
 
 /** @typedef {BookingHistoryJson & { booking: PlacedBooking }} Shown */
-/** @typedef {Shown & { open: (dialog: keyof typeof DIALOGS) => () => void }} Part */
-
-const DIALOGS = {
-  settle: SettleDialog,
-  elsewhere: PaidElsewhereDialog,
-  invoice: (/** @type {object} */ props) => html`<${SettleDialog} ...${props} way="invoice" />`,
-  reservation: ReservationDialog,
-  transfer: BankTransferDialog,
-  giveBack: ReturnDialog,
-  credit: CreditDialog,
-  creditInstead: CreditInsteadDialog,
-  writeOff: WriteOffDialog,
-  resend: ResendDialog,
-  reissue: ReissueDialog,
-  move: MoveDialog,
-  receiptBuyer: ReceiptBuyerDialog,
-  correctMethod: MethodDialog,
-  correctKind: KindDialog,
-};
-
-const BUTTONS = /** @type {const} */ ([
-  ['move', 'ACTION_MOVE'],
-  ['reissue', 'ACTION_REISSUE'],
-  ['credit', 'ACTION_CREDIT'],
-  ['giveBack', 'ACTION_TAKE_BACK'],
-]);
 
 /** @type {(name: string) => Promise<Shown>} */
 async function load(name) {
@@ -102,56 +75,64 @@ function LiveBooking({ event, booking }) {
 
 /** @param {{ shown: Shown, reload: () => void }} props */
 function Booking({ shown, reload }) {
-  const { booking, event = {}, entries } = shown;
-  const [dialog, setDialog] = useState(/** @type {keyof typeof DIALOGS | ''} */ (''));
-  /** @type {Part} */
-  const part = { ...shown, open: (name) => () => setDialog(name) };
-  /** @param {string} text */
-  const onDone = (text) => {
-    setDialog('');
-    notify(text);
-    reload();
-  };
-  const due = dueOf(booking);
+  const { booking, buyer = {}, event = {}, entries } = shown;
+  const canReturn = can(booking, 'ACTION_TAKE_BACK');
+  const { open, onDone, dialog } = useDialogs(shown, reload, {
+    '#settle': offers(booking, 'ACTION_SETTLE') && SettleDialog,
+    '#return': canReturn && ReturnDialog,
+  });
+  const isReserved = offers(booking, 'ACTION_CHANGE_RESERVATION');
+  const change = isReserved
+    ? `/counter/${booking.name}/change`
+    : offers(booking, 'ACTION_EXCHANGE_PAY_LATER') && `/counter/${booking.name}/exchange`;
+  const pdf = useAction(async () => savePdf(await loadPdf(booking.name)));
+  const invoice = useAction(async () => printPdf(await loadPdfOfAll([booking.name], 'CONTENT_RECEIPTS')));
+  // The dialog also corrects a guest's address, which needs no valid ticket.
+  const canSend = buyer.guest ? booking.tickets && hasRole('BOX_OFFICE') : buyer.email && can(booking, 'ACTION_RESEND');
+  const more = [
+    isReserved && [invoiceWords.sell, open(SettleDialog, { way: 'invoice' }), 'I'],
+    isReserved && [reservationWords.edit, open(ReservationDialog)],
+    can(booking, 'ACTION_MOVE') && [b.moveTitle, open(MoveDialog)],
+    can(booking, 'ACTION_CORRECT_KIND') && [counterWords.correctKind, open(KindDialog)],
+    can(booking, 'ACTION_REISSUE') && [b.reissue, open(ReissueDialog)],
+    canSend && [b.resend, open(ResendDialog)],
+    can(booking, 'ACTION_PRINT') && [b.pdf, pdf.run],
+    booking.counter?.invoiceDueTime && [invoiceWords.print, invoice.run],
+    booking.receipts && [buyerWords.title, open(ReceiptBuyerDialog)],
+    can(booking, 'ACTION_CREDIT') && [b.credit, open(CreditDialog)],
+  ];
   const { payingOrder } = booking.counter ?? {};
   const start = event.startTime && dateAndTime(event.startTime, event.timeZone);
   return html`
     <${PageHeader} title=${b.title(booking.number ?? '')} badge=${html`<${BookingBadge} booking=${booking} />`}
       back=${{ href: isAtCounter() ? `/counter/${event.name}` : `/office/${event.name}/bookings`, text: event.displayName }}
       text=${[start, event.venueDisplayName].filter(Boolean).join(' · ')}>
-      ${due && html`<${SettleButton} ...${due} onClick=${part.open('settle')} />`}
-      ${due?.isPayment && !booking.counter?.invoiceDueTime && html`<button class="quiet" aria-keyshortcuts="I" onClick=${part.open('invoice')}>${invoiceWords.sell}</button>`}
-      ${!due && booking.status === 'STATUS_RESERVED' && !payingOrder && hasRole('FINANCE') && html`<button class="quiet" onClick=${part.open('settle')}>${invoiceWords.transfer}</button>`}
-      ${due && booking.counter?.imported && html`<button class="quiet" onClick=${part.open('elsewhere')}>${counterWords.elsewhere}</button>`}
-      ${can(booking, 'ACTION_TAKE_CREDIT') && html`<button class="quiet" onClick=${part.open('creditInstead')}>${o.asCredit}</button>`}
-      ${can(booking, 'ACTION_BANK_TRANSFER') && html`<button class="quiet" onClick=${part.open('transfer')}>${invoiceWords.transfer}</button>`}
-      ${canChange(booking) && html`<button class="quiet" onClick=${part.open('reservation')}>${reservationWords.edit}</button>`}
-      ${canChange(booking) && html`<a class="button quiet" href="/counter/${booking.name}/change">${reservationWords.seats}</a>`}
-      ${(can(booking, 'ACTION_PRINT') || canChange(booking)) && html`<${PrintButton} booking=${booking} />`}
-      ${can(booking, 'ACTION_EXCHANGE') && html`<a class="button quiet" href="/counter/${booking.name}/exchange">${b.exchange}</a>`}
-      ${BUTTONS.map(([name, action]) => can(booking, action) && html`<button class="quiet" onClick=${part.open(name)}>${b[name]}</button>`)}
+      ${offers(booking, 'ACTION_RESERVE_AGAIN') && html`<${MainVerb} label=${reservationWords.again} name="again" onClick=${open(ReserveAgainDialog)} />`}
+      <${Verbs} of=${booking} ...${{ open, change, more }} giveBack=${canReturn && open(ReturnDialog)}
+        print=${(can(booking, 'ACTION_PRINT') || isReserved) && html`<${PrintButton} booking=${booking} />`} />
     <//>
+    <${Problem} error=${pdf.error ?? invoice.error} />
     <p><b><bdi>${nameOf(shown.buyer)}</bdi></b>${kindsOf(booking).map((text) => ` · ${text}`)}</p>
     <${BalanceBar} balance=${booking.balance} shown=${[booking.name]} />
     ${booking.series && html`<${SeriesOfPart} name=${booking.series} booking=${booking.name} />`}
-    ${booking.refundFailed && html`<${FailedRefund} payer=${booking} onWriteOff=${!booking.order && part.open('writeOff')} onDone=${onDone} />`}
+    ${booking.refundFailed && html`<${FailedRefund} payer=${booking} onWriteOff=${!booking.order && open(WriteOffDialog)} onDone=${onDone} />`}
     ${booking.counter?.successor && html`<p>${reservationWords.replaced}. <a href=${inArea(booking.counter.successor)}>${reservationWords.openNew}</a></p>`}
     ${payingOrder && html`<${Note} title=${counterWords.beingPaid}><a href=${inArea(payingOrder)}>${o.show}</a><//>`}
     <${VoucherRefunds} refunds=${booking.orderRefunds ?? booking.refunds} />
     <div class="columns booking">
       <div class="stack">
-        <${Card} title=${b.tickets}><${Tickets} ...${part} /><//>
+        <${Card} title=${b.tickets}><${Tickets} ...${shown} /><//>
         ${booking.status === 'STATUS_RESERVED' && html`<${RestOfBill} booking=${booking} />`}
         <${Card} title=${b.history}><${History} booking=${booking} entries=${entries} /><//>
       </div>
       <div class="stack">
-        <${Buyer} ...${part} />
-        <${Money} ...${part} />
+        <${Buyer} ...${shown} />
+        <${Money} ...${shown} />
         ${booking.counter?.paymentLink && html`<${PaymentLink} ...${shown} onDone=${onDone} />`}
-        <${Mail} ...${part} />
+        <${Mail} ...${shown} />
       </div>
     </div>
-    ${dialog && html`<${DIALOGS[dialog]} ...${shown} reload=${reload} onDone=${onDone} onClose=${() => setDialog('')} />`}`;
+    ${dialog}`;
 }
 
 /** Such as "57 × Child", without returned tickets. @param {PlacedBooking} booking */
@@ -160,7 +141,7 @@ function kindsOf({ lines = [] }) {
   return [...new Set(kinds)].map((kind) => `${kinds.filter((each) => each === kind).length} × ${kind}`);
 }
 
-/** @param {Part} props */
+/** @param {Shown} props */
 function Tickets({ booking, event }) {
   /** @param {BookingLineJson} line */
   const stateOf = ({ sold, returned }) => {
@@ -193,7 +174,7 @@ function Tickets({ booking, event }) {
   return html`<${Table} label=${b.tickets} rows=${rows} columns=${columns} />`;
 }
 
-/** @param {Part} props */
+/** @param {Shown} props */
 function Buyer({ buyer = {}, booking, telephone, buyerTelephone, note }) {
   const isKnown = buyer.user && !buyer.erased;
   return html`
@@ -211,19 +192,9 @@ function Buyer({ buyer = {}, booking, telephone, buyerTelephone, note }) {
     <//>`;
 }
 
-/** @param {Part} props */
-function Money({ booking, open }) {
-  const { name, total, promoCode, counter = {}, receipts = [] } = booking;
-  const pdf = useAction(async () => savePdf(await loadPdf(name)));
-  const invoice = useAction(async () => {
-    const others = counter.paymentDue ? await otherInvoices(booking) : [];
-    await printPdf(
-      await loadPdfOfAll(
-        [name, ...others.filter(({ receipts }) => receipts).map((each) => each.name)],
-        'CONTENT_RECEIPTS',
-      ),
-    );
-  });
+/** @param {Shown} props */
+function Money({ booking }) {
+  const { total, promoCode, counter = {}, receipts = [] } = booking;
   const payments = booking.wayToPay ? booking.payments : counter.payments;
   const documents = receipts.map(({ number, creditNote, amount }) => [
     `${creditNote ? b.creditNote : counter.invoiceDueTime ? invoiceWords.invoice : b.receipt} ${number}`,
@@ -232,7 +203,7 @@ function Money({ booking, open }) {
   return html`
     <${Card} title=${b.money}>
       <${Facts} rows=${[
-        [b.total, total && exactMoney(total)],
+        [b.firstTotal, total && exactMoney(total)],
         [b.promoCode, promoCode],
         [
           counterWords.method,
@@ -242,24 +213,13 @@ function Money({ booking, open }) {
         ],
       ]} />
       ${documents.length > 0 && html`<div class="documents"><${Facts} rows=${documents} /></div>`}
-      ${
-        can(booking, 'ACTION_PRINT') &&
-        html`<button class="quiet" aria-busy=${pdf.isBusy} onClick=${pdf.run}><${Icon} name="download" />${b.pdf}</button>`
-      }
-      ${counter.invoiceDueTime && html`<button class="quiet" aria-busy=${invoice.isBusy} onClick=${invoice.run}>${invoiceWords.print}</button>`}
-      ${documents.length > 0 && html`<button class="link" onClick=${open('receiptBuyer')}>${buyerWords.title}</button>`}
-      ${can(booking, 'ACTION_CORRECT_METHOD') && html`<button class="link" onClick=${open('correctMethod')}>${counterWords.correctMethod}</button>`}
-      ${can(booking, 'ACTION_CORRECT_KIND') && html`<button class="link" onClick=${open('correctKind')}>${counterWords.correctKind}</button>`}
-      <${Problem} error=${pdf.error ?? invoice.error} />
     <//>`;
 }
 
-/** @param {Part} props */
-function Mail({ booking, buyer = {}, open }) {
+/** @param {Shown} props */
+function Mail({ booking, buyer = {} }) {
   const { mailProblem } = booking;
   const { failed, status = '', problemTime } = mailProblem ?? {};
-  // The dialog also corrects a guest's address, which needs no valid ticket.
-  const canSend = buyer.guest ? booking.tickets && hasRole('BOX_OFFICE') : buyer.email && can(booking, 'ACTION_RESEND');
   return html`
     <${Card} title=${b.mail}>
       ${
@@ -267,6 +227,5 @@ function Mail({ booking, buyer = {}, open }) {
           ? html`<${Note} title=${(failed ? b.mailFailed : b.mailDeferred)(status)}><p>${when(problemTime, houseZone())}</p><//>`
           : html`<p class="hint">${buyer.email ? b.mailFine : b.noAddress}</p>`
       }
-      ${canSend && html`<button class="quiet" onClick=${open('resend')}><${Icon} name="mail" />${b.resend}</button>`}
     <//>`;
 }

@@ -1,6 +1,7 @@
 /** One customer, with all that is theirs. */
 
 import { UnlessUnanswered } from '../counter/frame.js';
+import { useSettleColumn } from '../counter/settle.js';
 import { Settle } from '../counter/settle-dialog.js';
 import { beginSale } from '../counter/till.js';
 import { t } from '../counter/words.js';
@@ -86,9 +87,7 @@ function CustomerFile({ file, onDone, onErased }) {
   const download = () =>
     saveFile(new File([JSON.stringify(file, null, 2)], 'customer.json', { type: 'application/json' }));
   const rows = foldSubscriptions(bookings);
-  const open = rows.filter(
-    ({ booking }) => booking?.state === 'STATE_RESERVED' || booking?.balance?.standing === 'STANDING_TO_PAY',
-  );
+  const open = rows.filter(({ booking }) => booking?.state === 'STATE_RESERVED' || booking?.balance?.toSettle);
   const others = rows.filter((row) => !open.includes(row));
   const hasBill = open.some(({ booking }) => booking?.state === 'STATE_RESERVED');
   /** @param {string} text */
@@ -121,7 +120,7 @@ function CustomerFile({ file, onDone, onErased }) {
       <${Contact} ...${file} />
       <${Figures} figures=${figures} />
       ${file.incomplete && html`<p class="hint">${c.incomplete}</p>`}
-      ${open.length > 0 && html`<${Bookings} title=${c.open} rows=${open} />`}
+      ${open.length > 0 && html`<${Bookings} title=${c.open} rows=${open} reload=${() => onDone(customer)} />`}
       ${(others.length > 0 || open.length === 0) && html`<${Bookings} title=${b.bookings} rows=${others} />`}
       ${orders && html`<${Card} title=${o.orders}><${FoundOrders} orders=${orders} /><//>`}
       ${vouchers.length > 0 && html`<${Vouchers} vouchers=${vouchers} />`}
@@ -161,12 +160,20 @@ function Contact({ customer = {}, subscriptions, waitingFor, newsletterEmails })
   return html`<${Card} title=${c.contact}><${Facts} rows=${rows} /><//>`;
 }
 
-/** @param {{ title: string, rows: (CustomerBookingJson & { dateCount?: number })[] }} props */
-function Bookings({ title, rows }) {
+/** @param {{ title: string, rows: (CustomerBookingJson & { dateCount?: number })[], reload?: () => void }} props */
+function Bookings({ title, rows, reload = () => {} }) {
+  const settle = useSettleColumn(reload);
   const { number, total } = bookingColumns();
   const subscriptionCell = useSubscriptionCell(rows);
   // A purchase's sums stand in only one of its rows.
   const firstRows = byPurchase(rows, (row) => row.booking).map(([first]) => first);
+  // The button at the top settles the reservations.
+  const sold = firstRows.filter(({ booking }) => booking?.balance?.toSettle && booking.state !== 'STATE_RESERVED');
+  /** @type {Column<(typeof rows)[number]> | false} */
+  const settling = sold.length > 0 && {
+    ...settle.column,
+    cell: (row) => sold.includes(row) && settle.column.cell(row),
+  };
   /** @type {Column<(typeof rows)[number]>[]} */
   const columns = [
     {
@@ -191,8 +198,9 @@ function Bookings({ title, rows }) {
   ];
   return html`
     <${Card} title=${title}>
-      <${Table} label=${title} rows=${rows} columns=${[...columns, subscriptionActions(rows)]} empty=${c.noBookings} href=${rowPath} />
-    <//>`;
+      <${Table} label=${title} rows=${rows} columns=${[...columns, subscriptionActions(rows), settling]} empty=${c.noBookings} href=${rowPath} />
+    <//>
+    ${settle.dialog}`;
 }
 
 /** @param {{ vouchers: VoucherJson[] }} props */

@@ -16,7 +16,7 @@ export const f = ownWords({
     failed: 'A refund has failed',
     canResend: 'Finance can send the refund again once the balance is topped up.',
     cannotResend: 'This refund cannot be sent again.',
-    otherWay: 'To pay the buyer another way, use a transfer or cash, and have finance record that.',
+    otherWay: 'Settle pays the buyer another way.',
     resend: 'Send again',
     resendAll: 'Send failed refunds again',
     resendText:
@@ -44,8 +44,7 @@ export const f = ownWords({
     failed: 'Eine Erstattung ist gescheitert',
     canResend: 'Die Buchhaltung kann erneut senden, sobald das Guthaben aufgefüllt ist.',
     cannotResend: 'Diese Erstattung lässt sich nicht erneut senden.',
-    otherWay:
-      'Um anders auszuzahlen, überweisen Sie oder zahlen Sie bar, und lassen Sie die Buchhaltung das vermerken.',
+    otherWay: 'Mit Abrechnen zahlen Sie auf anderem Weg aus.',
     resend: 'Erneut senden',
     resendAll: 'Gescheiterte Erstattungen erneut senden',
     resendText:

@@ -1,4 +1,7 @@
-/** The invoices of which something is left to pay, the earliest due first. */
+/** The purchases of which something is left to pay, the earliest due first. */
+
+import { UnlessUnanswered } from '../counter/frame.js';
+import { useSettleColumn } from '../counter/settle.js';
 import { COUNTER } from '../counter/till.js';
 import { html, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
@@ -9,47 +12,62 @@ import { Badge, Figures, PageHeader } from '../staff/layout.js';
 import { matches } from '../staff/matches.js';
 import { Table } from '../staff/table.js';
 import { houseZone, when } from '../staff/words.js';
-import { exactMoney } from './amounts.js';
-import { bookingPath } from './booking-parts.js';
+import { exactMoney, moneyOrDash } from './amounts.js';
 import { b } from './booking-words.js';
 import { allPages } from './catalog.js';
 import { t } from './invoice-words.js';
 import { OpenOrders } from './order-parts.js';
 import { usePageState } from './parts.js';
+import { byPurchase, foldSubscriptions, rowPath } from './subscription-rows.js';
 
-/** @import { CounterBookingJson as Row } from '@api/counter/v1/counter_service_pb.js' */
+/** @import { CounterBookingJson } from '@api/counter/v1/counter_service_pb.js' */
 /** @import { Column } from '../staff/table.js' */
+
+/** @typedef {CounterBookingJson & { numbers?: (string | undefined)[] }} Row `numbers` are those of all open invoices of its purchase */
 
 const PAGE_SIZE = 1_000;
 const ROWS_AT_ONCE = 100;
 
 const numberOf = (/** @type {Row} */ { booking }) => booking?.receipts?.[0]?.number ?? booking?.number;
-const dueOf = (/** @type {Row} */ { booking }) => booking?.counter?.invoiceDueTime ?? '';
-const openOf = (/** @type {Row} */ { booking }) => booking?.counter?.paymentDue ?? {};
+const dueOf = (/** @type {Row} */ { booking }) => booking?.balance?.payByTime ?? booking?.counter?.invoiceDueTime ?? '';
+const openOf = (/** @type {Row} */ { booking }) =>
+  booking?.balance ? booking.balance.toPay : booking?.counter?.paymentDue;
 
 async function load() {
   const pages = await allPages((pageToken) =>
     api(COUNTER, 'ListOpenInvoices', { parent: 'events/-', pageSize: PAGE_SIZE, pageToken }),
   );
-  return pages.flatMap(({ bookings = [] }) => bookings).sort((one, other) => dueOf(one).localeCompare(dueOf(other)));
+  const invoices = pages.flatMap(({ bookings = [] }) => bookings).filter(openOf);
+  return byPurchase(invoices, (row) => row.booking)
+    .map((rows) => ({
+      ...rows[0],
+      overdue: rows.some(({ overdue }) => overdue),
+      numbers: rows.flatMap((row) => [numberOf(row), row.booking?.number]),
+    }))
+    .sort((one, other) => dueOf(one).localeCompare(dueOf(other)));
 }
 
 /** @param {Row[]} rows */
 function totalOf(rows) {
-  const amounts = rows.map(openOf);
+  const amounts = rows.flatMap((row) => openOf(row) ?? []);
   const currencies = [...new Set(amounts.map(({ currencyCode }) => currencyCode))];
   return (
     currencies.map((code) => exactMoney(sum(amounts.filter((each) => each.currencyCode === code)))).join(', ') || '–'
   );
 }
 
-export function InvoicesPage() {
+export const InvoicesPage = () => html`<${UnlessUnanswered}><${Invoices} /><//>`;
+
+function Invoices() {
   const { value: all, error, reload } = useLoaded(load, []);
   const [filter, setFilter] = usePageState('filter', '');
   const [count, setCount] = useState(ROWS_AT_ONCE);
-  const rows = all?.filter((row) =>
-    matches(filter, numberOf(row), row.booking?.number, row.buyerDisplayName, row.customerDisplayName),
-  );
+  const settle = useSettleColumn(reload);
+  const rows =
+    all &&
+    foldSubscriptions(
+      all.filter((row) => matches(filter, ...row.numbers, row.buyerDisplayName, row.customerDisplayName)),
+    );
   /** @type {Column<Row>[]} */
   const columns = [
     { title: t.invoice, cell: (row) => html`<span class="booking-number">${numberOf(row)}</span>` },
@@ -59,7 +77,8 @@ export function InvoicesPage() {
         html`<bdi>${row.buyerDisplayName ?? row.customerDisplayName}</bdi> ${row.overdue && html`<${Badge} tone="bad">${t.overdue}<//>`}<small>${row.customerEmail}</small>`,
     },
     { title: t.due, isMinor: true, cell: (row) => when(dueOf(row), houseZone()) },
-    { title: t.open, kind: 'number', cell: (row) => exactMoney(openOf(row)) },
+    { title: t.open, kind: 'number', cell: (row) => moneyOrDash(openOf(row)) },
+    settle.column,
   ];
   const figures = all && [
     { label: t.open, value: totalOf(all) },
@@ -69,7 +88,8 @@ export function InvoicesPage() {
     <${PageHeader} title=${t.title} text=${t.text} />
     ${figures && html`<${Figures} figures=${figures} />`}
     <div class="list-tools"><${TextField} type="search" isLabelHidden label=${t.filter} placeholder=${t.filter} value=${filter} onChange=${setFilter} /></div>
-    <${Table} label=${t.title} ...${{ error, reload, columns }} rows=${rows?.slice(0, count)} href=${bookingPath}
+    <${Table} label=${t.title} ...${{ error, reload, columns }} rows=${rows?.slice(0, count)} href=${rowPath}
       more=${rows && rows.length > count && (() => setCount(count + ROWS_AT_ONCE))} empty=${all?.length ? b.nobodyMatches : t.none} />
-    <${OpenOrders} />`;
+    <${OpenOrders} />
+    ${settle.dialog}`;
 }

@@ -1,21 +1,17 @@
 /** One order, in the office and at the counter. It has the money; its bookings have the tickets. */
 
-import { MethodDialog } from '../counter/corrections.js';
 import { UnlessUnanswered } from '../counter/frame.js';
 import { PrintButton, PrintLink } from '../counter/print.js';
-import { SettleButton, SettleDialog } from '../counter/settle.js';
-import { COUNTER_ORDERS, lastOrder } from '../counter/till.js';
+import { lastOrder } from '../counter/till.js';
 import { t } from '../counter/words.js';
 import { offers } from '../shared/booking-status.js';
-import { html, useEffect, useState } from '../shared/preact.js';
+import { html, useEffect } from '../shared/preact.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { describeSeats, isFree } from '../shared/words.js';
-import { api, useRequestId } from '../staff/api.js';
+import { api } from '../staff/api.js';
 import { inArea, isAtCounter } from '../staff/area.js';
-import { Confirm } from '../staff/dialog.js';
-import { TextField, useValues } from '../staff/fields.js';
+import { Confirm, Dialog, useDialogs } from '../staff/dialog.js';
 import { Badge, Card, Facts, Loaded, PageHeader } from '../staff/layout.js';
-import { notify } from '../staff/notice.js';
 import { houseZone, when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
 import { BalanceBar } from './balance-parts.js';
@@ -25,13 +21,14 @@ import { BookingBadge, PersonName } from './booking-parts.js';
 import { b } from './booking-words.js';
 import { CustomerLink } from './customer-field.js';
 import { FailedRefund } from './failed-refunds.js';
-import { BankTransferDialog } from './invoice-dialogs.js';
 import { t as invoiceWords } from './invoice-words.js';
 import { LowerDialog, leftOf, RefundQuestion } from './order-credits.js';
-import { CreditInsteadDialog, ORDERS, OrderBadge, VoucherRefunds } from './order-parts.js';
+import { ORDERS, OrderBadge, VoucherRefunds } from './order-parts.js';
 import { o } from './order-words.js';
 import { REPORTS } from './report-parts.js';
 import { methodName } from './report-words.js';
+import { subscriptionPath } from './subscription-rows.js';
+import { Verbs } from './verbs.js';
 import { VoucherCode } from './voucher-parts.js';
 import { v } from './voucher-words.js';
 
@@ -41,7 +38,7 @@ import { v } from './voucher-words.js';
 /** @import { Shown } from './booking-page.js' */
 
 /** @typedef {Shown & { order: OrderJson, events: EventJson[] }} ShownOrder `booking` is the order's money */
-/** @typedef {ShownOrder & { open: (Component: Function, more?: object) => () => void }} Part */
+/** @typedef {ShownOrder & { open: import('../staff/dialog.js').Open }} Part */
 
 /** @type {(name: string) => Promise<ShownOrder>} */
 async function load(name) {
@@ -71,31 +68,24 @@ function LiveOrder({ name }) {
 /** @param {{ shown: ShownOrder, reload: () => void }} props */
 function Order({ shown, reload }) {
   const { order, booking, buyer, entries } = shown;
-  const [dialog, setDialog] = useState(/** @type {{ Component?: Function, more?: object }} */ ({}));
-  /** @type {Part['open']} */
-  const open = (Component, more) => () => setDialog({ Component, more });
-  /** @param {string} text */
-  const onDone = (text) => {
-    notify(text);
-    reload();
-  };
-  const isOpen = order.state === 'STATE_RESERVED';
+  const { open, onDone, dialog } = useDialogs({ ...shown, booking: { ...booking, name: order.name } }, reload);
   const canSend = offers(order, 'ACTION_RESEND') && (buyer?.guest || buyer?.email);
-  const payout = booking.counter?.payoutDue;
-  const toPay = isOpen ? order.money : order.paymentDue;
-  const due = toPay
-    ? { title: t.takePayment, total: toPay, isPayment: true }
-    : payout && { title: t.payOut, total: payout };
+  const more = [
+    canSend && [b.resend, open(ResendDialog)],
+    offers(order, 'ACTION_CANCEL') && [o.cancel, open(CancelDialog)],
+  ];
+  /** Leads to the only tickets that allow an action, or asks which. @param {keyof typeof PATHS} action */
+  const targetOf = (action) => {
+    const links = linksTo(action, shown);
+    return links.length > 1 ? open(WhichDialog, { links }) : links[0]?.href;
+  };
   const { change } = useStore(lastOrder);
   const valid = (order.parts ?? []).filter((part) => part.remainingTicketCount).map((part) => part.booking);
   return html`
     <${PageHeader} title=${o.title(order.number)} badge=${html`<${OrderBadge} ...${order} />`} text=${when(order.createTime, houseZone())}
       back=${isAtCounter() && { href: '/counter', text: t.sell }}>
-      ${(offers(order, 'ACTION_PAY') || offers(order, 'ACTION_PAY_OUT')) && html`<${SettleButton} ...${due} onClick=${open(SettleDialog, { due })} />`}
-      ${offers(order, 'ACTION_BANK_TRANSFER') && html`<button class="quiet" onClick=${open(isOpen ? TransferDialog : BankTransferDialog)}>${invoiceWords.transfer}</button>`}
-      ${offers(order, 'ACTION_TAKE_CREDIT') && html`<button class="quiet" onClick=${open(CreditInsteadDialog)}>${o.asCredit}</button>`}
-      ${valid.length > 0 && html`<${PrintButton} all=${valid} />`}
-      ${offers(order, 'ACTION_CANCEL') && html`<button class="quiet" onClick=${open(CancelDialog)}>${o.cancel}</button>`}
+      <${Verbs} of=${order} ...${{ open, more }} change=${targetOf('ACTION_EXCHANGE_PAY_LATER')} giveBack=${targetOf('ACTION_TAKE_BACK')}
+        print=${valid.length > 0 && html`<${PrintButton} all=${valid} />`} />
     <//>
     <${BalanceBar} balance=${order.balance} shown=${[order.name, ...(order.parts ?? []).map((part) => part.booking)]} />
     ${change && html`<${Card} title="${t.change}: ${exactMoney(change)}" />`}
@@ -112,14 +102,43 @@ function Order({ shown, reload }) {
           <div class="stack">
             <${PersonName} person=${buyer} />
             <${CustomerLink} person=${buyer} />
-            ${canSend && html`<button class="quiet" onClick=${open(ResendDialog)}>${b.resend}</button>`}
           </div>
         <//>
-        <${Money} ...${shown} open=${open} />
+        <${Money} ...${shown} />
       </div>
     </div>
-    ${dialog.Component && html`<${dialog.Component} ...${shown} ...${dialog.more} onDone=${onDone} onClose=${() => setDialog({})} />`}`;
+    ${dialog}`;
 }
+
+/** For each verb, its page for a booking and the end of its address for a subscription. */
+const PATHS = {
+  ACTION_EXCHANGE_PAY_LATER: { ofBooking: (name = '') => `/counter/${name}/exchange`, ofSubscription: '/change' },
+  ACTION_TAKE_BACK: { ofBooking: (name = '') => `${inArea(name)}#return`, ofSubscription: '#decline' },
+};
+
+/** @typedef {{ href: string, text: string }} Link */
+
+/** Returns one link for each booking or subscription of the order that allows an action. @type {(action: keyof typeof PATHS, shown: ShownOrder) => Link[]} */
+function linksTo(action, { order: { parts = [] }, events }) {
+  const { ofBooking, ofSubscription } = PATHS[action];
+  /** @type {Map<unknown, Link>} */
+  const links = new Map();
+  for (const [i, part] of parts.entries()) {
+    if (!offers(part, action)) continue;
+    const { displayName, startTime, timeZone } = events[i];
+    links.set(
+      part.series ?? part,
+      part.series
+        ? { href: subscriptionPath(part.booking) + ofSubscription, text: o.subscription(part.seriesDisplayName) }
+        : { href: ofBooking(part.booking), text: `${displayName} · ${when(startTime, timeZone)}` },
+    );
+  }
+  return [...links.values()];
+}
+
+/** @param {{ links: Link[], onClose: () => void }} props */
+const WhichDialog = ({ links, onClose }) =>
+  html`<${Dialog} title=${b.which} onClose=${onClose}>${links.map(({ href, text }) => html`<a href=${href}><bdi>${text}</bdi></a>`)}<//>`;
 
 /** @param {Part} props */
 function Items({ order, events, open }) {
@@ -172,15 +191,17 @@ function Gift({ onReturn, ...gift }) {
     </li>`;
 }
 
-/** @param {Part} props */
-function Money({ order, open }) {
+/** @param {ShownOrder} props */
+function Money({ order }) {
   const { spentVouchers = [], payments = [] } = order;
-  const taken = payments.filter(({ method, state }) => method !== 'voucher' && state === 'STATE_TAKEN');
+  const taken = payments.filter(
+    ({ method, state }) => method !== 'voucher' && method !== 'set_off' && state === 'STATE_TAKEN',
+  );
 
   return html`
     <${Card} title=${b.money}>
       <${Facts} rows=${[
-        [b.total, order.total && exactMoney(order.total)],
+        [b.firstTotal, order.total && exactMoney(order.total)],
         ...(order.refusal ? [] : spentVouchers).map(({ voucher, amount }) => [
           html`<a href=${inArea(voucher?.name)}>${v.title(voucher?.number)}</a>`,
           exactMoney(amount),
@@ -188,21 +209,6 @@ function Money({ order, open }) {
         ...taken.map(({ method, amount }) => [methodName(method, order.wayToPay), exactMoney(amount)]),
       ]} />
       ${offers(order, 'ACTION_PRINT') && html`<${PrintLink} name=${order.name} label=${order.invoiceDueTime && invoiceWords.print} />`}
-      ${offers(order, 'ACTION_CORRECT_METHOD') && html`<button class="link" onClick=${open(MethodDialog)}>${t.correctMethod}</button>`}
-    <//>`;
-}
-
-/** @param {DialogProps & ShownOrder} props */
-function TransferDialog({ order: { name, money }, onDone, onClose }) {
-  const { values, field } = useValues({ reference: '' });
-  const once = useRequestId();
-  const action = async () => {
-    await once({ name, bankTransfer: values }, (request) => api(COUNTER_ORDERS, 'PayOrder', request));
-    onDone(invoiceWords.recorded);
-  };
-  return html`
-    <${Confirm} title=${invoiceWords.transfer} label=${invoiceWords.record} text=${o.transferText} sums=${[[o.toPay, exactMoney(money)]]} ...${{ action, onClose }} texts=${t.problems}>
-      <${TextField} label=${invoiceWords.reference} hint=${invoiceWords.referenceHint} maxlength="60" ...${field('reference')} />
     <//>`;
 }
 

@@ -7,9 +7,8 @@ import { html } from '../shared/preact.js';
 import { listSeries } from '../shared/series.js';
 import { useLoaded } from '../shared/store.js';
 import { sum } from '../shared/words.js';
-import { api, useRequestId } from '../staff/api.js';
+import { api } from '../staff/api.js';
 import { inArea } from '../staff/area.js';
-import { Confirm } from '../staff/dialog.js';
 import { Badge, Card } from '../staff/layout.js';
 import { Table, usePaged } from '../staff/table.js';
 import { houseZone, when } from '../staff/words.js';
@@ -26,7 +25,6 @@ import { VoucherCode } from './voucher-parts.js';
 /** @import { CounterOrderJson } from '@api/order/v1/counter_order_service_pb.js' */
 /** @import { FoundOrderJson } from '@api/report/v1/report_service_pb.js' */
 /** @import { Column } from '../staff/table.js' */
-/** @import { DialogProps } from './booking-dialogs.js' */
 
 export const ORDERS = 'order.OrderService';
 
@@ -115,13 +113,4 @@ export function VoucherRefunds({ refunds = [] }) {
       html`<div class="cluster" key=${name}><a href=${inArea(name)}>${amountOf(name)}</a><${VoucherCode} voucher=${{ name }} /></div>`,
   );
   return rows.length > 0 && html`<${Card} title=${o.onVouchers}>${rows}<//>`;
-}
-
-/** @param {DialogProps} props of a booking or an order */
-export function CreditInsteadDialog({ booking: { name, refunds = [] }, onDone, onClose }) {
-  const once = useRequestId();
-  const action = () => once({ name }, (request) => api(ORDERS, 'TakeCredit', request)).then(() => onDone(b.done('')));
-  return html`
-    <${Confirm} title=${o.asCredit} label=${o.asCredit} text=${o.asCreditHint} ...${{ action, onClose }} texts=${t.problems}
-      sums=${[[o.toVoucher, exactMoney(sumOf(refunds, 'STATE_AT_COUNTER', 'STATE_FAILED'))]]} />`;
 }

@@ -30,7 +30,6 @@ export const o = ownWords({
     cancelText: 'Its seats go back on sale within a few minutes.',
     cancelPaymentText: 'The payment ends, and the seats stay reserved.',
     paidMeanwhile: 'The order has been paid meanwhile, and stays.',
-    transferText: 'Record it only when the whole amount has arrived.',
     returnGift: 'Take the voucher back',
     returnGiftText: 'The amount is taken off the voucher, and goes back the way it was paid. The buyer is mailed.',
     lowerDonation: 'Lower the donation',
@@ -52,7 +51,6 @@ export const o = ownWords({
     asCreditHint: 'Only if the buyer wants that.',
     passedOn: 'Passed on to the order',
     invoiced: 'Order invoiced',
-    toVoucher: 'Goes to a voucher',
     onVouchers: 'Refunded to vouchers',
     states: {
       STATE_RESERVED: 'Waits for payment',
@@ -103,7 +101,6 @@ export const o = ownWords({
     cancelText: 'Ihre Plätze gehen in einigen Minuten wieder in den Verkauf.',
     cancelPaymentText: 'Die Zahlung endet, und die Plätze bleiben reserviert.',
     paidMeanwhile: 'Die Bestellung wurde inzwischen bezahlt und bleibt bestehen.',
-    transferText: 'Erfassen Sie sie erst, wenn der ganze Betrag eingegangen ist.',
     returnGift: 'Gutschein zurücknehmen',
     returnGiftText:
       'Der Betrag wird vom Gutschein abgezogen und geht auf dem Weg der Zahlung zurück. Die Person bekommt eine E-Mail.',
@@ -129,7 +126,6 @@ export const o = ownWords({
     asCreditHint: 'Nur, wenn die Person das wünscht.',
     passedOn: 'An die Bestellung übergeben',
     invoiced: 'Bestellung in Rechnung gestellt',
-    toVoucher: 'Geht auf einen Gutschein',
     onVouchers: 'Auf Gutscheine erstattet',
     states: {
       STATE_RESERVED: 'Wartet auf Zahlung',

@@ -1,4 +1,7 @@
 /** What buyers are owed, and whether the books agree with the payment provider. */
+
+import { UnlessUnanswered } from '../counter/frame.js';
+import { useSettleColumn } from '../counter/settle.js';
 import { useAction } from '../shared/action.js';
 import { Note } from '../shared/parts.js';
 import { html, useState } from '../shared/preact.js';
@@ -17,6 +20,7 @@ import { LostPayments } from './lost-payments.js';
 import { UnexplainedRefunds } from './order-credits.js';
 import { REPORTS, SCAN } from './report-parts.js';
 import { t } from './report-words.js';
+import { byPurchase } from './subscription-rows.js';
 
 /** @import { ReconcilePaymentsResponse_DifferenceJson, ReconcilePaymentsResponseJson } from '@api/payment/v1/payment_service_pb.js' */
 /** @import { OwedItemJson, OwedReportJson, OwedTotalsJson } from '@api/report/v1/report_service_pb.js' */
@@ -41,9 +45,26 @@ function figuresOf({ total, pending, returnedByBank, atCounter }) {
   ];
 }
 
-export function OwedPage() {
+/** @typedef {OwedItemJson & { kinds: string[] }} Row all that one purchase owes */
+
+/** @param {OwedItemJson} item */
+const memberOf = ({ booking, balance }) => ({ name: booking, balance });
+
+/** @type {(items: OwedItemJson[]) => Row[]} */
+const rowsOf = (items) =>
+  byPurchase(items, memberOf).map((all) => ({
+    ...all[0],
+    amount: all[0].balance?.owed ?? all[0].amount,
+    kinds: [...new Set(all.map(({ kind = '' }) => kind))],
+    failureReasons: [...new Set(all.flatMap(({ failureReasons = [] }) => failureReasons))],
+  }));
+
+export const OwedPage = () => html`<${UnlessUnanswered}><${Owed} /><//>`;
+
+function Owed() {
   const state = useLoaded(() => api(REPORTS, 'GetOwedReport', {}, SCAN), []);
-  /** @type {Column<OwedItemJson>[]} */
+  const settle = useSettleColumn(state.reload);
+  /** @type {Column<Row>[]} */
   const columns = [
     { title: b.number, cell: (item) => html`<span class="booking-number">${item.bookingNumber}</span>` },
     { title: b.buyer, cell: (item) => html`<${PersonName} person=${item.buyer} />` },
@@ -54,17 +75,18 @@ export function OwedPage() {
     },
     {
       title: t.why,
-      cell: ({ kind = '', failureReasons = [] }) => html`
-        <${Badge} tone=${Reflect.get(TONES, kind)}>${Reflect.get(t.kinds, kind)}<//>
+      cell: ({ kinds, failureReasons = [] }) => html`
+        ${kinds.map((kind) => html`<${Badge} tone=${Reflect.get(TONES, kind)}>${Reflect.get(t.kinds, kind)}<//> `)}
         ${failureReasons.map((code) => html`<small>${failureText(code)}</small>`)}`,
     },
     { title: t.amount, kind: 'number', cell: (item) => exactMoney(item.amount) },
+    { ...settle.column, cell: (item) => settle.column.cell({ booking: memberOf(item) }) },
   ];
   /** @param {OwedReportJson} report */
   const show = ({ totals = [], vouchers = [], items = [], omittedCount }) => html`
     ${totals.map((each) => html`<${Figures} figures=${figuresOf(each)} />`)}
     ${vouchers.length > 0 && html`<${Figures} figures=${vouchers.map(({ count = '0', balance }) => ({ label: `${t.openVouchers}: ${number(count)}`, value: exactMoney(balance) }))} />`}
-    <${Table} label=${t.owed} rows=${items} columns=${columns} href=${(/** @type {OwedItemJson} */ item) => `/office/${item.booking}`}
+    <${Table} label=${t.owed} rows=${rowsOf(items)} columns=${columns} href=${(/** @type {OwedItemJson} */ item) => `/office/${item.booking}`}
       empty=${html`<${Empty} title=${t.nothingOwed} text=${t.nothingOwedText} />`} />
     ${omittedCount && html`<p class="hint">${t.omitted(number(omittedCount))}</p>`}`;
   const resendable = (state.value?.totals ?? []).map((each) => each.resendable).filter((each) => !isFree(each));
@@ -81,6 +103,7 @@ export function OwedPage() {
     ${hasRole('FINANCE', 'BOX_OFFICE') && html`<${LostPayments} />`}
     ${hasRole('FINANCE') && html`<${UnexplainedRefunds} />`}
     <${Loaded} state=${state}>${show}<//>
+    ${settle.dialog}
     ${hasRole('FINANCE') && html`<${Reconciliation} />`}`;
 }
 

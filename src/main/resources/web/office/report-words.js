@@ -73,6 +73,7 @@ export const t = ownWords({
       bank_transfer: 'Bank transfer',
       voucher: 'Voucher',
       elsewhere: 'Earlier system',
+      set_off: 'Set off',
       other: 'Outside Usher',
     },
     received: 'Received',
@@ -198,6 +199,7 @@ export const t = ownWords({
       bank_transfer: 'Überweisung',
       voucher: 'Gutschein',
       elsewhere: 'Früheres System',
+      set_off: 'Verrechnet',
       other: 'Außerhalb von Usher',
     },
     received: 'Erhalten',
@@ -251,8 +253,8 @@ export const t = ownWords({
   },
 });
 
-/** @param {{ method?: string }} money what an order passes on says nothing about how it was paid */
-export const isOwnMethod = ({ method }) => method !== 'order';
+/** @param {{ method?: string }} money what an order or a set-off passes on says nothing about how it was paid */
+export const isOwnMethod = ({ method }) => method !== 'order' && method !== 'set_off';
 
 /** @param {string} [method] as the ledger names it */
 export const methodName = (method = '', wayToPay = '') =>

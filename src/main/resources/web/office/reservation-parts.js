@@ -4,28 +4,25 @@ import { extrasOf, extraText, LineText, loadBill } from '../counter/bill.js';
 import { send } from '../counter/till.js';
 import { t as counterWords } from '../counter/words.js';
 import { useAction } from '../shared/action.js';
-import { statusOf } from '../shared/booking-status.js';
 import { html } from '../shared/preact.js';
+import { navigate } from '../shared/router.js';
 import { site } from '../shared/site.js';
 import { useLoaded } from '../shared/store.js';
 import { w } from '../shared/words.js';
-import { hasRole } from '../staff/api.js';
 import { inArea } from '../staff/area.js';
 import { Confirm } from '../staff/dialog.js';
 import { TextField, TimeField, useValues } from '../staff/fields.js';
 import { Card } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
 import { houseZone } from '../staff/words.js';
+import { TicketChoice } from './booking-dialogs.js';
+import { seatsText } from './booking-parts.js';
 import { TelephoneField } from './customer-field.js';
 import { t } from './reservation-words.js';
 import { bySubscription, subscriptionPath } from './subscription-rows.js';
 
 /** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { DialogProps } from './booking-dialogs.js' */
-
-/** @param {BookingJson} booking */
-export const canChange = (booking) =>
-  statusOf(booking) === 'STATUS_RESERVED' && !booking.counter?.payingOrder && hasRole('BOX_OFFICE');
 
 /** @param {{ booking: BookingJson }} props a reservation */
 export function RestOfBill({ booking: { name, revision } }) {
@@ -107,5 +104,35 @@ export function PaymentLink({ booking: { name, counter = {} }, buyer = {}, onDon
       ${navigator.clipboard && html`<button class="quiet" onClick=${copy.run}>${t.copy}</button>`}
       ${buyer.guest && buyer.email && html`<button class="link" aria-busy=${resend.isBusy} onClick=${resend.run}>${t.resend}</button>`}
       <${Problem} error=${copy.error ?? resend.error} texts=${counterWords.problems} />
+    <//>`;
+}
+
+/** @param {DialogProps} props of a lapsed reservation */
+export function ReserveAgainDialog({ booking, event, onClose }) {
+  const all = [...new Set(booking.seats)];
+  const { values, field } = useValues({ seats: all, payByTime: /** @type {string | undefined} */ (undefined) });
+  const { seats, payByTime } = values;
+  const action = async () => {
+    const request = { parent: event?.name, lapsedReservation: booking.name, choice: { seats }, payByTime };
+    const { name } = await send('ReserveTickets', request).catch((error) => {
+      throw Object.assign(error, {
+        subject: seatsText(booking, error.metadata?.seats?.split(/,\s*/) ?? []).join('; '),
+      });
+    });
+    notify(t.reservedAgain);
+    navigate(inArea(name));
+  };
+  const texts = {
+    ...counterWords.problems,
+    SEAT_UNAVAILABLE: t.gone,
+    SOLD_OUT: t.gone,
+    PROMO_CODE_UNKNOWN: t.codeGone,
+    PROMO_CODE_USED_UP: t.codeGone,
+    PROMO_CODE_NOT_VALID_NOW: t.codeGone,
+  };
+  return html`
+    <${Confirm} title=${t.again} label=${t.again} text=${t.againText} ...${{ action, onClose, texts }} disabled=${seats.length === 0}>
+      <${TicketChoice} booking=${booking} seats=${all} ...${field('seats')} />
+      <${TimeField} label=${counterWords.payBy} hint=${counterWords.payByHint} zone=${event?.timeZone ?? houseZone()} ...${field('payByTime')} />
     <//>`;
 }

@@ -8,7 +8,15 @@ export const t = ownWords({
     note: 'Note',
     noteHint: 'Only staff see it.',
     edit: 'Deadline and contact',
-    seats: 'Seats and date',
+    again: 'Reserve again',
+    againText:
+      'The same customer gets these seats again, with their kinds and code, at today’s prices. Settle then records the money.',
+    reservedAgain: 'The seats are reserved again.',
+    gone: [
+      'A seat is no longer free',
+      'Nothing was reserved. Leave that seat out, or choose other seats in a new sale.',
+    ],
+    codeGone: ['The promo code no longer applies', 'Nothing was reserved. Reserve the seats without it in a new sale.'],
     save: 'Save',
     saved: 'The reservation is changed.',
     emailHint: 'Gets the confirmation, with a link to pay online.',
@@ -36,7 +44,18 @@ export const t = ownWords({
     note: 'Notiz',
     noteHint: 'Nur für das Personal sichtbar.',
     edit: 'Frist und Kontakt',
-    seats: 'Plätze und Termin',
+    again: 'Erneut reservieren',
+    againText:
+      'Dieselbe Person erhält diese Plätze erneut, mit Kartenarten und Code, zu den heutigen Preisen. Das Geld buchen Sie danach mit Abrechnen.',
+    reservedAgain: 'Die Plätze sind wieder reserviert.',
+    gone: [
+      'Ein Platz ist nicht mehr frei',
+      'Nichts wurde reserviert. Lassen Sie ihn weg, oder wählen Sie in einem neuen Verkauf andere Plätze.',
+    ],
+    codeGone: [
+      'Der Aktionscode gilt nicht mehr',
+      'Nichts wurde reserviert. Reservieren Sie die Plätze in einem neuen Verkauf ohne ihn.',
+    ],
     save: 'Speichern',
     saved: 'Die Reservierung ist geändert.',
     emailHint: 'Erhält die Bestätigung, mit einem Link zum Bezahlen.',

@@ -2,40 +2,37 @@
 
 import { UnlessUnanswered } from '../counter/frame.js';
 import { PrintButton } from '../counter/print.js';
-import { SettleButton, SettleDialog } from '../counter/settle.js';
-import { COUNTER, send } from '../counter/till.js';
+import { send } from '../counter/till.js';
 import { t as counterWords } from '../counter/words.js';
 import { offers } from '../shared/booking-status.js';
 import { bookingName } from '../shared/ids.js';
 import { Note } from '../shared/parts.js';
-import { html, useLayoutEffect, useState } from '../shared/preact.js';
+import { html, useState } from '../shared/preact.js';
 import { SERIES } from '../shared/series.js';
 import { useLoaded } from '../shared/store.js';
 import { describeSeats, w } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { inArea, isAtCounter } from '../staff/area.js';
-import { Confirm } from '../staff/dialog.js';
+import { Confirm, useDialogs } from '../staff/dialog.js';
 import { Badge, Card, Facts, Loaded, PageHeader } from '../staff/layout.js';
-import { notify } from '../staff/notice.js';
 import { Table } from '../staff/table.js';
 import { when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
 import { BalanceBar, StandingBadge } from './balance-parts.js';
 import { bookingColumns, bookingPath, EventName, isOrder, nameOf } from './booking-parts.js';
 import { b } from './booking-words.js';
-import { allPages } from './catalog.js';
 import { customerPath } from './customer-field.js';
 import { o } from './order-words.js';
 import { REPORTS } from './report-parts.js';
 import { eventOf, subscriptionPath } from './subscription-rows.js';
 import { t } from './subscription-words.js';
+import { Verbs } from './verbs.js';
 
 /** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { Subscription_TicketJson, SubscriptionJson } from '@api/order/v1/series_service_pb.js' */
 /** @import { PersonJson } from '@api/report/v1/report_service_pb.js' */
 /** @import { CallError } from '../shared/rpc.js' */
-/** @import { Content } from '../staff/layout.js' */
 /** @import { Column } from '../staff/table.js' */
 
 /** @typedef {{ name: string, subscription: SubscriptionJson, events: EventJson[], buyer: PersonJson }} Held `name` is that of a booking */
@@ -90,19 +87,11 @@ function Subscription({ reload, ...shown }) {
   const { bookings = [], reserved, total, balance, purchases = [] } = subscription;
   const [first] = bookings;
   const mayChange = offers(subscription, 'ACTION_EXCHANGE');
-  /** @param {string} text */
-  const onDone = (text) => {
-    notify(text);
-    reload();
-  };
-  const props = { onDone, onClose: () => setDialog(null) };
-  const decline = html`<${DeclineDialog} ...${shown} ...${props} reload=${reload} />`;
-  // A list's "Decline" and a finished change say so in the address, which counts only once.
-  const [arrival] = useState(location.hash);
-  useLayoutEffect(() => history.replaceState(history.state, '', location.pathname), []);
-  const [dialog, setDialog] = useState(/** @type {Content} */ (mayChange && arrival === '#decline' && decline));
-  /** @type {(booking: BookingJson, due?: object) => () => void} */
-  const settle = (booking, due) => () => setDialog(html`<${SettleDialog} ...${{ booking, due }} ...${props} />`);
+  const mayDecline = offers(subscription, 'ACTION_TAKE_BACK');
+  const booking = first ?? { name, state: balance?.standing === 'STANDING_RESERVED' ? 'STATE_RESERVED' : undefined };
+  const { arrival, open, dialog } = useDialogs({ ...shown, booking, purchases, isSubscription: true }, reload, {
+    '#decline': mayDecline && DeclineDialog,
+  });
   const print = reserved ? { booking: first } : { all: bookings.map((each) => each.name) };
   const isReplaced = arrival === '#changed' && mayChange && !reserved;
   const payingOrder = bookings.find(({ counter }) => counter?.payingOrder)?.counter?.payingOrder;
@@ -122,16 +111,13 @@ function Subscription({ reload, ...shown }) {
   return html`
     <${PageHeader} title=${t.title(subscription.displayName)} badge=${html`${!first && html`<${Badge}>${t.ended}<//>`}<${StandingBadge} balance=${balance} />`}
       back=${isAtCounter() && { href: '/counter/bookings', text: counterWords.bookings }}>
-      ${offers(subscription, 'ACTION_PAY') && html`<${SettleButton} title=${counterWords.settle} onClick=${settle(first)} />`}
-      ${mayChange && html`<a class="button quiet" href="${subscriptionPath(name)}/change">${t.change}</a>`}
-      ${mayChange && html`<button class="quiet" onClick=${() => setDialog(decline)}>${t.decline}</button>`}
-      ${offers(subscription, 'ACTION_PRINT') && !isReplaced && html`<${PrintButton} ...${print} />`}
+      <${Verbs} of=${subscription} open=${open} change=${mayChange && `${subscriptionPath(name)}/change`} giveBack=${mayDecline && open(DeclineDialog)} giveBackLabel=${t.decline}
+        print=${offers(subscription, 'ACTION_PRINT') && !isReplaced && html`<${PrintButton} ...${print} />`} />
     <//>
     <div class="stack subscription-page">
       <${BalanceBar} balance=${balance} />
       ${payingOrder && html`<${Note} title=${counterWords.beingPaid}><a href=${inArea(payingOrder)}>${o.show}</a><//>`}
       ${isReplaced && html`<${Card} title=${t.printNew} text=${t.printNewText}><${PrintButton} ...${print} /><//>`}
-      ${offers(subscription, 'ACTION_PAY_OUT') && html`<${Payouts} ...${subscription} settle=${settle} />`}
       <${Card}>
         <${Facts} rows=${[
           [
@@ -148,23 +134,6 @@ function Subscription({ reload, ...shown }) {
       <//>
     </div>
     ${dialog}`;
-}
-
-/** @param {SubscriptionJson & { settle: (booking: BookingJson, due: object) => () => void }} props */
-function Payouts({ balance, purchases = [], settle }) {
-  const title = counterWords.payOut;
-  const total = balance?.owedAtCounter;
-  const { value: pages = [] } = useLoaded(
-    () => allPages((pageToken) => api(COUNTER, 'ListPayoutsDue', { parent: 'events/-', pageSize: 1000, pageToken })),
-    [],
-  );
-  const payers = pages
-    .flatMap(({ bookings = [] }) => bookings.flatMap(({ booking }) => booking ?? []))
-    .filter((each) => purchases.includes(each.balance?.purchase ?? ''));
-  return html`
-    <${Card} title=${t.owed(exactMoney(total))}>
-      <button class="primary" disabled=${payers.length === 0} onClick=${settle(payers[0], { title, total, payers })}>${title}: ${exactMoney(total)}</button>
-    <//>`;
 }
 
 /** @param {Held & { reload: () => void, onDone: (text: string) => void, onClose: () => void }} props */

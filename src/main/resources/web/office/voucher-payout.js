@@ -1,6 +1,6 @@
 /** Pays out the balance of a voucher that was given instead of a refund. */
 import { useTender } from '../counter/parts.js';
-import { WithShift } from '../counter/settle.js';
+import { WithShift } from '../counter/shift.js';
 import { t } from '../counter/words.js';
 import { html } from '../shared/preact.js';
 import { api, useRequestId } from '../staff/api.js';

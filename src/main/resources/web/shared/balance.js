@@ -24,6 +24,7 @@ export const balanceWords = ownWords({
     lines: {
       value: 'Value',
       paid: 'Paid',
+      setOff: 'Set off with another purchase',
       paidBack: 'Paid back',
       writtenOff: 'Written off',
       chargedBack: 'Taken back by the bank',
@@ -36,6 +37,7 @@ export const balanceWords = ownWords({
     transfer: (amount = '', time = '') =>
       `Please transfer ${amount} by ${time}. The invoice in the PDF names the account.`,
     paidBack: (amount = '') => `We have refunded ${amount}.`,
+    setOff: (amount = '') => `Set off with another of your purchases: ${amount}.`,
     settled: (amount = '') => `The box office has settled a refund of ${amount}.`,
     collect: (amount = '') => `You can collect ${amount} at the box office.`,
   },
@@ -54,6 +56,7 @@ export const balanceWords = ownWords({
     lines: {
       value: 'Wert',
       paid: 'Bezahlt',
+      setOff: 'Mit einem anderen Kauf verrechnet',
       paidBack: 'Zurückgezahlt',
       writtenOff: 'Ausgebucht',
       chargedBack: 'Von der Bank zurückgeholt',
@@ -66,6 +69,7 @@ export const balanceWords = ownWords({
     transfer: (amount = '', time = '') =>
       `Bitte überweisen Sie ${amount} bis ${time}. Das Konto steht auf der Rechnung im PDF.`,
     paidBack: (amount = '') => `Wir haben ${amount} erstattet.`,
+    setOff: (amount = '') => `Mit einem anderen Ihrer Käufe verrechnet: ${amount}.`,
     settled: (amount = '') => `Eine Erstattung von ${amount} hat die Theaterkasse erledigt.`,
     collect: (amount = '') => `${amount} können Sie an der Theaterkasse abholen.`,
   },
@@ -95,6 +99,7 @@ export function describeBalance(balance, { zone, sayPaid = w.paid, refunds = [] 
   const say = (amount, sentence) => (isFree(amount) ? [] : [sentence(money(amount))]);
   return [
     say(balance.paid, sayPaid),
+    say(balance.setOff, balanceWords.setOff),
     say(balance.paidBack, balanceWords.paidBack),
     refunds,
     say(balance.writtenOff, balanceWords.settled),

@@ -21,15 +21,13 @@ export const statusOf = ({ status, exchanged, ticketBlock, state = '' }, event) 
 
 /** @type {(booking: BookingJson, action: Booking_ActionJson) => boolean} an older node refuses what is offered in error */
 export function can(booking, action) {
-  const { status, actions = [], counter, received, receipts } = booking;
+  const { status, actions = [], received, receipts } = booking;
   if (status) return actions.includes(action);
-  if (action === 'ACTION_PAY') return Boolean(counter?.paymentDue);
-  if (action === 'ACTION_PAY_OUT') return Boolean(counter?.payoutDue);
   if (action === 'ACTION_PRINT' && receipts) return true;
   return hasSeats(booking) && (!received || action === 'ACTION_SEND_ON');
 }
 
-/** @type {(orderOrSubscription: { actions?: Booking_ActionJson[] }, action: Booking_ActionJson) => boolean} */
+/** @type {(thing: { actions?: Booking_ActionJson[] }, action: Booking_ActionJson) => boolean} */
 export const offers = ({ actions = [] }, action) => actions.includes(action);
 
 /** @param {BookingJson} booking */

@@ -88,7 +88,9 @@ export function describePurchase({ balance, refunds = [], orderRefunds = refunds
   /** @param {RefundJson} refund */
   const addsToBalance = ({ state, method, withheld }) =>
     withheld || (state === 'STATE_MADE' && (method === 'card' || method === 'voucher'));
-  const told = balance?.value ? orderRefunds.filter(addsToBalance) : orderRefunds;
+  const told = balance?.value
+    ? orderRefunds.filter(addsToBalance)
+    : orderRefunds.filter(({ method }) => method !== 'set_off');
   return describeBalance(balance, { ...options, refunds: describe(told, sentence) }).concat(
     Reflect.get(w.disputes, dispute ?? '') ?? [],
   );
@@ -103,7 +105,7 @@ function describe(refunds, say) {
   const alike = new Map();
   /** @type {typeof say} */
   const sayAny = (refund, amount) =>
-    refund.offInvoice
+    refund.offInvoice || refund.method === 'set_off'
       ? refundWords.offInvoice(amount)
       : refund.withheld
         ? refundWords.withheld(amount)

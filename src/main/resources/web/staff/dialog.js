@@ -6,7 +6,7 @@ import { w } from '../shared/words.js';
 import { Form } from './fields.js';
 import { Icon } from './icons.js';
 import { Facts } from './layout.js';
-import { Problem } from './notice.js';
+import { notify, Problem } from './notice.js';
 import { useUnsaved } from './unsaved.js';
 
 /** @import { Content, FactRows } from './layout.js' */
@@ -50,4 +50,36 @@ export function Confirm({ title, head, text, sums, action, onClose, isWide, chil
         ${children}
       <//>
     <//>`;
+}
+
+/** @typedef {(Component: Function, more?: object) => () => void} Open returns what a button does to open a dialog */
+
+/**
+ * Keeps a page's one open dialog. That gets `props`, `reload`, `onClose`, and an `onDone` that shows a notice and reloads.
+ *
+ * @param {object} props
+ * @param {() => void} reload
+ * @param {Record<string, Function | false>} [linked] the dialogs that a link opens by its `#fragment`, which counts only once
+ */
+export function useDialogs(props, reload, linked = {}) {
+  const [arrival] = useState(location.hash);
+  useLayoutEffect(() => history.replaceState(history.state, '', location.pathname + location.search), []);
+  const [{ Component, more }, setDialog] = useState(
+    /** @type {{ Component?: Function | false, more?: object }} */ ({ Component: linked[arrival] }),
+  );
+  /** @type {Open} */
+  const open = (Component, more) => () => setDialog({ Component, more });
+  const onClose = () => setDialog({});
+  /** @param {string} text */
+  const onDone = (text) => {
+    onClose();
+    notify(text);
+    reload();
+  };
+  return {
+    arrival,
+    open,
+    onDone,
+    dialog: Component && html`<${Component} ...${props} ...${more} ...${{ reload, onDone, onClose }} />`,
+  };
 }

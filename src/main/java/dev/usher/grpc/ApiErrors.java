@@ -129,7 +129,8 @@ public final class ApiErrors {
   private static CallException olderNodes() {
     return of(
         ErrorReason.NOT_READY,
-        "Some nodes run an older version that cannot do this. Upgrade them first.");
+        "Some nodes run an older version that cannot do this. Upgrade them first.",
+        Map.of("olderNodes", "true"));
   }
 
   /** The proposal was not made. */

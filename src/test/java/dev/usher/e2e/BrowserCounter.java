@@ -186,6 +186,10 @@ final class BrowserCounter {
     return page.locator(".sums").innerText();
   }
 
+  void more(String item) {
+    new BrowserOffice(page).more(item);
+  }
+
   void press(String key) {
     page.keyboard().press(key);
   }

@@ -131,6 +131,12 @@ record BrowserOffice(Page page) {
     return page.getByLabel(label, new Page.GetByLabelOptions().setExact(true));
   }
 
+  /** Chooses from the menu of a booking, an order or a subscription. */
+  void more(String item) {
+    page.locator(".verb-menu summary").click();
+    button(item).click();
+  }
+
   Locator button(String name) {
     return page.getByRole(
         AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true));

@@ -104,16 +104,19 @@ class CounterIT {
 
     counter.beginExchange("events/exchange", 3);
     findBarriers(counter.page);
-    assertThat(counter.confirmExchange()).containsPattern("Paid\\s+€36");
+    assertThat(counter.confirmExchange())
+        .containsPattern("Surcharge\\s+€36.00\\s+Value\\s+€54.00\\s+Paid\\s+€54");
     counter.page.getByText("Show booking").click();
     counter.beginExchange("events/exchange", 1);
-    assertThat(counter.confirmExchange()).containsPattern("Owed at the counter\\s+€18");
+    assertThat(counter.confirmExchange()).containsPattern("Owed to the buyer\\s+€36");
     findBarriers(counter.page);
     assertThat(TestPdfs.qrCodes(counter.print())).hasSize(1);
-    counter.page.getByText("Pay out").click();
-    counter.settle();
+    counter.page.getByText("Settle").click();
+    new BrowserOffice(counter.page).confirm("Pay out");
+    assertThat(counter.page.locator(".balance .figures"))
+        .hasText("Value€18.00Paid€54.00Paid back€36.00");
 
-    assertThat(counter.closeShift("136")).containsPattern("Expected cash\\s+€136");
+    assertThat(counter.closeShift("118")).containsPattern("Expected cash\\s+€118");
 
     counter.page.navigate(firstBooking);
     counter.page.locator("h1").getByText("Exchanged").waitFor();
@@ -168,12 +171,16 @@ class CounterIT {
     page.locator("dialog[open] .sums").getByText("€11.00").waitFor();
     findBarriers(page);
     page.locator("dialog[open] .primary").click();
-    page.getByText("Show booking").first().click();
-    counter.awaitBooking("");
-    counter.returnTickets("ill");
+    page.locator("h1").getByText("Order").waitFor();
+    counter.button("Return").click();
+    page.locator("dialog[open] a").first().click();
+    page.locator("dialog[open] [name=reason]").fill("ill");
+    page.locator("dialog[open] .primary").click();
     assertThat(page.locator(".balance")).containsText("Owed to the buyer€11.00");
-    page.locator(".balance a[href*=orders]").click();
+    findBarriers(page);
     counter.settle();
+    page.locator(".balance a[href*=orders]").click();
+    page.locator("h1").getByText("Order").waitFor();
     page.getByText("Refunded to vouchers").waitFor();
     findBarriers(page);
     counter.keys.scan(code, TimedKeys.US);
@@ -294,11 +301,11 @@ class CounterIT {
     counter.choose(2);
     counter.reserve("Erma", "030 987654");
     counter.findByName("+49 30 98 76 54");
-    counter.button("Deadline and contact").click();
+    counter.more("Deadline and contact");
     page.locator("dialog [name=displayName]").fill("Irma");
     counter.button("Save").click();
     page.locator("strong").getByText("Irma").waitFor();
-    page.getByText("Seats and date").click();
+    new BrowserOffice(page).link("Change").click();
     page.locator(".choice-total").getByText("€36.00").waitFor();
     findBarriers(page);
     page.locator("[name=newEvent]").selectOption("events/second-call");
@@ -347,12 +354,12 @@ class CounterIT {
     assertThat(counter.confirm()).contains("€9.00");
 
     page.getByText("Show booking").click();
-    counter.button("Correct the kind").click();
+    counter.more("Correct the kind of ticket");
     page.locator("[name=kindId]").selectOption("child");
     page.locator("[name=reason]").fill("age");
     page.locator("dialog[open] .primary").click();
     page.getByText("Full price → Child").waitFor();
-    counter.button("Correct the method").click();
+    counter.more("Correct a payment");
     page.locator("[name=slip]").fill("18");
     page.locator("[name=reason]").fill("two cards");
     findBarriers(page);
@@ -391,7 +398,7 @@ class CounterIT {
         clerk.make("ReserveTickets", reserve, "user: '" + first.path("user").asText() + "'");
     var counter = new BrowserCounter(fixture.browser(), fixture.site(), token);
     counter.page.navigate(fixture.site() + "/counter/" + second);
-    counter.button("Sell on invoice").click();
+    counter.more("Sell on invoice");
     counter.page.locator(".bill-lines input").first().waitFor();
     counter.page.locator(".bill-lines input").all().forEach(Locator::check);
     counter.page.locator("[name=buyerPostalAddress]").fill("Ephesus");
@@ -408,9 +415,11 @@ class CounterIT {
     var page = office.page();
     office.link("Open invoices").click();
     page.locator("tbody tr:has-text('Dromio') a").click();
-    office.button("Bank transfer").click();
-    office.confirm("Record");
-    office.button("Correct the method").click();
+    page.locator("[name=settle]").click();
+    office.confirm("Take payment");
+    page.getByText("Show booking").first().click();
+    page.locator("h1").getByText("Booking").waitFor();
+    office.more("Correct a payment");
     page.getByLabel("Shift that had the money").waitFor();
     page.locator("dialog[open]")
         .getByText("Not paid", new Locator.GetByTextOptions().setExact(true))
@@ -418,8 +427,8 @@ class CounterIT {
     page.locator("[name=reason]").fill("the twin");
     office.confirm("Correct");
     counter.page.reload();
-    counter.button("Take payment: €36.00").click();
-    counter.page.locator("dialog[open] [name=till]").waitFor();
+    settleAStaleBalanceAndMoneyOfAClosedShift(counter, office);
+    reserveAgainForALateTransfer(fixture, clerk, counter, office);
 
     var buyer = fixture.buyers(1).getFirst();
     var order =
@@ -443,6 +452,8 @@ class CounterIT {
     office.confirm("Lower the donation");
     page.getByText("Donation lowered").waitFor();
     assertThat(staff.call("GetOrder", "name: '%s'", name).has("unexplainedRefund")).isFalse();
+    assertThat(counter.scriptErrors).isEmpty();
+    assertThat(barriers).isEmpty();
   }
 
   @Test
@@ -453,6 +464,9 @@ class CounterIT {
     counter.openShift("Map test", "0");
     counter.chooseEvent("medea");
     var map = page.locator("canvas").boundingBox();
+    assertThat(page.locator(".hall").boundingBox().width)
+        .as("the map fills its column")
+        .isEqualTo(page.locator(".selling > :has(> .hall)").boundingBox().width);
     double x = map.x + map.width * 0.45;
     double y = map.y + map.height * 0.3;
     while (!page.locator(".seat-facts").isVisible() && y < map.y + map.height) {
@@ -474,6 +488,92 @@ class CounterIT {
     assertThat(counter.scriptErrors).isEmpty();
   }
 
+  /** Both have the pages of a purchase with 36.00 to pay. The clerk has no shift yet. */
+  private void settleAStaleBalanceAndMoneyOfAClosedShift(
+      BrowserCounter counter, BrowserOffice finance) {
+    var page = counter.page;
+    var clerk = new BrowserOffice(page);
+    var order = page.url();
+    clerk.button("Settle").click();
+    assertThat(page.locator("dialog .switch")).hasText("CashTerminal");
+    clerk.button("Open a shift").click();
+    page.locator("[name=till]").fill("Errors test");
+    page.locator("[name=currency]").all().forEach(choice -> choice.selectOption("EUR"));
+    page.locator("[name=cash]").fill("0");
+    counter.press("Enter");
+    page.locator("[name=given]:focus").waitFor();
+
+    finance.button("Settle").click();
+    finance.field("Amount to record").fill("20");
+    finance.confirm("Take payment");
+    clerk.button("Take payment").click();
+    page.getByText("The balance has changed").waitFor();
+    assertThat(clerk.field("Amount to record")).hasValue(Pattern.compile("^16"));
+    clerk.field("Amount to record").fill("10");
+    page.getByText("€6.00 will remain to pay.").waitFor();
+    clerk.confirm("Take payment");
+    assertThat(counter.closeShift("16")).containsPattern("Difference\\s+€6.00");
+
+    page.navigate(order);
+    clerk.button("Settle").click();
+    page.locator("[name=isLate]").check();
+    page.locator("[name=shift]").selectOption("tills/errors-test/shifts/1");
+    page.locator("[name=reason]").fill("forgotten");
+    findBarriers(page);
+    clerk.confirm("Take payment");
+    assertThat(page.locator(".balance")).hasText("Value€36.00Paid€36.00");
+
+    finance.page().reload();
+    finance.more("Record a further transfer");
+    finance.field("Amount to record").fill("8");
+    finance.confirm("Take payment");
+    finance.button("Settle").click();
+    finance.button("Voucher").click();
+    finance.confirm("Pay out");
+    finance.page().getByText("Balance: €8.00").waitFor();
+  }
+
+  private void reserveAgainForALateTransfer(
+      EndToEndFixture fixture, TextClient clerk, BrowserCounter counter, BrowserOffice finance) {
+    var lapsed =
+        clerk.make(
+            "ReserveTickets",
+            "parent: 'events/errors' choice { best_available { count: 2 } } customer {"
+                + " display_name: 'Egeon' } pay_by_time { seconds: %d }",
+            Instant.now().getEpochSecond() + 6);
+    clerk.await("GetBooking", lapsed, "status", "STATUS_LAPSED");
+    counter.page.navigate(fixture.site() + "/counter/" + lapsed);
+    counter.button("Reserve again").click();
+    new BrowserOffice(counter.page).confirm("Reserve again");
+    counter.page.locator("[name=settle]:focus").waitFor();
+    counter.page.locator(".verb-menu summary").click();
+    findBarriers(counter.page);
+
+    var page = finance.page();
+    page.navigate(counter.page.url().replace("/counter/", "/office/"));
+    finance.button("Settle").click();
+    finance.field("Amount to record").fill("35");
+    page.getByText("The tickets will be issued now").waitFor();
+    finance.confirm("Take payment");
+    assertThat(page.locator(".balance")).containsText("Value€36.00Paid€35.00To pay€1.00");
+    finance.more("Correct a payment");
+    finance.button("Less").click();
+    finance.field("Recorded too much by").fill("2");
+    finance.confirm("Correct");
+    assertThat(page.locator(".balance")).containsText("Paid€33.00To pay€3.00");
+
+    clerk.call(
+        "SellTickets",
+        "parent: 'events/errors' choice { best_available { count: 1 } } customer { user: %s }"
+            + " invoice { buyer_display_name: 'Egeon' buyer_postal_address: 'Syracuse' }",
+        clerk.call("GetBooking", "name: '%s'", lapsed).path("user"));
+    finance.button("Settle").click();
+    page.locator("[name=withOthers]").check();
+    assertThat(page.locator("dialog .sums")).containsText("To pay€21.00");
+    finance.confirm("Take payment");
+    assertThat(page.locator(".page-header .badge")).hasText("Paid");
+  }
+
   private void payTheInvoiceAndReturnOneTicket(EndToEndFixture fixture, BrowserCounter counter) {
     var layout = fixture.cluster().layout();
     var finance =
@@ -484,9 +584,8 @@ class CounterIT {
     finance.link("Open invoices").click();
     finance.page().getByText("Hügelschule 7b").waitFor();
     finance.assertAccessible();
-    finance.page().locator("tbody tr:has-text('Hügelschule 7b') a").click();
-    finance.button("Bank transfer").click();
-    finance.confirm("Record");
+    finance.page().locator("tbody tr:has-text('Hügelschule 7b') button").click();
+    finance.confirm("Take payment");
 
     var dialog = counter.page.locator("dialog.sheet");
     dialog.locator("button:text-is('None')").click();
@@ -494,11 +593,11 @@ class CounterIT {
     dialog.locator("[name=reason]").fill("ill");
     dialog.getByText("€9.00").first().waitFor();
     dialog.locator(".primary").click();
-    counter.button("Pay out: €9.00").waitFor();
+    assertThat(counter.page.locator(".balance")).containsText("Owed to the buyer€9.00");
 
-    finance.page().reload();
-    finance.button("Bank transfer").click();
-    finance.confirm("Record");
+    finance.link("Money owed").click();
+    finance.page().locator("tbody tr:has-text('Hügelschule 7b') button").click();
+    finance.confirm("Pay out");
     var operator = fixture.sale().operator();
     var summary = SummarizeLedgerRequest.newBuilder();
     summary.getFilterBuilder().setEvent("events/class");

@@ -531,7 +531,7 @@ class OrdersIT {
       assertThat(Chromium.barriers(page)).isEmpty();
 
       page.locator(".subscription-page tbody a").first().click();
-      page.getByText("Seats and date").click();
+      page.locator(".page-header a[href$='/change']:not([href*=subscription])").click();
       page.locator("[name=count-senior]").fill("0");
       page.getByText("Change the whole subscription").waitFor();
       page.locator("[name=newEvent]").selectOption("events/whole92");
@@ -547,10 +547,23 @@ class OrdersIT {
       page.getByText("Show booking").first().click();
       page.locator("p > a[href$='/subscription']").click();
       page.locator(".page-header a[href$='/subscription/change']").click();
-      assertThat(chooseBest(page, "stalls")).contains("To pay now", "€20.00", "are replaced");
+      assertThat(chooseBest(page, "stalls")).contains("Surcharge", "€20.00", "are replaced");
+      click(page, "Pay later");
       page.locator("dialog .primary").click();
       page.getByText("Print the new tickets").waitFor();
       assertThat(counter.print().toStringUtf8()).startsWith("%PDF");
+      PlaywrightAssertions.assertThat(page.locator(".balance"))
+          .containsText("Value€60.00Paid€40.00To pay€20.00");
+      page.setViewportSize(390, 800);
+      assertThat(Chromium.barriers(page)).isEmpty();
+      page.setViewportSize(1280, 800);
+      page.navigate(fixture.site() + "/office/invoices");
+      PlaywrightAssertions.assertThat(row).containsText("€20.00");
+      row.getByText("Settle").click();
+      page.locator("dialog .primary:enabled").click();
+      page.getByText("Recorded.").waitFor();
+      page.navigate(fixture.site() + "/counter/bookings");
+      page.getByText("Owed at the counter").waitFor();
 
       page.locator("[name=query]").fill("Wilma Whole");
       counter.press("Enter");
@@ -559,10 +572,11 @@ class OrdersIT {
       PlaywrightAssertions.assertThat(page.locator("dialog .sums")).hasText("Credited€60.00");
       page.locator("dialog .primary").click();
       // The order owes its price, and each date its surcharge.
-      page.getByText("€60.00 is owed at the counter").waitFor();
-      page.locator(".subscription-page .primary").click();
-      page.locator("dialog .primary").click();
-      PlaywrightAssertions.assertThat(page.locator(".subscription-page .card")).hasCount(2);
+      PlaywrightAssertions.assertThat(page.locator(".balance"))
+          .containsText("Owed to the buyer€60.00");
+      counter.settle();
+      PlaywrightAssertions.assertThat(page.locator(".balance"))
+          .hasText("Value€0.00Paid€60.00Paid back€60.00");
       page.locator(".subscription-page").getByText("Wilma Whole").click();
       PlaywrightAssertions.assertThat(page.locator("tbody a[href$='/subscription']")).hasCount(1);
       assertThat(counter.closeShift("100")).containsPattern("Expected cash\\s+€100.00");
@@ -626,7 +640,7 @@ class OrdersIT {
     var page =
         new BrowserCounter(fixture.browser(), fixture.site(), CounterIT.newClerk(fixture)).page;
     page.navigate(fixture.site() + "/office/" + order);
-    click(page, "Send tickets again");
+    new BrowserOffice(page).more("Send tickets again");
     page.getByText("its tickets and vouchers new codes").waitFor();
     page.context().close();
   }

@@ -190,7 +190,7 @@ class ReportsIT {
     office.confirm("Return tickets");
     page.locator(".history").getByText("by Clara").waitFor();
 
-    office.button("Credit").click();
+    office.more("Credit");
     ticket(office, 6).uncheck();
     office.field("Amount for each ticket").fill("2,5");
     office.field("Reason").fill("pillar");
@@ -206,6 +206,10 @@ class ReportsIT {
     var row = page.locator("tr", new Page.LocatorOptions().setHasText(booking.getNumber()));
     row.getByText("Your balance at the payment provider was too low").waitFor();
     office.button("Send failed refunds again").waitFor();
+    row.getByText("Settle").click();
+    page.locator("dialog .sums div").getByText("Pay out€22.50").waitFor();
+    office.assertAccessible();
+    office.button("Cancel").click();
     office.link(booking.getNumber()).click();
     office.button("Send again").waitFor();
     office.button("Send again").click();
@@ -234,19 +238,19 @@ class ReportsIT {
 
   private static void moveAndSendAgain(BrowserOffice office) {
     var page = office.page();
-    office.button("Move").click();
+    office.more("Move to other seats");
     ticket(office, 7).uncheck();
     page.locator("dialog canvas").press("ArrowRight");
     page.keyboard().press("Enter");
     office.confirm("Move");
     page.locator(".history").getByText("Moved to other seats").waitFor();
 
-    office.button("Reissue").click();
+    office.more("Reissue");
     office.confirm("Issue new codes");
-    office.button("Send tickets again").click();
+    office.more("Send tickets again");
     office.confirm("Send tickets again");
     page.getByText("The tickets are queued for " + EMAIL).waitFor();
-    var pdf = page.waitForDownload(office.button("Tickets and receipts (PDF)")::click);
+    var pdf = page.waitForDownload(() -> office.more("Tickets and receipts (PDF)"));
     assertThat(pdf.path()).content(StandardCharsets.ISO_8859_1).startsWith("%PDF");
     office.assertAccessible();
   }

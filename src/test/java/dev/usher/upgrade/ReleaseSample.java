@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.usher.api.booking.v1.Booking;
 import dev.usher.raft.Bytes;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.LogEntry;
@@ -155,7 +156,15 @@ public record ReleaseSample(String release) {
         assertContains(actual.path(field.getKey()), field.getValue(), path + "/" + field.getKey());
       }
     } else if (expected.isArray()) {
-      assertThat(actual.size()).as("size of %s", path).isEqualTo(expected.size());
+      // Actions that no release knows follow the others.
+      int size = actual.size();
+      while (path.endsWith("/actions")
+          && size > expected.size()
+          && Booking.Action.valueOf(actual.path(size - 1).asText()).getNumber()
+              >= Booking.Action.ACTION_SETTLE_VALUE) {
+        size--;
+      }
+      assertThat(size).as("size of %s", path).isEqualTo(expected.size());
       for (int i = 0; i < expected.size(); i++) {
         assertContains(actual.path(i), expected.get(i), path + "/" + i);
       }

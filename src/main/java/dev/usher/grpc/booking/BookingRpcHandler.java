@@ -344,6 +344,12 @@ public final class BookingRpcHandler {
       booking = TicketCodeService.withQrCodes(booking);
     }
     booking = SoleOrders.add(booking, call);
+    if (found.record().isPresent()) {
+      booking =
+          booking.toBuilder()
+              .addAllActions(OfferedActions.ofPurchase(found.record().get(), call))
+              .build();
+    }
     boolean hasAccount = booking.getUser().equals(caller) && !call.isGuest();
     booking = booking.toBuilder().setBuyerHasAccount(hasAccount).build();
     booking = TransferRpcHandler.withRecipients(booking, call);

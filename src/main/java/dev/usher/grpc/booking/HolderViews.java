@@ -22,6 +22,7 @@ import dev.usher.seats.proto.BookingRecord;
 import java.util.EnumSet;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** What buyer, recipients and staff each see of a booking, and may do with it. */
 public final class HolderViews {
@@ -46,6 +47,11 @@ public final class HolderViews {
           Map.entry(Action.ACTION_REISSUE, policy(BookingService.name, "ReissueTicket")),
           Map.entry(Action.ACTION_MOVE, policy(ExchangeService.name, "MoveTicket")),
           Map.entry(Action.ACTION_EXCHANGE, policy(ExchangeService.name, "ExchangeTickets")),
+          Map.entry(
+              Action.ACTION_EXCHANGE_PAY_LATER, policy(ExchangeService.name, "ExchangeTickets")),
+          Map.entry(
+              Action.ACTION_CHANGE_RESERVATION, policy(CounterService.name, "UpdateReservation")),
+          Map.entry(Action.ACTION_RESERVE_AGAIN, policy(CounterService.name, "ReserveTickets")),
           Map.entry(Action.ACTION_CREDIT, policy(BookingService.name, "CreditTickets")),
           Map.entry(Action.ACTION_TAKE_CREDIT, policy(OrderService.name, "TakeCredit")),
           Map.entry(Action.ACTION_PAY, policy(CounterService.name, "PayBooking")),
@@ -64,6 +70,13 @@ public final class HolderViews {
   /** With the actions that the booking allows, and the policies of their methods. */
   static Optional<Booking> withActions(
       BookingStatus status, CallContext call, boolean isStaff, long timeMs) {
+    var actions = actions(status, call, timeMs);
+    return of(status, call.userId(), isStaff)
+        .map(found -> withTerms(found.toBuilder().addAllActions(actions), status, timeMs));
+  }
+
+  /** Returns what the caller can do with a booking, without the actions of its purchase. */
+  public static Set<Action> actions(BookingStatus status, CallContext call, long timeMs) {
     var own = status.readBy(call.userId());
     var actions = EnumSet.noneOf(Action.class);
     for (var role : call.principal().roles()) {
@@ -74,8 +87,7 @@ public final class HolderViews {
         }
       }
     }
-    return of(status, call.userId(), isStaff)
-        .map(found -> withTerms(found.toBuilder().addAllActions(actions), status, timeMs));
+    return actions;
   }
 
   private static Booking withTerms(Booking.Builder shown, BookingStatus status, long timeMs) {

@@ -1,5 +1,7 @@
 package dev.usher.grpc.booking;
 
+import static dev.usher.environment.Waiting.awaitOrElse;
+
 import dev.usher.api.booking.v1.Booking.Action;
 import dev.usher.api.counter.v1.CounterServiceGrpc;
 import dev.usher.api.mail.v1.MailServiceGrpc;
@@ -13,19 +15,20 @@ import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.Corrections;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
-import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.purchase.Balance;
 import dev.usher.seats.purchase.Purchase;
+import dev.usher.seats.purchase.PurchaseReader;
 import io.grpc.MethodDescriptor;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
 /**
- * What a caller can do with an order or a subscription. An action is offered if it is possible now,
- * and the caller has a role for its method. {@link HolderViews} does that for a booking's tickets.
+ * What a caller can do with a purchase, an order or a subscription. An action is offered if it is
+ * possible now, and the caller has a role for its method. {@link HolderViews} does that for a
+ * booking's tickets.
  */
 public final class OfferedActions {
   private final Set<Action> actions = EnumSet.noneOf(Action.class);
@@ -69,6 +72,12 @@ public final class OfferedActions {
         Action.ACTION_CORRECT_METHOD,
         CounterServiceGrpc.getCorrectMethodMethod(),
         Corrections.allowsMethod(record));
+    if (order.isUndecided()) {
+      offer.add(
+          Action.ACTION_SETTLE, CounterOrderServiceGrpc.getSettleMethod(), order.waitsAtCounter());
+    } else {
+      offer.actions.addAll(ofPurchase(record, call));
+    }
     return offer.actions;
   }
 
@@ -84,15 +93,38 @@ public final class OfferedActions {
         Action.ACTION_PRINT,
         CounterOrderServiceGrpc.getGetBookingsPdfMethod(),
         !dates.isEmpty() && call.has(Role.BOX_OFFICE));
-    offer.add(
-        Action.ACTION_PAY,
-        CounterOrderServiceGrpc.getSellOrderMethod(),
-        canChange && Reservations.isOpen(dates.getFirst()));
-    offer.add(
-        Action.ACTION_PAY_OUT,
-        CounterServiceGrpc.getRecordPayoutMethod(),
-        purchases.stream().anyMatch(each -> each.balance().get(Balance.Line.OWED_AT_COUNTER) > 0));
+    offer.addMoney(purchases);
     return offer.actions;
+  }
+
+  /** Returns what staff can do with a member's purchase: nothing if that cannot be read in time. */
+  static Set<Action> ofPurchase(BookingRecord member, CallContext call) {
+    var offer = new OfferedActions(call);
+    if (call.has(Role.BOX_OFFICE) || call.has(Role.FINANCE)) {
+      var read = PurchaseReader.read(member, call.seats(), call.timeout().dividedBy(4));
+      offer.addMoney(awaitOrElse(read.thenApply(List::of), List.<Purchase>of()));
+    }
+    return offer.actions;
+  }
+
+  private void addMoney(List<Purchase> purchases) {
+    var members = purchases.stream().flatMap(each -> each.members().stream()).toList();
+    var inScope = call.eventsInScope();
+    if (members.stream().anyMatch(each -> each.hasLock() || !inScope.test(each.getEventId()))) {
+      return;
+    }
+    var settle = CounterOrderServiceGrpc.getSettleMethod();
+    add(Action.ACTION_SETTLE, settle, purchases.stream().anyMatch(each -> each.balance().isOpen()));
+    add(
+        Action.ACTION_FURTHER_TRANSFER,
+        settle,
+        call.has(Role.FINANCE)
+            && purchases.stream().allMatch(each -> each.balance().toSettle() <= 0)
+            && members.stream().anyMatch(Invoices::takesPayments));
+    add(
+        Action.ACTION_CORRECT_PURCHASE,
+        CounterServiceGrpc.getCorrectMethodMethod(),
+        members.stream().anyMatch(Corrections::allowsMethod));
   }
 
   private void add(Action action, MethodDescriptor<?, ?> method, boolean isPossible) {

@@ -129,16 +129,20 @@ record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved) {
   }
 
   Booking reserve(ReserveTicketsRequest in, CallContext call) {
+    var lapsed = in.getLapsedReservation().isEmpty() ? null : LapsedReservation.read(in, call);
     var common =
         SellTicketsRequest.newBuilder()
             .setParent(in.getParent())
-            .setChoice(in.getChoice())
+            .setChoice(lapsed == null ? in.getChoice() : lapsed.choice())
             .setHold(in.getHold())
             .setRequestId(in.getRequestId());
     var sale = parseSale(common.build(), call).setPayByMillis(0);
     var customer = CounterCustomer.parse(in.getCustomer(), sale.getBookingId(), call);
     if (in.hasPayByTime()) {
       sale.setPayByMillis(ReservationFields.deadlineMs(in.getPayByTime(), call.fields()));
+    }
+    if (lapsed != null) {
+      return log.change(lapsed.complete(sale), call);
     }
     var telephone = ReservationFields.telephone(in.getTelephone(), customer.userId(), call);
     var contact =

@@ -31,6 +31,7 @@ import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.booking.BuyerRules;
+import dev.usher.grpc.booking.HolderViews;
 import dev.usher.grpc.booking.OfferedActions;
 import dev.usher.grpc.payment.PaymentChoice;
 import dev.usher.payment.HouseWays;
@@ -128,7 +129,7 @@ public final class OrderRpcHandler {
    * none.
    */
   private static void addStatuses(Order.Builder order, OrderTerms terms, CallContext call) {
-    record Fate(BookingStatus status, PlanHistory plan) {}
+    record Fate(BookingStatus status, PlanHistory plan, long timeMs) {}
     var statuses =
         terms.getPartsList().stream()
             .map(OrderPart::getBooking)
@@ -143,7 +144,12 @@ public final class OrderRpcHandler {
                                     .flatMap(
                                         status ->
                                             view.planOfEvent(ref.getEventId())
-                                                .map(plan -> new Fate(status, plan.history()))),
+                                                .map(
+                                                    plan ->
+                                                        new Fate(
+                                                            status,
+                                                            plan.history(),
+                                                            view.timeMs()))),
                             call.timeout().dividedBy(4)))
             .toList();
     for (int i = 0; i < statuses.size(); i++) {
@@ -154,6 +160,9 @@ public final class OrderRpcHandler {
       }
       var booking = fate.status().booking();
       part.setStatus(fate.status().status());
+      if (OrderReads.isStaff(call)) {
+        part.addAllActions(HolderViews.actions(fate.status(), call, fate.timeMs()));
+      }
       if (BookingStatus.hasTickets(booking)) {
         part.setRemainingTicketCount(booking.getSeatIdsCount())
             .addAllSeats(OrderProtoMapper.seats(booking, fate.status().event(), fate.plan()));

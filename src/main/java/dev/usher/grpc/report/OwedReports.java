@@ -1,5 +1,6 @@
 package dev.usher.grpc.report;
 
+import static dev.usher.environment.Waiting.await;
 import static dev.usher.grpc.report.ReportSources.buyerOf;
 import static dev.usher.grpc.report.ReportSources.read;
 import static dev.usher.grpc.report.ReportSources.readAgain;
@@ -13,6 +14,7 @@ import dev.usher.api.report.v1.OwedTotals;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.booking.BalanceMessages;
 import dev.usher.grpc.ledger.EventBookingScan;
 import dev.usher.replica.Replica;
 import dev.usher.seats.CounterView;
@@ -23,6 +25,7 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.purchase.Balance;
+import dev.usher.seats.purchase.PurchaseReader;
 import dev.usher.ticket.BookingName;
 import dev.usher.ticket.BookingNumber;
 import java.util.ArrayList;
@@ -161,8 +164,13 @@ final class OwedReports {
   private void addItems(OwedReport.Builder report, List<Item> items, CallContext call) {
     Map<String, RecordedEvent> events = new HashMap<>();
     var people = sources.people(items.stream().map(item -> buyerOf(item.booking())).toList(), call);
+    var purchases =
+        await(
+            PurchaseReader.read(
+                items.stream().map(Item::booking).toList(), sources.seats(), call.timeout()));
     for (var item : items) {
       var booking = item.booking();
+      var purchase = purchases.of(booking);
       report
           .addItemsBuilder()
           .setBooking(name(booking))
@@ -175,6 +183,7 @@ final class OwedReports {
                           sources.seats().groupOf(id), view -> sources.event(view, id), call)))
           .setBuyer(people.of(booking, buyerOf(booking)))
           .setKind(item.kind())
+          .setBalance(BalanceMessages.of(purchase.balance()).setPurchase(purchase.name()))
           .setAmount(MoneyCodec.toProto(item.minor(), booking.getCurrency()))
           .addAllFailureReasons(
               item.kind() == Kind.KIND_RETURNED_BY_BANK

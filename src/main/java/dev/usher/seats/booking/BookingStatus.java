@@ -130,12 +130,13 @@ public record BookingStatus(
       case ACTION_TAKE_BACK -> !isArchived && canGiveUp(unlocked);
       case ACTION_REISSUE, ACTION_MOVE -> isOpen && any(unused.and(id -> canIssue(id, true)));
       // What has gone back outside Usher cannot pay for new tickets.
-      case ACTION_EXCHANGE ->
+      case ACTION_EXCHANGE_PAY_LATER ->
           isOpen
               && admits
-              && Invoices.open(booking) == 0
               && canGiveUp(
                   own.and(id -> BookingMoney.surplus(booking) >= 0 || !hasValue(id::equals)));
+      case ACTION_EXCHANGE ->
+          Invoices.open(booking) == 0 && allows(Action.ACTION_EXCHANGE_PAY_LATER, timeMs);
       case ACTION_EXCHANGE_ONLINE ->
           isBuyer()
               && isInReturnPeriod(booking, event, timeMs)
@@ -154,6 +155,11 @@ public record BookingStatus(
               && !Subscriptions.isDate(booking)
               && any(id -> Corrections.allowsKind(booking, id));
       case ACTION_RESEND -> admits && any(this::isHeld);
+      case ACTION_CHANGE_RESERVATION -> status() == Status.STATUS_RESERVED && !booking.hasLock();
+      case ACTION_RESERVE_AGAIN ->
+          status() == Status.STATUS_LAPSED && !isArchived && booking.getSeriesId().isEmpty();
+      // One booking cannot tell these. They follow from its whole purchase.
+      case ACTION_SETTLE, ACTION_FURTHER_TRANSFER, ACTION_CORRECT_PURCHASE -> false;
       case ACTION_UNSPECIFIED, UNRECOGNIZED -> false;
     };
   }

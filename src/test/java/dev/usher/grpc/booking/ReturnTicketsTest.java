@@ -114,7 +114,11 @@ class ReturnTicketsTest {
             Action.ACTION_PRINT,
             Action.ACTION_EXCHANGE_ONLINE);
     assertThat(get(FINANCE).getActionsList())
-        .containsExactly(Action.ACTION_PRINT, Action.ACTION_TAKE_BACK, Action.ACTION_CREDIT);
+        .containsExactly(
+            Action.ACTION_PRINT,
+            Action.ACTION_TAKE_BACK,
+            Action.ACTION_CREDIT,
+            Action.ACTION_FURTHER_TRANSFER);
     assertThat(get(BOX_OFFICE).getActionsList())
         .containsExactly(
             Action.ACTION_PRINT,
@@ -123,7 +127,8 @@ class ReturnTicketsTest {
             Action.ACTION_MOVE,
             Action.ACTION_EXCHANGE,
             Action.ACTION_RESEND,
-            Action.ACTION_CORRECT_KIND);
+            Action.ACTION_CORRECT_KIND,
+            Action.ACTION_EXCHANGE_PAY_LATER);
   }
 
   @Test

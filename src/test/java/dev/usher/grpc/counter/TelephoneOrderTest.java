@@ -3,6 +3,7 @@ package dev.usher.grpc.counter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import dev.usher.api.booking.v1.Booking;
 import dev.usher.booking.ResourceIds;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.grpc.CallAuthorizer;
@@ -16,6 +17,7 @@ import dev.usher.seats.proto.SellTickets;
 import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.function.Supplier;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AutoClose;
@@ -172,6 +174,53 @@ class TelephoneOrderTest {
 
     assertThat(history("$r")).contains("STATUS_CONFIRMED");
     assertThat(history("$other/bookings/" + firstStep.getBookingId())).contains("STATUS_REPLACED");
+  }
+
+  @Test
+  void aLapsedReservationIsReservedAgainWithAllThatItHad() {
+    scene.call(
+        "ORGANIZER",
+        "CreatePromoCode",
+        "parent: '$event' promo_code { code: 'CLUB' discount { percent: '10' } }");
+    scene.call("clerk", "RedirectBooking", "name: '$r' email: 'right@example.org'");
+    update(
+        "u1",
+        "choice { $seats promo_code: 'club' } pay_by_time { seconds: %d }"
+            .formatted(edge.first.time() / 1000 + 60));
+    var before = scene.call(Booking.class, "clerk", "GetBooking", "name: '$r'");
+    assertThat(before.getActionsList()).contains(Booking.Action.ACTION_CHANGE_RESERVATION);
+    assertThat(reason(() -> reserveAgain("early", ""))).isEqualTo("FIELD_INVALID");
+    edge.first.advanceTime(Duration.ofMinutes(2));
+    // Log time moves only with an entry.
+    scene.call(
+        "ORGANIZER",
+        "CreatePromoCode",
+        "parent: '$event' promo_code { code: 'LATER' discount { percent: '5' } }");
+    assertThat(scene.call(Booking.class, "clerk", "GetBooking", "name: '$r'").getActionsList())
+        .containsExactly(Booking.Action.ACTION_RESERVE_AGAIN);
+    assertThat(reason(() -> reserveAgain("other", "customer { display_name: 'Eve' }")))
+        .isEqualTo("FIELD_INVALID");
+
+    var again = reserveAgain("a", "");
+
+    assertThat(reserveAgain("a", "").getName()).isEqualTo(again.getName());
+    assertThat(again.getUser()).isEqualTo(before.getUser());
+    assertThat(again.getLinesList()).isEqualTo(before.getLinesList());
+    assertThat(history(again.getName()))
+        .contains("STATUS_RESERVED", "CLUB", "right@example.org", "030 123456", "Aisle");
+    var freed = "seats: '" + again.getSeats(0) + "'";
+    scene.call("clerk", "ReturnTickets", "name: '" + again.getName() + "' reason: 'Ill' " + freed);
+    assertThat(reason(() -> reserveAgain("b", ""))).isEqualTo("SEAT_UNAVAILABLE");
+    assertThat(reserveAgain("c", "choice { " + freed + " }").getSeatsList())
+        .containsExactly(again.getSeats(0));
+  }
+
+  private Booking reserveAgain(String requestId, String fields) {
+    return scene.call(
+        Booking.class,
+        "clerk",
+        "ReserveTickets",
+        "parent: '$event' lapsed_reservation: '$r' request_id: '" + requestId + "' " + fields);
   }
 
   private String update(String requestId, String fields) {

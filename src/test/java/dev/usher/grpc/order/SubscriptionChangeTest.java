@@ -319,7 +319,7 @@ class SubscriptionChangeTest {
             scene
                 .call(Subscription.class, "FINANCE", "GetSubscription", "name: '$date'")
                 .getActionsList())
-        .containsExactly(Action.ACTION_PAY);
+        .containsExactly(Action.ACTION_SETTLE);
   }
 
   @Test
@@ -328,9 +328,13 @@ class SubscriptionChangeTest {
     scene.put("$invoiced", scene.field("clerk", "GetBooking order", "name: '$date'"));
 
     assertThat(scene.call(Order.class, "clerk", "GetOrder", "name: '$invoiced'").getActionsList())
-        .containsExactly(Action.ACTION_PRINT, Action.ACTION_PAY, Action.ACTION_RESEND);
+        .containsExactly(
+            Action.ACTION_PRINT, Action.ACTION_PAY, Action.ACTION_RESEND, Action.ACTION_SETTLE);
     assertThat(scene.call(Order.class, "FINANCE", "GetOrder", "name: '$invoiced'").getActionsList())
-        .containsExactly(Action.ACTION_PRINT, Action.ACTION_BANK_TRANSFER);
+        .containsExactly(Action.ACTION_PRINT, Action.ACTION_BANK_TRANSFER, Action.ACTION_SETTLE);
+    assertThat(scene.call(Booking.class, "clerk", "GetBooking", "name: '$date'").getActionsList())
+        .contains(Action.ACTION_SETTLE)
+        .doesNotContain(Action.ACTION_PAY);
   }
 
   @Test

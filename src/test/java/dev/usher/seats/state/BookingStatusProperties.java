@@ -32,7 +32,8 @@ import net.jqwik.api.statistics.Statistics;
 
 /**
  * After a random log, tries every action on every booking: at once, at the end of the return
- * period, and months later. Printing and resending are no commands.
+ * period, and months later. Printing and resending are no commands. Tests of the API check the
+ * actions that take several steps.
  */
 @Tag("slow")
 class BookingStatusProperties {
@@ -43,6 +44,11 @@ class BookingStatusProperties {
           EnumSet.of(
               Action.ACTION_PRINT,
               Action.ACTION_RESEND,
+              Action.ACTION_SETTLE,
+              Action.ACTION_FURTHER_TRANSFER,
+              Action.ACTION_CORRECT_PURCHASE,
+              Action.ACTION_CHANGE_RESERVATION,
+              Action.ACTION_RESERVE_AGAIN,
               Action.ACTION_UNSPECIFIED,
               Action.UNRECOGNIZED));
   private static final int OPEN_SHIFT = RandomCommands.SHIFTS + 1;
@@ -142,6 +148,13 @@ class BookingStatusProperties {
           seats.flatMap(
               seat -> freeSeats(booking).limit(1).map(to -> TestTransfers.move(id, seat, to)));
       case ACTION_EXCHANGE -> seats.map(seat -> ExchangeHandlerTest.lock(id, seat, "new"));
+      case ACTION_EXCHANGE_PAY_LATER ->
+          seats.map(
+              seat -> {
+                var lock = ExchangeHandlerTest.lock(id, seat, "new");
+                lock.getExchangeBuilder().getLockBuilder().setPayLater(true);
+                return lock;
+              });
       case ACTION_EXCHANGE_ONLINE ->
           seats.map(
               seat -> {
@@ -175,7 +188,15 @@ class BookingStatusProperties {
                           line.getKindId().isEmpty() ? "reduced" : "",
                           line.getSeatId()));
       case ACTION_PAY_OUT -> Stream.of(TestCounter.payOut(id, "new", OPEN_SHIFT));
-      case ACTION_PRINT, ACTION_RESEND, ACTION_UNSPECIFIED, UNRECOGNIZED ->
+      case ACTION_PRINT,
+          ACTION_RESEND,
+          ACTION_SETTLE,
+          ACTION_FURTHER_TRANSFER,
+          ACTION_CORRECT_PURCHASE,
+          ACTION_CHANGE_RESERVATION,
+          ACTION_RESERVE_AGAIN,
+          ACTION_UNSPECIFIED,
+          UNRECOGNIZED ->
           throw new IllegalArgumentException(action + " is no command");
     };
   }

@@ -1,0 +1,154 @@
+/** The fields with which staff move money: the way, the amount, and what that way needs. Settle and all changes share them. */
+
+import { exactMoney } from '../office/amounts.js';
+import { t as invoiceWords } from '../office/invoice-words.js';
+import { html, useLayoutEffect, useRef, useState } from '../shared/preact.js';
+import { difference, isFree, nanos } from '../shared/words.js';
+import { hasRole } from '../staff/api.js';
+import { inArea } from '../staff/area.js';
+import { Dialog } from '../staff/dialog.js';
+import { AmountField, CheckField, Switch, TextField, useValues } from '../staff/fields.js';
+import { Loaded } from '../staff/layout.js';
+import { ReasonField, useTender } from './parts.js';
+import { OpenShift, ShiftField } from './shift.js';
+import { useShifts } from './till.js';
+import { t } from './words.js';
+
+/** @import { SettleResponseJson } from '@api/order/v1/counter_order_service_pb.js' */
+/** @import { Money } from '../shared/words.js' */
+
+/** @typedef {keyof typeof t.ways} Way */
+
+/** Returns the ways in which this user may move money. @returns {Way[]} */
+export const waysOfRoles = () =>
+  /** @type {Way[]} */ ([
+    ...(hasRole('BOX_OFFICE') ? ['cash', 'terminal'] : []),
+    ...(hasRole('FINANCE') ? ['transfer'] : []),
+  ]);
+
+/**
+ * Keeps what staff have chosen and typed. `typed` is unset while the amount is the preset one.
+ *
+ * @param {(Way | false | undefined)[]} offered
+ * @param {Way | false} [usual] the way at first. Without it, finance begins with the transfer unless it has a shift.
+ */
+export function useEntry(offered, usual) {
+  const { loaded: shifts, own } = useShifts();
+  const shift = own?.state === 'STATE_OPEN' ? own : undefined;
+  const { values, field, change } = useValues(
+    /** @type {{ way?: Way, typed?: { amount?: Money }, reference?: string, isLate?: boolean, shift?: string, reason?: string }} */ ({}),
+  );
+  const ways = offered.flatMap((each) => each || []);
+  const wished = [values.way, usual, !shift && 'transfer'];
+  const [way = ways[0]] = wished.flatMap((wish) => ways.filter((each) => each === wish));
+  // The first way depends on the shift, so a dialog that appeared earlier would change under the clerk's hands.
+  const isReady = useRef(false);
+  isReady.current ||= Boolean(shifts.value ?? shifts.error);
+  return { values, field, change, ways, way, shift, shifts, isReady: isReady.current };
+}
+
+/**
+ * Returns the fields for a sum, and what they add to a request. Put `opening` beside the dialog, since it has a form of its own.
+ *
+ * @param {ReturnType<typeof useEntry>} entry
+ * @param {Money | undefined} total
+ * @param {{ isPayout?: boolean, takesAny?: boolean, mayBeLate?: boolean }} options `takesAny` adds a field for another amount
+ */
+export function useMoney(
+  { values, field, change, ways, way, shift, shifts },
+  total,
+  { isPayout, takesAny, mayBeLate } = {},
+) {
+  const [isOpening, setOpening] = useState(false);
+  const isAtTill = way === 'cash' || way === 'terminal';
+  const hasAmount = takesAny && (isAtTill || way === 'transfer');
+  const preset = isFree(total) ? undefined : total;
+  const amount = hasAmount && values.typed ? values.typed.amount : preset;
+  const isLate = mayBeLate && isAtTill && values.isLate;
+  const lacksShift = isAtTill && !isLate && !shift;
+  const paying = useTender(amount ?? total, {
+    shift: isLate ? { name: values.shift } : shift,
+    chosen: way === 'terminal' && (amount || hasAmount) ? way : 'cash',
+    givesChange: !isPayout && !isLate,
+  });
+  const givesChange = way === 'cash' && !isPayout && !isLate;
+  const rest = difference(total, amount);
+  const outcome =
+    nanos(rest) > 0
+      ? t.remains(exactMoney(rest))
+      : isFree(rest)
+        ? t.clears
+        : t.surplus(exactMoney(difference(amount, total)));
+  const askForShift = () => {
+    change({ way });
+    setOpening(true);
+  };
+  const onOpen = () => {
+    setOpening(false);
+    shifts.reload();
+  };
+  const noShift = shifts.value
+    ? html`<p>${t.needsShift} <button type="button" class="link" onClick=${askForShift}>${t.openTitle}</button></p>`
+    : html`<${Loaded} state=${shifts} />`;
+  return {
+    request: {
+      tender: isAtTill ? paying.tender : undefined,
+      bankTransfer: way === 'transfer' ? { reference: values.reference } : undefined,
+      received: hasAmount && !isFree(rest) ? amount : undefined,
+      lateReason: isLate ? values.reason : undefined,
+    },
+    isShort: Boolean(hasAmount && amount) && nanos(rest) > 0,
+    isWrong: lacksShift || ((givesChange || way === 'terminal') && paying.isWrong),
+    change: givesChange ? paying.change : undefined,
+    choice: html`<${Switch} label=${t.method} options=${ways.map((each) => [each, t.ways[each]])} ...${field('way')} value=${way} />`,
+    fields: html`
+      ${hasAmount && html`<${AmountField} label=${t.received} name="received" required hint=${amount && total && outcome} currency=${total?.currencyCode ?? ''} value=${amount} onChange=${(/** @type {Money=} */ next) => change({ typed: { amount: next } })} />`}
+      ${isAtTill && (lacksShift ? noShift : paying.fields)}
+      ${way === 'transfer' && html`<${TextField} label=${invoiceWords.reference} hint=${invoiceWords.referenceHint} maxlength="60" ...${field('reference')} />`}
+      ${mayBeLate && isAtTill && html`<${CheckField} label=${t.late} ...${field('isLate')} />`}
+      ${isLate && html`<${ShiftField} onlyClosed ...${field('shift')} /><${ReasonField} ...${field('reason')} />`}`,
+    opening:
+      isOpening &&
+      html`<${Dialog} title=${t.shift} onClose=${() => setOpening(false)}><${OpenShift} shifts=${shifts.value} onOpen=${onOpen} /><//>`,
+  };
+}
+
+/** Returns a box whose first field gets the keyboard whenever the way changes. A till rarely takes another amount, so it skips that field. @param {ReturnType<typeof useEntry>} entry */
+export function useWayFocus({ way, shift, isReady }, isShown = true) {
+  const box = useRef(/** @type {HTMLElement | null} */ (null));
+  const focus = () => {
+    const inputs = [...(box.current?.querySelectorAll('input') ?? [])];
+    const first = inputs.find(({ name }) => way === 'transfer' || name !== 'received');
+    first?.focus();
+    if (first?.name === 'received') first.select();
+  };
+  useLayoutEffect(() => queueMicrotask(focus), [way, shift?.name, isReady, isShown]);
+  return box;
+}
+
+/**
+ * How a change's higher price is paid: now at the till, later, or in one of the other ways.
+ *
+ * @param {Money | undefined} payment
+ * @param {{ ways?: Way[], usual?: Way | false }} options
+ */
+export function useSurcharge(payment, { ways = ['cash', 'terminal', 'later'], usual }) {
+  const isDue = nanos(payment) > 0;
+  const entry = useEntry(isDue ? ways : ['later'], usual);
+  const money = useMoney(entry, payment);
+  return {
+    ...money,
+    entry,
+    request: { payLater: true, tender: money.request.tender },
+    fields:
+      isDue && html`${money.choice}${money.fields}${entry.way === 'later' && html`<p class="hint">${t.laterText}</p>`}`,
+  };
+}
+
+/** Adds the change that the clerk gives to a notice. @type {(text: string, change?: Money) => string} */
+export const withChange = (text, change) => (change ? `${text} ${t.change}: ${exactMoney(change)}` : text);
+
+/** @param {SettleResponseJson} preview */
+export const OwedElsewhere = ({ owedElsewhere, owingPurchases = [] }) =>
+  owedElsewhere &&
+  html`<p class="cluster"><b>${t.owedElsewhere(exactMoney(owedElsewhere))}</b>${owingPurchases.map((name, i) => html`<a href=${inArea(name)}>${t.show}${owingPurchases.length > 1 && ` ${i + 1}`}</a>`)}</p>`;

@@ -1,0 +1,84 @@
+/** The few verbs at the top of a booking, an order and a subscription: Change, Return, Settle, Print and one menu. */
+
+import { MethodDialog } from '../counter/corrections.js';
+import { SettleDialog } from '../counter/settle.js';
+import { t } from '../counter/words.js';
+import { offers } from '../shared/booking-status.js';
+import { html, useLayoutEffect, useRef } from '../shared/preact.js';
+import { useFirstControl } from '../staff/first-control.js';
+import { b } from './booking-words.js';
+
+/** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { Open } from '../staff/dialog.js' */
+/** @import { Content } from '../staff/layout.js' */
+
+/** @typedef {string | (() => void)} Target a page's address, or what opens a dialog */
+/** @typedef {[label: string, onClick: () => void, key?: string]} Item */
+
+/** @param {{ label: string, to?: Target | false }} props */
+function Verb({ label, to }) {
+  if (!to) return null;
+  return typeof to === 'string'
+    ? html`<a class="button quiet" href=${to}>${label}</a>`
+    : html`<button class="quiet" onClick=${to}>${label}</button>`;
+}
+
+/** Gets the keyboard, so that Enter presses it. @param {{ label: string, name: string, onClick: () => void }} props */
+export function MainVerb({ label, ...button }) {
+  const { ref } = useFirstControl('button');
+  return html`<span ref=${ref}><button class="primary" ...${button}>${label}</button></span>`;
+}
+
+/**
+ * @param {object} props
+ * @param {Pick<BookingJson, 'actions'>} props.of
+ * @param {Open} props.open
+ * @param {Target | false} props.change
+ * @param {Target | false} props.giveBack
+ * @param {string} [props.giveBackLabel]
+ * @param {Content} props.print
+ * @param {(Item | false | undefined)[]} [props.more] the menu has these before the actions of the purchase
+ */
+export function Verbs({ of, open, change, giveBack, giveBackLabel = b.giveBack, print, more = [] }) {
+  const items = [
+    ...more,
+    offers(of, 'ACTION_CORRECT_PURCHASE') && [t.correctMethod, open(MethodDialog)],
+    offers(of, 'ACTION_FURTHER_TRANSFER') && [t.furtherTransfer, open(SettleDialog, { isFurther: true })],
+  ].filter(Boolean);
+  return html`
+    <${Verb} label=${b.change} to=${change} />
+    <${Verb} label=${giveBackLabel} to=${giveBack} />
+    ${offers(of, 'ACTION_SETTLE') && html`<${MainVerb} label=${t.settle} name="settle" onClick=${open(SettleDialog)} />`}
+    ${print}
+    ${items.length > 0 && html`<${Menu} items=${items} />`}`;
+}
+
+/** An item's key also works while the menu is closed. @param {{ items: Item[] }} props */
+function Menu({ items }) {
+  const menu = useRef(/** @type {HTMLDetailsElement | null} */ (null));
+  const close = () => {
+    menu.current?.removeAttribute('open');
+    menu.current?.querySelector('summary')?.focus();
+  };
+  useLayoutEffect(() => {
+    /** @param {Event} event */
+    const leave = ({ target }) =>
+      menu.current?.contains(/** @type {Node} */ (target)) || menu.current?.removeAttribute('open');
+    document.addEventListener('pointerdown', leave);
+    document.addEventListener('keyup', leave);
+    return () => {
+      document.removeEventListener('pointerdown', leave);
+      document.removeEventListener('keyup', leave);
+    };
+  }, []);
+  /** @param {() => void} action */
+  const choose = (action) => () => {
+    close();
+    action();
+  };
+  return html`
+    <details class="verb-menu" ref=${menu} onKeyDown=${(/** @type {KeyboardEvent} */ { key }) => key === 'Escape' && close()}>
+      <summary class="button quiet">${b.more}</summary>
+      <div>${items.map(([label, action, key]) => html`<button aria-keyshortcuts=${key} onClick=${choose(action)}>${label}${key && html`<kbd aria-hidden="true">${key}</kbd>`}</button>`)}</div>
+    </details>`;
+}
