@@ -2,16 +2,29 @@
  * The page to which a bank sends the buyer back. Its address says nothing reliable about the payment, so
  * it leads to the purchase, which does. In the checkout's frame it only waits to be replaced.
  */
+import { ownWords } from '../shared/own-words.js';
 import { siteName } from '../shared/site.js';
 import { w, wordsLoaded } from '../shared/words.js';
 import { listPurchases } from '../shop/holds.js';
 import { followOutcome } from './outcome.js';
 
+const t = ownWords({
+  en: {
+    returnedText: 'Your purchase goes on where you began it, and shows there whether the payment was made.',
+    toPurchase: 'Go to your purchase',
+  },
+  de: {
+    returnedText: 'Ihr Kauf geht dort weiter, wo Sie ihn begonnen haben. Dort sehen Sie, ob die Zahlung gelungen ist.',
+    toPurchase: 'Zu Ihrem Kauf',
+  },
+});
+
 await wordsLoaded;
 const isFramed = window.top !== window;
 
 for (const element of document.querySelectorAll('[data-word]')) {
-  element.textContent = Reflect.get(w, element.getAttribute('data-word') ?? '');
+  const key = element.getAttribute('data-word') ?? '';
+  element.textContent = Reflect.get(key in t ? t : w, key);
 }
 document.title = `${w.returned} · ${siteName()}`;
 document.body.classList.toggle('framed', isFramed);

@@ -230,8 +230,6 @@ export const de = {
   bankHint: 'Diese Seite geht von selbst weiter, sobald Sie bestätigt haben.',
   openBank: 'Seite Ihrer Bank in einem neuen Tab öffnen',
   returned: 'Zurück von Ihrer Bank',
-  returnedText: 'Ihr Kauf geht dort weiter, wo Sie ihn begonnen haben. Dort sehen Sie, ob die Zahlung gelungen ist.',
-  toPurchase: 'Zu Ihrem Kauf',
   paymentFailed: 'Die Zahlung ist fehlgeschlagen',
   paymentFailedText:
     'Das Geld ließ sich nicht einziehen, darum wurden die Plätze freigegeben. Es wurde nichts abgebucht.',
@@ -266,16 +264,6 @@ export const de = {
   ticketsBlocked: 'Diese Karten gelten nicht',
   notValid: 'Ungültig',
   bookAgain: 'Neu buchen',
-
-  assistant: 'Assistent',
-  assistantNoOutcome:
-    'Ich habe keine Antwort bekommen und weiß noch nicht, ob das geklappt hat. Drücken Sie die Schaltfläche noch einmal: Nichts geschieht doppelt.',
-  assistantHello:
-    'Guten Tag! Fragen Sie mich nach dem Spielplan, oder sagen Sie, was Sie möchten: „zwei Karten für Samstag, bis 50 Euro“.',
-  conversation: 'Gespräch',
-  yourMessage: 'Ihre Nachricht',
-  messageExample: 'Zwei Karten für Samstag',
-  send: 'Senden',
 
   declined: {
     title: 'Ihre Bank hat die Karte abgelehnt',

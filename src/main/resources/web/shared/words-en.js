@@ -229,8 +229,6 @@ export const en = {
   bankHint: 'This page continues by itself as soon as you have confirmed.',
   openBank: 'Open your bank’s page in a new tab',
   returned: 'Back from your bank',
-  returnedText: 'Your purchase goes on where you began it, and shows there whether the payment was made.',
-  toPurchase: 'Go to your purchase',
   paymentFailed: 'The payment failed',
   paymentFailedText: 'The money could not be collected, so the seats were released. Nothing was charged.',
   beingCharged: (price) => `The seats are yours. We are collecting ${price}; your tickets appear here after that.`,
@@ -263,16 +261,6 @@ export const en = {
   ticketsBlocked: 'These tickets are not valid',
   notValid: 'Not valid',
   bookAgain: 'Book again',
-
-  assistant: 'Assistant',
-  assistantNoOutcome:
-    'I got no answer, so I don’t know yet whether that worked. Press the button again to find out: nothing is done twice.',
-  assistantHello:
-    'Hello! Ask me what’s on, or tell me what you would like: “two tickets for Saturday, up to 50 euros”.',
-  conversation: 'Conversation',
-  yourMessage: 'Your message',
-  messageExample: 'Two tickets for Saturday',
-  send: 'Send',
 
   declined: {
     title: 'Your bank declined the card',

@@ -1,4 +1,5 @@
 /** The assistant beside the page: answers questions, books and cancels in plain words. */
+import { ownWords } from '../shared/own-words.js';
 import { html, useEffect, useRef, useState } from '../shared/preact.js';
 import { newRequestId } from '../shared/ids.js';
 import { Refusal } from '../shared/parts.js';
@@ -8,10 +9,35 @@ import { AssistantActions } from './assistant-actions.js';
 import { sendMessage, shownAt, usableCode } from './assistant-calls.js';
 import { refreshReservations } from './holds.js';
 
+const t = ownWords({
+  en: {
+    assistant: 'Assistant',
+    assistantNoOutcome:
+      'I got no answer, so I don’t know yet whether that worked. Press the button again to find out: nothing is done twice.',
+    assistantHello:
+      'Hello! Ask me what’s on, or tell me what you would like: “two tickets for Saturday, up to 50 euros”.',
+    conversation: 'Conversation',
+    yourMessage: 'Your message',
+    messageExample: 'Two tickets for Saturday',
+    send: 'Send',
+  },
+  de: {
+    assistant: 'Assistent',
+    assistantNoOutcome:
+      'Ich habe keine Antwort bekommen und weiß noch nicht, ob das geklappt hat. Drücken Sie die Schaltfläche noch einmal: Nichts geschieht doppelt.',
+    assistantHello:
+      'Guten Tag! Fragen Sie mich nach dem Spielplan, oder sagen Sie, was Sie möchten: „zwei Karten für Samstag, bis 50 Euro“.',
+    conversation: 'Gespräch',
+    yourMessage: 'Ihre Nachricht',
+    messageExample: 'Zwei Karten für Samstag',
+    send: 'Senden',
+  },
+});
+
 const MAX_MESSAGES = 100;
 
 export function Assistant({ onClose }) {
-  const [messages, setMessages] = useState([{ text: w.assistantHello }]);
+  const [messages, setMessages] = useState([{ text: t.assistantHello }]);
   const [isBusy, setBusy] = useState(false);
   const [error, setError] = useState(null);
   const conversation = useRef({});
@@ -56,7 +82,7 @@ export function Assistant({ onClose }) {
     } catch (refusal) {
       if (refusal instanceof SessionDeclined) return;
       // The error is that of the call: the booking or cancellation may have been made.
-      if (consent) say({ text: w.assistantNoOutcome, actions: [{ ...pressed, requestId: request.requestId }] });
+      if (consent) say({ text: t.assistantNoOutcome, actions: [{ ...pressed, requestId: request.requestId }] });
       else setError(refusal);
     } finally {
       refreshReservations();
@@ -69,9 +95,9 @@ export function Assistant({ onClose }) {
   };
   const last = messages.at(-1);
   return html`
-    <aside class="assistant" aria-label=${w.assistant} onKeyDown=${(event) => event.key === 'Escape' && onClose()}>
-      <header><h2>${w.assistant}</h2><button class="close" aria-label=${w.close} onClick=${onClose}>×</button></header>
-      <ol ref=${log} aria-live="polite" tabindex="0" aria-label=${w.conversation}>
+    <aside class="assistant" aria-label=${t.assistant} onKeyDown=${(event) => event.key === 'Escape' && onClose()}>
+      <header><h2>${t.assistant}</h2><button class="close" aria-label=${w.close} onClick=${onClose}>×</button></header>
+      <ol ref=${log} aria-live="polite" tabindex="0" aria-label=${t.conversation}>
         ${messages.map(
           (message, i) => html`
           <li key=${i} class=${message.isMine ? 'mine' : ''}>
@@ -87,9 +113,9 @@ export function Assistant({ onClose }) {
         html`<${AssistantActions} actions=${last.actions} onSend=${send} onLeave=${onClose} />`
       }
       <form onSubmit=${submit}>
-        <input ref=${input} aria-label=${w.yourMessage} placeholder=${w.messageExample}
+        <input ref=${input} aria-label=${t.yourMessage} placeholder=${t.messageExample}
           maxlength="1000" autocomplete="off" />
-        <button class="primary" disabled=${isBusy}>${w.send}</button>
+        <button class="primary" disabled=${isBusy}>${t.send}</button>
       </form>
     </aside>`;
 }

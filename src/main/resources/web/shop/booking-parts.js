@@ -1,7 +1,6 @@
 /** What stands around the tickets of a booking: confirmation, downloads, receipts, and the copy on this device. */
 
 import { useAction } from '../shared/action.js';
-import { balanceWords } from '../shared/balance.js';
 import { hasSeats, isValid } from '../shared/booking-status.js';
 import { saveFile, savePdf } from '../shared/download.js';
 import { Lazy } from '../shared/page-loader.js';
@@ -41,7 +40,7 @@ export function MoneyFacts({ booking, zone }) {
       : describeMoney(booking, zone);
   return html`
     <p class="money" role="status">${sentences.join(' ')}</p>
-    ${others.length > 0 && html`<p class="hint">${balanceWords.covers} ${others.map((each) => `${t.number} ${each.number}`).join(', ')}</p>`}
+    ${others.length > 0 && html`<p class="hint">${refundWords.covers} ${others.map((each) => `${t.number} ${each.number}`).join(', ')}</p>`}
     ${soleOrder && html`<${OrderExtras} ...${soleOrder} />`}
     ${owed && html`<p class="no-print"><a href="/${owed.payer}">${refundWords.takeVoucher}</a></p>`}
     ${number && html`<p class="hint">${t.number} <b class="booking-number">${number}</b></p>`}

@@ -1,13 +1,23 @@
-/** Where the refunds of an order or of one of its bookings go. */
-import { balanceWords, describeBalance } from '../shared/balance.js';
+/** Tells a buyer the balance of a purchase, and where its refunds go. */
 import { ownWords } from '../shared/own-words.js';
 import { wayName } from '../shared/way-names.js';
-import { money, sum, w } from '../shared/words.js';
+import { dateAndTime, isFree, money, sum, w } from '../shared/words.js';
 
+/** @import { Money } from '../shared/words.js' */
+/** @import { PurchaseBalanceJson as Balance } from '@api/booking/v1/balance_pb.js' */
 /** @import { BookingJson, RefundJson } from '@api/booking/v1/booking_service_pb.js' */
 
 export const refundWords = ownWords({
   en: {
+    covers: 'These sums also cover:',
+    unpaid: 'This purchase is not wholly paid yet. Its invoice names the sum and the account.',
+    transfer: (amount = '', time = '') =>
+      `Please transfer ${amount} by ${time}. The invoice in the PDF names the account.`,
+    paidBack: (amount = '') => `We have refunded ${amount}.`,
+    setOff: (amount = '') => `Set off with another of your purchases: ${amount}.`,
+    settled: (amount = '') => `The box office has settled a refund of ${amount}.`,
+    collect: (amount = '') => `You can collect ${amount} at the box office.`,
+    nothingToPay: 'Nothing is left to pay.',
     toCard: (amount = '') => `${amount} went back to your card. Banks take a few days to show it.`,
     through: (amount = '', way = '') => `${amount} went back through ${way}.`,
     toSpentVoucher: (amount = '') => `${amount} went back to the voucher that you paid with.`,
@@ -30,6 +40,15 @@ export const refundWords = ownWords({
     },
   },
   de: {
+    covers: 'Diese Beträge umfassen auch:',
+    unpaid: 'Dieser Kauf ist noch nicht ganz bezahlt. Die Rechnung nennt Betrag und Konto.',
+    transfer: (amount = '', time = '') =>
+      `Bitte überweisen Sie ${amount} bis ${time}. Das Konto steht auf der Rechnung im PDF.`,
+    paidBack: (amount = '') => `Wir haben ${amount} erstattet.`,
+    setOff: (amount = '') => `Mit einem anderen Ihrer Käufe verrechnet: ${amount}.`,
+    settled: (amount = '') => `Eine Erstattung von ${amount} hat die Theaterkasse erledigt.`,
+    collect: (amount = '') => `${amount} können Sie an der Theaterkasse abholen.`,
+    nothingToPay: 'Es ist nichts mehr zu zahlen.',
     toCard: (amount = '') => `${amount} gingen auf Ihre Karte zurück. Banken zeigen das nach einigen Tagen.`,
     through: (amount = '', way = '') => `${amount} gingen über ${way} zurück.`,
     toSpentVoucher: (amount = '') => `${amount} gingen auf den Gutschein zurück, mit dem Sie bezahlt haben.`,
@@ -58,23 +77,51 @@ export const refundWords = ownWords({
 function sentence({ state, method, wayToPay, spentVoucher, payerElsewhere }, amount) {
   if (state === 'STATE_PENDING') return w.refundPending(amount);
   if (state === 'STATE_FAILED') return w.refundFailed(amount);
-  if (state === 'STATE_AT_COUNTER') return balanceWords.collect(amount);
-  if (state === 'STATE_WRITTEN_OFF') return balanceWords.settled(amount);
+  if (state === 'STATE_AT_COUNTER') return refundWords.collect(amount);
+  if (state === 'STATE_WRITTEN_OFF') return refundWords.settled(amount);
   if (method === 'card') return wayToPay ? refundWords.through(amount, wayName(wayToPay)) : refundWords.toCard(amount);
   if (method === 'voucher')
     return (spentVoucher ? refundWords.toSpentVoucher : payerElsewhere ? refundWords.toPayer : w.toVoucher)(amount);
-  return (method === 'exchange' ? refundWords.toOldBooking : balanceWords.settled)(amount);
+  return (method === 'exchange' ? refundWords.toOldBooking : refundWords.settled)(amount);
 }
 
 /** @type {typeof sentence} */
 function plannedSentence({ state, method, wayToPay, spentVoucher, payerElsewhere }, amount) {
   const { planned } = refundWords;
   if (state === 'STATE_FAILED') return planned.owed(amount);
-  if (state === 'STATE_AT_COUNTER') return balanceWords.collect(amount);
+  if (state === 'STATE_AT_COUNTER') return refundWords.collect(amount);
   if (method === 'card') return wayToPay ? planned.through(amount, wayName(wayToPay)) : planned.card(amount);
   if (method === 'voucher')
     return (spentVoucher ? planned.spentVoucher : payerElsewhere ? refundWords.toPayer : planned.credit)(amount);
   return planned.asPaid(amount);
+}
+
+/**
+ * Tells the buyer of issued tickets what was paid, what has gone back, and what is open.
+ *
+ * @param {Balance | undefined} balance
+ * @param {{ zone?: string, sayPaid?: (amount: string) => string, refunds?: string[] }} options `refunds` say where money has gone
+ */
+function describeBalance(balance, { zone, sayPaid = w.paid, refunds = [] }) {
+  const { standing, value, payByTime } = balance ?? {};
+  if (standing === 'STANDING_NOTHING_TO_PAY') return [refundWords.nothingToPay];
+  if (!balance || !value) return standing === 'STANDING_TO_PAY' ? [refundWords.unpaid, ...refunds] : refunds;
+  /** @type {(amount: Money | undefined, sentence: (amount: string) => string) => string[]} */
+  const say = (amount, sentence) => (isFree(amount) ? [] : [sentence(money(amount))]);
+  return [
+    say(balance.paid, sayPaid),
+    say(balance.setOff, refundWords.setOff),
+    say(balance.paidBack, refundWords.paidBack),
+    refunds,
+    say(balance.writtenOff, refundWords.settled),
+    say(balance.toPay, (amount) =>
+      payByTime ? refundWords.transfer(amount, dateAndTime(payByTime, zone)) : w.beingCharged(amount),
+    ),
+    say(balance.owedThroughProvider, w.refundPending),
+    say(balance.owedToVoucher, w.refundPending),
+    say(balance.owedAfterFailure, w.refundFailed),
+    say(balance.owedAtCounter, refundWords.collect),
+  ].flat();
 }
 
 /**
