@@ -42,7 +42,7 @@ async function load() {
     .map((rows) => ({
       ...rows[0],
       overdue: rows.some(({ overdue }) => overdue),
-      numbers: rows.flatMap((row) => [numberOf(row), row.booking?.number]),
+      numbers: rows.flatMap((row) => [numberOf(row), row.booking?.number, row.purchaseNumber]),
     }))
     .sort((one, other) => dueOf(one).localeCompare(dueOf(other)));
 }
@@ -70,7 +70,11 @@ function Invoices() {
     );
   /** @type {Column<Row>[]} */
   const columns = [
-    { title: t.invoice, cell: (row) => html`<span class="booking-number">${numberOf(row)}</span>` },
+    {
+      title: t.invoice,
+      cell: (row) =>
+        html`<span class="booking-number">${numberOf(row)}</span>${row.purchaseNumber !== row.booking?.number && html`<small>${row.purchaseNumber}</small>`}`,
+    },
     {
       title: b.buyer,
       cell: (row) =>

@@ -1,6 +1,6 @@
 package dev.usher.grpc.booking;
 
-import static dev.usher.environment.Waiting.awaitOrElse;
+import static dev.usher.environment.Waiting.await;
 
 import dev.usher.api.booking.v1.Booking.Action;
 import dev.usher.api.counter.v1.CounterServiceGrpc;
@@ -101,8 +101,12 @@ public final class OfferedActions {
   static Set<Action> ofPurchase(BookingRecord member, CallContext call) {
     var offer = new OfferedActions(call);
     if (call.has(Role.BOX_OFFICE) || call.has(Role.FINANCE)) {
-      var read = PurchaseReader.read(member, call.seats(), call.timeout().dividedBy(4));
-      offer.addMoney(awaitOrElse(read.thenApply(List::of), List.<Purchase>of()));
+      try {
+        offer.addMoney(
+            List.of(await(PurchaseReader.read(member, call.seats(), call.timeout().dividedBy(4)))));
+      } catch (RuntimeException unread) {
+        return Set.of();
+      }
     }
     return offer.actions;
   }

@@ -19,6 +19,7 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Paginator;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.booking.BookingMessages;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.grpc.booking.SubscriptionBalances;
 import dev.usher.replica.ClusterFeature;
@@ -31,6 +32,8 @@ import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.PayBooking;
 import dev.usher.seats.proto.RecordPayout;
 import dev.usher.seats.proto.SeatCommand;
+import dev.usher.ticket.BookingName;
+import dev.usher.ticket.BookingNumber;
 import java.time.Clock;
 import java.util.Comparator;
 import java.util.List;
@@ -130,8 +133,11 @@ record OpenBookingRpcHandler(CounterLog log, Clock clock) {
     var listing =
         new Listing("ListOpenInvoices", in.getParent(), in.getPageSize(), in.getPageToken());
     var page = list(listing, CounterView::openInvoices, call);
+    var listed = ListOpenInvoicesResponse.newBuilder().addAllBookings(page.items()).build();
+    var withBalances = (ListOpenInvoicesResponse) BookingMessages.complete(listed, call);
     return ListOpenInvoicesResponse.newBuilder()
-        .addAllBookings(page.items().stream().map(OpenBookingRpcHandler::asInvoice).toList())
+        .addAllBookings(
+            withBalances.getBookingsList().stream().map(OpenBookingRpcHandler::asInvoice).toList())
         .setNextPageToken(page.nextToken())
         .build();
   }
@@ -155,6 +161,10 @@ record OpenBookingRpcHandler(CounterLog log, Clock clock) {
     if (entry.getBuyerDisplayName().isEmpty()) {
       invoice.setBuyerDisplayName(entry.getCustomerDisplayName());
     }
+    BookingName.parse(booking.getBalance().getPurchase())
+        .ifPresent(
+            first ->
+                invoice.setPurchaseNumber(BookingNumber.of(first.eventId(), first.bookingId())));
     return invoice.build();
   }
 

@@ -8,6 +8,8 @@ import com.google.type.Money;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.Booking.Action;
 import dev.usher.api.booking.v1.Hold;
+import dev.usher.api.counter.v1.CounterBooking;
+import dev.usher.api.counter.v1.ListOpenInvoicesResponse;
 import dev.usher.api.counter.v1.ListReservationsResponse;
 import dev.usher.api.counter.v1.Shift;
 import dev.usher.api.customer.v1.CustomerFile;
@@ -335,6 +337,16 @@ class SubscriptionChangeTest {
     assertThat(scene.call(Booking.class, "clerk", "GetBooking", "name: '$date'").getActionsList())
         .contains(Action.ACTION_SETTLE)
         .doesNotContain(Action.ACTION_PAY);
+    assertThat(
+            scene
+                .call(
+                    ListOpenInvoicesResponse.class,
+                    "FINANCE",
+                    "ListOpenInvoices",
+                    "parent: 'events/-'")
+                .getBookingsList())
+        .map(CounterBooking::getPurchaseNumber)
+        .contains(scene.field("clerk", "GetOrder number", "name: '$invoiced'"));
   }
 
   @Test
