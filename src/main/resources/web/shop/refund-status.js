@@ -11,7 +11,7 @@ export const refundWords = ownWords({
   en: {
     covers: 'These sums also cover:',
     unpaid: 'This purchase is not wholly paid yet. Its invoice names the sum and the account.',
-    transfer: (amount = '', time = '') =>
+    toPay: (amount = '', time = '') =>
       `Please transfer ${amount} by ${time}. The invoice in the PDF names the account.`,
     paidBack: (amount = '') => `We have refunded ${amount}.`,
     setOff: (amount = '') => `Set off with another of your purchases: ${amount}.`,
@@ -42,7 +42,7 @@ export const refundWords = ownWords({
   de: {
     covers: 'Diese Beträge umfassen auch:',
     unpaid: 'Dieser Kauf ist noch nicht ganz bezahlt. Die Rechnung nennt Betrag und Konto.',
-    transfer: (amount = '', time = '') =>
+    toPay: (amount = '', time = '') =>
       `Bitte überweisen Sie ${amount} bis ${time}. Das Konto steht auf der Rechnung im PDF.`,
     paidBack: (amount = '') => `Wir haben ${amount} erstattet.`,
     setOff: (amount = '') => `Mit einem anderen Ihrer Käufe verrechnet: ${amount}.`,
@@ -115,7 +115,7 @@ function describeBalance(balance, { zone, sayPaid = w.paid, refunds = [] }) {
     refunds,
     say(balance.writtenOff, refundWords.settled),
     say(balance.toPay, (amount) =>
-      payByTime ? refundWords.transfer(amount, dateAndTime(payByTime, zone)) : w.beingCharged(amount),
+      payByTime ? refundWords.toPay(amount, dateAndTime(payByTime, zone)) : w.beingCharged(amount),
     ),
     say(balance.owedThroughProvider, w.refundPending),
     say(balance.owedToVoucher, w.refundPending),
