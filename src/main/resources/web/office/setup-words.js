@@ -19,7 +19,7 @@ const FIELDS = {
 const FINDINGS = {
   SALES_CLOSED: [
     'Nach einer Wiederherstellung oder einem Rechnerwechsel ist der Verkauf geschlossen, und Käufer erhalten keine E-Mails.',
-    'Lesen Sie docs/operating/restore.md, und führen Sie dann aus: usher cluster open',
+    'Ist dies keine Probe, lesen Sie docs/operating/restore.md, und führen Sie dann aus: usher cluster open',
   ],
   SALES_OTHER_MACHINE: [
     'Ein Knoten ist geschlossen gestartet, weil seine Daten von einem anderen Rechner stammen. Er ist ein Klon, oder seine Hardware hat sich geändert.',

@@ -1,6 +1,5 @@
 package dev.usher.setup;
 
-import dev.usher.backup.SalesClosure;
 import dev.usher.backup.copy.CopyStore;
 import dev.usher.backup.copy.RecoverySheet;
 import dev.usher.environment.Environment;
@@ -41,10 +40,12 @@ final class OldTarget {
                       + " cannot read the copy, and would sell seats twice. Delete those"
                       + " snapshots.");
     }
+    if (isClosed) {
+      return Optional.of(
+          "This machine is closed, so %s and its recovery sheet still belong to the shop: keep that sheet. Opening this machine would no longer close the old one; stop that one first."
+              .formatted(old.target()));
+    }
     try {
-      if (isClosed) {
-        throw new IOException(SalesClosure.SILENT);
-      }
       noteMove(old, now.orElseThrow(() -> new IOException("there is no new target")));
       return Optional.of(
           "%s now closes older snapshots of this machine. Keep it for as long as you keep those."

@@ -69,7 +69,9 @@ public final class MailCommands {
       status
           .getDeferralsList()
           .forEach(mail -> lines.add("  " + mail.getBooking() + "  " + mail.getStatus()));
-      lines.add("→ If an address is wrong, correct it, then: usher mail resend BOOKING");
+      lines.add(
+          "→ If an address is wrong, with the role box-office: usher mail resend BOOKING --to"
+              + " EMAIL");
     }
     if (status.getFailuresCount() > 0) {
       lines.add("\nNot delivered, newest first:");
@@ -79,7 +81,8 @@ public final class MailCommands {
                 .formatted(
                     Times.text(failure.getFailTime()), failure.getBooking(), failure.getStatus()));
       }
-      lines.add("→ Correct the address, then: usher mail resend BOOKING");
+      lines.add(
+          "→ Correct the address, with the role box-office: usher mail resend BOOKING --to EMAIL");
       lines.add("→ If the mail server was the cause: usher mail resend-failed");
     }
     if (status.getGroupsList().stream().anyMatch(GroupMailStatus::hasBacklogTime)) {

@@ -28,6 +28,7 @@ import dev.usher.seats.proto.SeatCommand;
 import dev.usher.ticket.BookingName;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -71,7 +72,7 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
                         : BookingProtoMapper.booking(each).isPresent()
                             && each.getAttemptEndValue() == 0)
             .filter(each -> call.has(Role.BOX_OFFICE) || each.getUserId().equals(call.userId()))
-            .orElseThrow(() -> ApiErrors.notFound(in.getName()));
+            .orElseThrow(() -> notFound(in.getName(), call));
     setAddress(buyerOf(booking, call), booking, email, in.getCorrectGuest(), call);
     var buyer = buyerOf(booking, call); // with the new address
     renewParts(buyer, booking, call);
@@ -222,5 +223,20 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
             .setEmail(address.getEmail())
             .build();
     return isBuyer ? BuyerRules.withLink(seen, buyer, record, buyers.signer(call)) : seen;
+  }
+
+  /**
+   * Tells other staff which role they lack. The answer is the same whether the booking exists or
+   * not.
+   */
+  private static ApiErrors.CallException notFound(String name, CallContext call) {
+    return call.has(Role.BOX_OFFICE) || call.principal().roles().equals(Set.of(Role.CUSTOMER))
+        ? ApiErrors.notFound(name)
+        : ApiErrors.of(
+            ErrorReason.RESOURCE_NOT_FOUND,
+            name
+                + " is none of your bookings. Correcting a buyer's address requires the role"
+                + " BOX_OFFICE.",
+            Map.of("name", name));
   }
 }

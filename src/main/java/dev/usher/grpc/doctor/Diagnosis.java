@@ -19,7 +19,7 @@ public enum Diagnosis {
       STATUS_FAILED,
       "The cluster is closed after a restore or a change of machine: it sells nothing, and sends"
           + " buyers no mail.",
-      "Read docs/operating/restore.md, then run: usher cluster open"),
+      "Unless this is a trial, read docs/operating/restore.md, then run: usher cluster open"),
   SALES_OTHER_MACHINE(
       STATUS_FAILED,
       "A node has started closed, because its data comes from another machine. It is a clone, or"
