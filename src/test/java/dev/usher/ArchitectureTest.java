@@ -185,6 +185,41 @@ class ArchitectureTest {
         .check(production);
   }
 
+  /**
+   * One record does not know what its buyer owes or is owed, so readers print a {@code Purchase}.
+   */
+  @Test
+  void onlyTheBalanceWorksOutWhatIsDue() {
+    var formula =
+        Pattern.compile(
+            ".*\\.(Invoices\\.(open|charged|paidBack)|BookingMoney\\.(due|owed|surplus|kept)"
+                + "|CounterMoney\\.(paymentDue|payoutDue|payable\\w*))\\(.*");
+    var readers =
+        production.stream()
+            .filter(in("grpc document mail chat webhook"))
+            .flatMap(type -> type.getAccessesFromSelf().stream())
+            .toList();
+
+    assertThat(readers)
+        .noneMatch(access -> formula.matcher(access.getTarget().getFullName()).matches());
+    // These list single records, or fill fields that releases have defined for one record.
+    assertThat(
+            readers.stream()
+                .filter(access -> access.getTarget().getFullName().contains(".Balance.shareOf("))
+                .map(access -> access.getOriginOwner().getSimpleName()))
+        .containsOnly(
+            "BalanceMessages",
+            "BookingProtoMapper",
+            "CustomerFiles",
+            "ExchangeRpcHandler",
+            "LinkEnds",
+            "LinkFinder",
+            "OfferedActions",
+            "OwedReports",
+            "SettleCall",
+            "SettlementRpcHandler");
+  }
+
   @Test
   void paymentsKnowNoSeatsAndReachTheSandboxOnlyOverHttp() {
     allowOnly("payment", "upgrade");

@@ -10,6 +10,7 @@ import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SettleBooking;
 import dev.usher.seats.purchase.Balance;
+import dev.usher.seats.purchase.Purchase;
 import dev.usher.seats.purchase.SetOffPlan;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +31,10 @@ public record SettleSteps(SeatSteps log) {
    * @param forPayout whether to go on until one member owes everything
    */
   public CompletionStage<Boolean> next(List<BookingRecord> members, boolean forPayout) {
+    var exchanged = Purchase.unfinishedExchanges(members);
+    if (!exchanged.isEmpty()) {
+      return inTurn(exchanged, new TicketTender(log)::take);
+    }
     var underWay = members.stream().filter(SettleSteps::isHandingOn).toList();
     if (!underWay.isEmpty()) {
       return inTurn(underWay.reversed(), this::handOn);

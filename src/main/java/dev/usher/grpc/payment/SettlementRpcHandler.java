@@ -234,7 +234,7 @@ public final class SettlementRpcHandler {
                     .setEventId(name.eventId())
                     .setBookingId(name.id())
                     .setRefundNumber(in.getRefundNumber())
-                    .setKeepPayouts(in.getKeepPayouts())
+                    .setKeepPayouts(in.getKeepPayouts() && in.getRefundNumber() == 0)
                     .setStaff(
                         StaffAction.newBuilder()
                             .setUserId(call.userId())

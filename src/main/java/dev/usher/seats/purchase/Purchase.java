@@ -6,12 +6,15 @@ import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.core.HandBacks;
+import dev.usher.seats.core.RefundRules;
 import dev.usher.seats.core.SetOffs;
+import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.ExchangeRecord;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.RefundRecord;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,10 +43,12 @@ public final class Purchase {
   /** Takes the members by their names, each after its payer. */
   Purchase(Map<BookingRef, BookingRecord> members) {
     stored = members;
+    var exchanged =
+        unfinishedExchanges(members.values()).isEmpty() ? members : afterExchanges(members);
     var handedBack =
-        members.values().stream().anyMatch(BookingPayments::awaitsRefund)
-            ? afterHandBacks(members)
-            : members;
+        exchanged.values().stream().anyMatch(BookingPayments::awaitsRefund)
+            ? afterHandBacks(exchanged)
+            : exchanged;
     expected = setsOff() ? afterSetOffs(handedBack) : handedBack;
     balance = Balance.sums(expected.values().stream().map(Balance::shareOf)).getFirst();
   }
@@ -64,6 +69,42 @@ public final class Purchase {
     return Orders.isPart(member)
         || member.getCounter().hasOrigin()
         || (Orders.isPaid(member) && member.getOrder().hasOldTickets());
+  }
+
+  /**
+   * Returns the members that an exchange with {@code pay_later} has sold, while their old tickets
+   * are still locked. An unpaid amount is then on the invoices of both.
+   */
+  public static List<BookingRecord> unfinishedExchanges(Collection<BookingRecord> members) {
+    return members.stream()
+        .filter(
+            sold ->
+                sold.getCounter().getOrigin().getTraced()
+                    && members.stream()
+                        .anyMatch(
+                            old ->
+                                Exchanges.find(old, Exchanges.refOf(sold))
+                                    .filter(ExchangeRecord::getLocked)
+                                    .isPresent()))
+        .toList();
+  }
+
+  private static Map<BookingRef, BookingRecord> afterExchanges(
+      Map<BookingRef, BookingRecord> members) {
+    var after = new LinkedHashMap<>(members);
+    for (var sold : unfinishedExchanges(members.values())) {
+      var old = Objects.requireNonNull(after.get(Exchanges.payer(sold))).toBuilder();
+      var exchange = Exchanges.find(old, Exchanges.refOf(sold)).orElseThrow();
+      old.getExchangesBuilder(old.getExchangesList().indexOf(exchange))
+          .clearLocked()
+          .setCarriedMinor(Exchanges.carriedIn(sold));
+      for (var line : Exchanges.lines(old, exchange)) {
+        old.setLines(old.getLinesList().indexOf(line), TicketLines.returned(line, false));
+      }
+      RefundRules.balance(old, sold.getCreateTimeMillis(), 0);
+      after.put(Exchanges.refOf(old), old.build());
+    }
+    return after;
   }
 
   private static Map<BookingRef, BookingRecord> afterHandBacks(
@@ -154,14 +195,11 @@ public final class Purchase {
   }
 
   /**
-   * Returns since when, in log time, an exchange has invoiced its new tickets and has yet to take
-   * the old ones back. Until it has, the balance may count an unpaid amount twice.
+   * Returns since when, in log time, an exchange has invoiced its new tickets and has yet to write
+   * the credit note for the old ones.
    */
   public OptionalLong exchangingSinceMs() {
-    return stored.values().stream()
-        .flatMap(member -> member.getExchangesList().stream())
-        .filter(ExchangeRecord::getLocked)
-        .flatMap(exchange -> member(exchange.getNewBooking()).stream())
+    return unfinishedExchanges(stored.values()).stream()
         .filter(Invoices::has)
         .mapToLong(BookingRecord::getCreateTimeMillis)
         .max();

@@ -333,6 +333,25 @@ class SettleTest {
         });
   }
 
+  @Test
+  void anInvoiceIsAskedForOnceAtEachStepOfItsExchange() {
+    Interruption.atEachStep(
+        at -> {
+          var old = sell(2, 40, "$school");
+          var exchange =
+              once(tickets(old, 2) + " pay_later: true new_event: '" + show(40) + "'" + best(2));
+
+          var reasons =
+              at.race(
+                  groups,
+                  () -> things.reason("clerk", "ExchangeTickets", exchange),
+                  () -> things.reason("clerk", "Settle", request(old, 80, "$cash")));
+
+          assertThat(reasons.procedure() + reasons.rival()).isEmpty();
+          assertThat(balance(old)).isEqualTo("80 80 0 0 0");
+        });
+  }
+
   private void breakOff(Interruption at, String name, String request, String before, String after) {
     at.breakOffAndRepeat(
         groups,
