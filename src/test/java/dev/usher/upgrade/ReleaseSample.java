@@ -65,8 +65,13 @@ public record ReleaseSample(String release) {
 
   /** Tests whether a command line's value at a path varies, or was corrected since this release. */
   BiPredicate<String, String> mayDiffer() {
+    return varies().or(corrected());
+  }
+
+  /** Tests whether this release gave a wrong value for a command line at a path. */
+  BiPredicate<String, String> corrected() {
     var key = "corrected-since.\"" + release + "\"";
-    return commands().hasPath(key) ? varies().or(rules(key)) : varies();
+    return commands().hasPath(key) ? rules(key) : (command, path) -> false;
   }
 
   private static BiPredicate<String, String> rules(String key) {

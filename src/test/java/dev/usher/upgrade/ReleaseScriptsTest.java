@@ -38,6 +38,7 @@ class ReleaseScriptsTest {
 
     var recorded = SampleSale.JSON.readTree(ReleaseScript.answersFile(sample).toFile());
     assertThat(recorded.fieldNames()).toIterable().containsExactlyElementsOf(answers.keySet());
+    var corrected = sample.corrected();
     SoftAssertions.assertSoftly(
         softly ->
             answers.forEach(
@@ -45,6 +46,8 @@ class ReleaseScriptsTest {
                     softly
                         .assertThat(List.of(recorded.path(line).asText().split(" ")))
                         .as(line)
+                        .filteredOn(
+                            key -> !corrected.test(command(line), key.replaceFirst(":.*", "")))
                         .isSubsetOf(answer.shape().split(" "))));
     if (Files.exists(ReleaseScript.valuesFile(sample))) {
       assertSameValues(sample, answers);

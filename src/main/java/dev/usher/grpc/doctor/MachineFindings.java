@@ -8,6 +8,7 @@ import dev.usher.directory.AccountDirectoryView;
 import dev.usher.environment.BackgroundLoop;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -30,10 +31,11 @@ public final class MachineFindings implements AutoCloseable {
     this.loop = new BackgroundLoop(checkup.environment(), "machine-mail");
   }
 
-  /** Adds these findings to those of other probes. */
+  /** Adds these findings to those of other probes. It waits for them on the caller's thread. */
   public SetupRpcHandler.Probes besides(SetupRpcHandler.Probes others) {
     return shopUri ->
-        others.run(shopUri).thenApply(found -> Stream.concat(found.stream(), findings()).toList());
+        CompletableFuture.completedFuture(
+            Stream.concat(await(others.run(shopUri)).stream(), findings()).toList());
   }
 
   private Stream<SetupFinding> findings() {

@@ -221,6 +221,11 @@ class SeatGroupStateProperties {
               || command.hasDeletePromoCode();
       if (isDeletion && first.hasDone()) {
         assertThat(second.getRefusal().getReason()).isEqualTo("RESOURCE_NOT_FOUND");
+      } else if (command.hasSettleBooking()
+          && command.getSettleBooking().getRequestId().isEmpty()
+          && first.hasDone()) {
+        // A set-off has no request id. Its revision refuses it, and the proposer reads again.
+        assertThat(second.getRefusal().getReason()).isEqualTo("ETAG_MISMATCH");
       } else if (command.hasJoinWaitlist() && first.hasDone()) {
         assertThat(second.getRefusal().getReason()).isEqualTo("WISH_EXISTS");
       } else if (!isHold || first.hasDone()) {
@@ -360,12 +365,18 @@ class SeatGroupStateProperties {
             || booking.getCounter().getSetsOff();
     // A reservation costs only the tickets that it still has when it is paid.
     boolean hasFullPrice = booking.getCounter().getPayByMillis() == 0 && !paysLater;
-    // More can go back at the provider than was credited.
-    if (paysLater
-        && booking.getReversalsCount() == 0
-        && BookingMoney.refundedAtProvider(booking) == 0) {
-      assertThat(BookingMoney.kept(booking) + Invoices.open(booking) - BookingMoney.due(booking))
-          .isEqualTo(BookingMoney.value(booking));
+    if (paysLater) {
+      long covered =
+          BookingMoney.kept(booking) + Invoices.open(booking) - BookingMoney.due(booking);
+      // More can go back at the provider than was credited.
+      if (booking.getReversalsCount() > 0 || BookingMoney.refundedAtProvider(booking) > 0) {
+        assertThat(covered)
+            .isLessThanOrEqualTo(
+                BookingMoney.value(booking)
+                    + BookingMoney.sum(booking, ReversalRecord.State.STATE_REFUND_PENDING));
+      } else {
+        assertThat(covered).isEqualTo(BookingMoney.value(booking));
+      }
     }
     if (hasFullPrice) {
       assertThat(captured)

@@ -206,7 +206,9 @@ class SeatTicketProperties {
     assertThat(booking.getState()).isEqualTo(State.STATE_CONFIRMED);
     // A buyer who has paid too much may take it as credit, which then is on its way to a voucher.
     long handedBack = 0;
-    if (Invoices.has(booking) || booking.getCounter().getCorrectionIdsCount() > 0) {
+    if (Invoices.has(booking)
+        || booking.getCounter().getCorrectionIdsCount() > 0
+        || booking.getCounter().getSetsOff()) {
       handedBack = CounterProperties.handBacksDue(booking);
       assertThat(
               BookingMoney.kept(booking)
