@@ -52,7 +52,7 @@ import { MainVerb, Verbs } from './verbs.js';
 /** @type {(name: string) => Promise<Shown>} */
 async function load(name) {
   const [history, booking] = await Promise.all([
-    api(REPORTS, 'GetBookingHistory', { name }),
+    api(REPORTS, 'GetBookingHistory', { name, includePurchase: true }),
     api('booking.BookingService', 'GetBooking', { name, includeSeats: true }),
   ]);
   return { ...history, booking };
@@ -117,6 +117,7 @@ function Booking({ shown, reload }) {
     ${booking.series && html`<${SeriesOfPart} name=${booking.series} booking=${booking.name} />`}
     ${booking.refundFailed && html`<${FailedRefund} payer=${booking} onWriteOff=${!booking.order && open(WriteOffDialog)} onDone=${onDone} />`}
     ${booking.counter?.successor && html`<p>${reservationWords.replaced}. <a href=${inArea(booking.counter.successor)}>${reservationWords.openNew}</a></p>`}
+    ${booking.status === 'STATUS_LAPSED' && !hasRole('BOX_OFFICE') && html`<p class="hint">${b.paidTooLate}</p>`}
     ${payingOrder && html`<${Note} title=${counterWords.beingPaid}><a href=${inArea(payingOrder)}>${o.show}</a><//>`}
     <${VoucherRefunds} refunds=${booking.orderRefunds ?? booking.refunds} />
     <div class="columns booking">

@@ -29,6 +29,7 @@ const PAGE_SIZE = 1_000;
 const ROWS_AT_ONCE = 100;
 
 const numberOf = (/** @type {Row} */ { booking }) => booking?.receipts?.[0]?.number ?? booking?.number;
+const referenceOf = (/** @type {Row} */ row) => row.booking?.balance?.reference;
 const dueOf = (/** @type {Row} */ { booking }) => booking?.balance?.payByTime ?? booking?.counter?.invoiceDueTime ?? '';
 const openOf = (/** @type {Row} */ { booking }) =>
   booking?.balance ? booking.balance.toPay : booking?.counter?.paymentDue;
@@ -42,7 +43,7 @@ async function load() {
     .map((rows) => ({
       ...rows[0],
       overdue: rows.some(({ overdue }) => overdue),
-      numbers: rows.flatMap((row) => [numberOf(row), row.booking?.number, row.purchaseNumber]),
+      numbers: rows.flatMap((row) => [numberOf(row), row.booking?.number, row.purchaseNumber, referenceOf(row)]),
     }))
     .sort((one, other) => dueOf(one).localeCompare(dueOf(other)));
 }
@@ -73,7 +74,7 @@ function Invoices() {
     {
       title: t.invoice,
       cell: (row) =>
-        html`<span class="booking-number">${numberOf(row)}</span>${row.purchaseNumber !== row.booking?.number && html`<small>${row.purchaseNumber}</small>`}`,
+        html`<span class="booking-number">${numberOf(row)}</span>${row.purchaseNumber !== row.booking?.number && html`<small>${referenceOf(row)}</small>`}`,
     },
     {
       title: b.buyer,

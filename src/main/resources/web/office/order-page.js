@@ -44,7 +44,7 @@ import { v } from './voucher-words.js';
 async function load(name) {
   const [order, history] = await Promise.all([
     api(ORDERS, 'GetOrder', { name }),
-    api(REPORTS, 'GetBookingHistory', { name }),
+    api(REPORTS, 'GetBookingHistory', { name, includePurchase: true }),
   ]);
   const events = await Promise.all(
     (order.parts ?? []).map(({ event }) =>

@@ -2,12 +2,10 @@ package dev.usher.document;
 
 import dev.usher.document.OrderPapers.Sum;
 import dev.usher.seats.booking.Invoices;
-import dev.usher.seats.ledger.ReceiptNumbers;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.purchase.Balance;
 import dev.usher.seats.purchase.Balance.Line;
 import dev.usher.seats.purchase.Purchase;
-import dev.usher.ticket.BookingNumber;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -99,27 +97,13 @@ public record BalanceWording(
     return hasPaid(minor) && balance().get(Line.VALUE) == minor && sums().size() <= 2;
   }
 
-  /** Returns the beginning of the first purchase that is unpaid, or else of the first purchase. */
-  private BookingRecord referred() {
+  /** Returns the reference of the first purchase that is unpaid, or else of the first purchase. */
+  public String reference() {
     return purchases.stream()
         .filter(each -> !each.debtors().isEmpty())
         .findFirst()
         .orElse(purchases.getFirst())
-        .first();
-  }
-
-  /** Whether the reference is the number of a receipt, as for a booking that stands alone. */
-  boolean refersToReceipt() {
-    var first = referred();
-    return !Purchase.isLinked(first) && first.getReceiptsCount() > 0 && !first.hasOrder();
-  }
-
-  /** Returns the one reference for a transfer. The office's search finds it. */
-  public String reference() {
-    var first = referred();
-    return refersToReceipt()
-        ? ReceiptNumbers.format(first.getReceipts(0).getNumber())
-        : BookingNumber.of(first.getEventId(), first.getBookingId());
+        .reference();
   }
 
   /** Says what is left to pay, by when and where. It is empty if nothing was ever invoiced. */
@@ -128,7 +112,10 @@ public record BalanceWording(
       return isUnpaid() ? words.say("invoice.elsewhere") : "";
     }
     if (!isUnpaid()) {
-      return members().anyMatch(Invoices::has) ? words.say("invoice.settled", reference()) : "";
+      return purchases.stream()
+          .filter(each -> each.members().stream().anyMatch(Invoices::has))
+          .map(each -> words.say("invoice.settled", each.reference()))
+          .collect(Collectors.joining(" "));
     }
     return ofInvoice(words, balance(), zone)
         + " "

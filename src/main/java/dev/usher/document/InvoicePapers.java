@@ -6,8 +6,10 @@ import dev.usher.document.receipt.ReceiptParties;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.purchase.Purchase;
 import dev.usher.ticket.BookingNumber;
 import java.time.Instant;
 import java.time.ZonedDateTime;
@@ -83,11 +85,14 @@ public record InvoicePapers(
     if (balance.purchases().size() > 1) {
       return words().say("invoices");
     }
-    var ofBooking = balance.refersToReceipt() ? "invoice" : "booking.invoice";
-    return words()
-        .say(
-            balance.purchases().getFirst().first().hasOrder() ? "order.invoice" : ofBooking,
-            balance.reference());
+    var first = balance.purchases().getFirst().first();
+    if (first.hasOrder()) {
+      return words().say("order.invoice", balance.reference());
+    }
+    // After an exchange, the letter covers more than the receipt whose number is the reference.
+    return Purchase.isLinked(first) || first.getReceiptsCount() == 0
+        ? words().say("booking.invoice", BookingNumber.of(first.getEventId(), first.getBookingId()))
+        : words().say("invoice", balance.reference());
   }
 
   public String fileName() {
@@ -102,6 +107,16 @@ public record InvoicePapers(
   /** Returns the bookings whose receipts the reader may have. */
   public List<BookingPapers> ownBookings() {
     return bookings.stream().filter(each -> balance.maySee().test(each.booking())).toList();
+  }
+
+  /** Returns the reader's bookings that have an invoice of their own, other than these. */
+  public List<BookingPapers> invoicedBesides(List<BookingPapers> printed) {
+    var known = printed.stream().map(each -> Exchanges.refOf(each.booking())).toList();
+    return ownBookings().stream()
+        .filter(
+            each ->
+                Invoices.has(each.booking()) && !known.contains(Exchanges.refOf(each.booking())))
+        .toList();
   }
 
   /** Lists what the buyer has today, with amounts that add up to the balance's value. */

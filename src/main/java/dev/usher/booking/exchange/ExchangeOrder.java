@@ -47,7 +47,7 @@ public record ExchangeOrder(ExchangeCommand lock, SellTickets terms) {
       sale.getExchangeBuilder()
           .setPayLater(true)
           .setUnpaidMinor(exchange.getUnpaidMinor())
-          .setInvoiceDueMillis(Invoices.dueMs(locked));
+          .setInvoiceDueMillis(exchange.getUnpaidMinor() > 0 ? Invoices.dueMs(locked) : 0);
     }
     if (terms.getExchange().getKeepTerms()) {
       sale.getExchangeBuilder().setPromoSpelling(locked.getPromoSpelling());

@@ -39,9 +39,23 @@ public record SettleSteps(SeatSteps log) {
     if (!underWay.isEmpty()) {
       return inTurn(underWay.reversed(), this::handOn);
     }
+    if (members.stream().anyMatch(member -> !Exchanges.recalls(member).isEmpty())) {
+      return inTurn(members, this::recall);
+    }
     var commands = SetOffPlan.againstInvoices(members);
     return inTurn(
         commands.isEmpty() && forPayout ? SetOffPlan.forPayout(members) : commands, this::setOff);
+  }
+
+  /** Fetches the set-offs that a member has recalled. Completes with false if there are none. */
+  public CompletionStage<Boolean> recall(BookingRecord member) {
+    return inTurn(
+        Exchanges.recalls(member),
+        recalled ->
+            log.apply(
+                    SeatCommand.newBuilder().setAcceptSetOff(recalled),
+                    recalled.getBooking().getEventId())
+                .thenCompose(new TicketTender(log)::makeSetOffs));
   }
 
   private static boolean isHandingOn(BookingRecord member) {

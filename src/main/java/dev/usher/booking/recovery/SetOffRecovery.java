@@ -8,6 +8,7 @@ import dev.usher.replica.Replica;
 import dev.usher.seats.CounterView;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.counter.CounterItems;
 import dev.usher.seats.purchase.Purchase;
 import dev.usher.seats.purchase.PurchaseReader;
@@ -100,11 +101,7 @@ public final class SetOffRecovery implements RecoveryTask<Purchase> {
                           var due =
                               invoices.stream()
                                   .map(purchases::of)
-                                  .filter(
-                                      each ->
-                                          each.setsOff()
-                                              && !SetOffPlan.againstInvoices(each.members())
-                                                  .isEmpty())
+                                  .filter(SetOffRecovery::hasWork)
                                   .toList();
                           var after =
                               invoices.size() < INVOICES_PER_SEARCH
@@ -122,5 +119,12 @@ public final class SetOffRecovery implements RecoveryTask<Purchase> {
     return new SettleSteps(new SeatSteps(seats, TIMEOUT))
         .next(purchase.members(), false)
         .thenApply(any -> true);
+  }
+
+  private static boolean hasWork(Purchase purchase) {
+    var members = purchase.members();
+    return purchase.setsOff()
+        && (!SetOffPlan.againstInvoices(members).isEmpty()
+            || members.stream().anyMatch(member -> !Exchanges.recalls(member).isEmpty()));
   }
 }

@@ -121,8 +121,15 @@ public final class PdfPrinter {
                 new BillPages(new TextPages(sheet, paper == Paper.ROLL)).draw(invoice);
               }
             }
-            waiting.removeIf(invoice -> invoice.covers(each));
             drawReceipts(sheet, each, each.receipts(), paper);
+            for (var invoice : waiting) {
+              if (!withTickets && invoice.covers(each)) {
+                for (var other : invoice.invoicedBesides(all)) {
+                  drawReceipts(sheet, other, other.receipts(), paper);
+                }
+              }
+            }
+            waiting.removeIf(invoice -> invoice.covers(each));
           }
         });
   }

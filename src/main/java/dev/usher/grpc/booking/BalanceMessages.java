@@ -79,6 +79,9 @@ public final class BalanceMessages {
       return PurchaseBalance.newBuilder().setStanding(purchase.balance().standing()).build();
     }
     var message = of(purchase.balance()).setPurchase(purchase.name());
+    if (purchase.members().size() > 1 && !purchase.debtors().isEmpty()) {
+      message.setReference(purchase.reference());
+    }
     if (withMembers && purchase.members().size() > 1) {
       purchase.members().stream()
           .filter(maySee)

@@ -7,7 +7,6 @@ import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
@@ -39,7 +38,7 @@ final class BankTransferRpcHandler {
     }
     call.check();
     var done = call.propose("", command.build());
-    return BookingProtoMapper.booking(done.getBooking()).orElseThrow();
+    return CorrectionRpcHandler.afterRecalls(done.getBooking(), call);
   }
 
   private static RecordBankTransfer.Builder parse(RecordBankTransferRequest in, CallContext call) {

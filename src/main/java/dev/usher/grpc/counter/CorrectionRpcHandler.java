@@ -7,6 +7,8 @@ import dev.usher.api.counter.v1.CorrectKindRequest;
 import dev.usher.api.counter.v1.CorrectMethodRequest;
 import dev.usher.auth.Role;
 import dev.usher.booking.BookingCoordinator;
+import dev.usher.booking.order.SettleSteps;
+import dev.usher.booking.tender.SeatSteps;
 import dev.usher.environment.Environment;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
@@ -23,6 +25,7 @@ import dev.usher.seats.proto.CorrectKind;
 import dev.usher.seats.proto.CorrectMethod;
 import dev.usher.seats.proto.Correction;
 import dev.usher.seats.proto.SeatCommand;
+import java.util.Optional;
 
 /** Corrects a wrong method or a wrong kind of ticket. */
 record CorrectionRpcHandler(CounterLog log, BookingCoordinator bookings, Environment environment) {
@@ -52,7 +55,22 @@ record CorrectionRpcHandler(CounterLog log, BookingCoordinator bookings, Environ
     }
     call.check();
     var done = call.propose("", SeatCommand.newBuilder().setCorrectMethod(command).build());
-    return BookingProtoMapper.booking(done.getBooking()).orElseThrow();
+    return afterRecalls(done.getBooking(), call);
+  }
+
+  /**
+   * Returns a booking once the other invoices that its wrong payment had paid are open again. If
+   * that fails, recovery opens them.
+   */
+  static Booking afterRecalls(BookingRecord corrected, CallContext call) {
+    var steps = new SeatSteps(call.seats(), call.timeout().dividedBy(4));
+    var after =
+        awaitOrElse(new SettleSteps(steps).recall(corrected), false)
+            ? awaitOrElse(
+                    steps.read(corrected.getEventId(), corrected.getBookingId()), Optional.empty())
+                .orElse(corrected)
+            : corrected;
+    return BookingProtoMapper.booking(after).orElseThrow();
   }
 
   private static void withoutTill(

@@ -1,7 +1,10 @@
 package dev.usher.grpc.report;
 
+import static dev.usher.environment.Waiting.await;
 import static dev.usher.grpc.report.ReportSources.buyerOf;
 
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.ledger.v1.RecordedEvent;
 import dev.usher.api.report.v1.BookingHistory;
@@ -15,10 +18,12 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Contacts;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.booking.BalanceMessages;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.grpc.ledger.LedgerMapper;
 import dev.usher.grpc.order.OrderProtoMapper;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.FailedRefunds;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Reservations;
@@ -29,6 +34,7 @@ import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.LedgerRecord.Type;
 import dev.usher.seats.proto.MailCursor;
 import dev.usher.seats.proto.RefundRecord;
+import dev.usher.seats.purchase.PurchaseReader;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,6 +55,9 @@ final class BookingHistories {
       List<LedgerRecord> records,
       long mailedNumber) {}
 
+  private static final Comparator<LedgerRecord> BY_TIME =
+      Comparator.comparingLong(LedgerRecord::getTimeMillis);
+
   private final ReportSources sources;
   private final InstantSource clock;
 
@@ -67,7 +76,11 @@ final class BookingHistories {
     var booking = stored.booking();
     var userIds = new ArrayList<>(TicketHolders.recipients(booking));
     userIds.add(buyerOf(booking));
-    stored.records().forEach(record -> userIds.add(record.getStaffUserId()));
+    var elsewhere =
+        in.getIncludePurchase() ? moneyElsewhere(booking, call) : List.<LedgerRecord>of();
+    var records =
+        Lists.newArrayList(Iterables.mergeSorted(List.of(stored.records(), elsewhere), BY_TIME));
+    records.forEach(record -> userIds.add(record.getStaffUserId()));
     var people = sources.people(userIds, call);
     var id = Reservations.contactId(booking);
     var directory = sources.directory().replica();
@@ -100,13 +113,19 @@ final class BookingHistories {
     if (!Orders.isOrder(name.eventId())) {
       history.setEvent(stored.event());
     }
-    for (var record : stored.records()) {
+    for (var record : records) {
       var entry =
           history
               .addEntriesBuilder()
-              .setRecord(LedgerMapper.record(group.group().value(), record, sources.clusterZone()))
+              .setRecord(
+                  LedgerMapper.record(
+                      sources.seats().groupOf(record.getEvent().getEventId()).group().value(),
+                      record,
+                      sources.clusterZone()))
               .setMailQueued(
-                  record.getNumber() > stored.mailedNumber() && MailRules.job(record).isPresent());
+                  record.getNumber() > stored.mailedNumber()
+                      && !elsewhere.contains(record)
+                      && MailRules.job(record).isPresent());
       if (!record.getStaffUserId().isEmpty()) {
         // A login address of staff is not for colleagues.
         entry.setStaff(people.of(booking, record.getStaffUserId()).toBuilder().clearEmail());
@@ -120,6 +139,33 @@ final class BookingHistories {
       }
     }
     return history.build();
+  }
+
+  /** Returns the money that staff have moved at the purchase's other members, after their sale. */
+  private List<LedgerRecord> moneyElsewhere(BookingRecord own, CallContext call) {
+    var purchase = await(PurchaseReader.read(own, sources.seats(), call.timeout()));
+    return purchase.members().stream()
+        .filter(member -> !member.equals(own))
+        .filter(BalanceMessages.membersOpenTo(purchase, own, call))
+        .flatMap(
+            member ->
+                await(
+                    sources
+                        .seats()
+                        .groupOf(member.getEventId())
+                        .readStale(
+                            view ->
+                                view.ledger()
+                                    .ofBooking(member.getEventId(), member.getBookingId())))
+                    .stream())
+        .filter(
+            record ->
+                record.getLinesCount() == 0
+                    && record.getType() != Type.TYPE_ORDER
+                    && record.getMoneyList().stream()
+                        .anyMatch(money -> CounterMoney.isRecorded(money.getMethod())))
+        .sorted(BY_TIME)
+        .toList();
   }
 
   private Optional<Stored> find(SeatGroupView view, ResourceNames.EventResource name) {

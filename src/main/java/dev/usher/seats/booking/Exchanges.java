@@ -75,10 +75,11 @@ public final class Exchanges {
         .toList();
   }
 
-  /** Whether the booking has ended because all its tickets were exchanged. */
+  /** Whether the booking has ended because all the tickets that it still had were exchanged. */
   public static boolean isExchanged(BookingRecordOrBuilder booking) {
     int count = booking.getExchangesList().stream().mapToInt(ExchangeRecord::getSeatIdsCount).sum();
-    return count > 0 && count == booking.getLinesCount() && !hasLock(booking);
+    return (count > 0 && count == booking.getLinesCount() && !hasLock(booking))
+        || booking.getExchangesList().stream().anyMatch(ExchangeRecord::getTookTheRest);
   }
 
   public static boolean hasLock(BookingRecordOrBuilder booking) {
@@ -123,17 +124,31 @@ public final class Exchanges {
   /** Returns the commands by which other bookings get a booking's set-offs in this state. */
   public static List<AcceptSetOff> setOffs(BookingRecord from, RefundRecord.State state) {
     return BookingPayments.refunds(from, MoneyMovement.Method.METHOD_SET_OFF, state).stream()
-        .map(
-            refund -> {
-              var to = BookingName.parse(refund.getSetOffTo()).orElseThrow();
-              return AcceptSetOff.newBuilder()
-                  .setBooking(ref(to.eventId(), to.bookingId()))
-                  .setFrom(refOf(from))
-                  .setRefundNumber(refund.getNumber())
-                  .setAmountMinor(refund.getAmountMinor())
-                  .build();
-            })
+        .map(refund -> setOff(from, refund).build())
         .toList();
+  }
+
+  /**
+   * Returns the commands by which other bookings give back the set-offs that a booking has
+   * recalled.
+   */
+  public static List<AcceptSetOff> recalls(BookingRecord from) {
+    return BookingPayments.refunds(
+            from, MoneyMovement.Method.METHOD_SET_OFF, RefundRecord.State.STATE_MADE)
+        .stream()
+        .filter(refund -> refund.getRecalledMinor() > refund.getReturnedMinor())
+        .map(refund -> setOff(from, refund).setRecalledMinor(refund.getRecalledMinor()).build())
+        .toList();
+  }
+
+  private static AcceptSetOff.Builder setOff(BookingRecord from, RefundRecord refund) {
+    var to = BookingName.parse(refund.getSetOffTo()).orElseThrow();
+    return AcceptSetOff.newBuilder()
+        .setBooking(ref(to.eventId(), to.bookingId()))
+        .setFrom(refOf(from))
+        .setRefundNumber(refund.getNumber())
+        .setAmountMinor(refund.getAmountMinor())
+        .setGivesBack(refund.getGivesBack());
   }
 
   /** Returns the payment that a set-off is for the booking that gets it. No two are equal. */

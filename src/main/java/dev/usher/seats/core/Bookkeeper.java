@@ -219,6 +219,11 @@ public final class Bookkeeper {
     return version.has(ClusterFeature.EXCHANGE_MARKS);
   }
 
+  /** Whether an exchange notes that it has taken a booking's last tickets. */
+  public boolean marksLastExchange() {
+    return version.has(ClusterFeature.SETTLING);
+  }
+
   /** Stores a change that the ledger does not record. */
   public BookingRecord put(long index, long timeMs, BookingRecord.Builder changed) {
     return store(index, timeMs, changed, List.of());

@@ -3,6 +3,7 @@ package dev.usher.seats.core;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
+import dev.usher.seats.proto.AcceptSetOff;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MoneyMovement;
@@ -106,5 +107,51 @@ public final class SetOffs {
     boolean isOnline = !CounterMoney.isSoldAtCounter(booking);
     booking.getCounterBuilder().setSetsOff(true).setOnline(isOnline);
     return booking;
+  }
+
+  /**
+   * Recalls set-offs, the newest first, for as much as the loss of a payment has left unpaid. So
+   * each invoice is open again as if that money had never come.
+   */
+  public static void recall(BookingRecord before, BookingRecord.Builder after) {
+    long left = Invoices.open(after) - Invoices.open(before);
+    for (var refund : after.getRefundsBuilderList().reversed()) {
+      if (left > 0
+          && !refund.getSetOffTo().isEmpty()
+          && !refund.getForPayout()
+          && refund.getGivesBack() == 0) {
+        long share = Math.min(left, refund.getAmountMinor() - refund.getRecalledMinor());
+        refund.setRecalledMinor(refund.getRecalledMinor() + share);
+        left -= share;
+      }
+    }
+  }
+
+  /**
+   * Makes due what a booking has yet to give back of a recalled set-off. Returns false if that is
+   * nothing.
+   */
+  public static boolean giveBack(
+      BookingRecord.Builder booking, long timeMs, AcceptSetOff recalled) {
+    var sender = Exchanges.name(recalled.getFrom());
+    long left =
+        Math.min(recalled.getRecalledMinor(), recalled.getAmountMinor())
+            - booking.getRefundsList().stream()
+                .filter(
+                    each ->
+                        each.getSetOffTo().equals(sender)
+                            && each.getGivesBack() == recalled.getRefundNumber())
+                .mapToLong(RefundRecord::getAmountMinor)
+                .sum();
+    RefundRules.add(
+        booking,
+        timeMs,
+        RefundRecord.newBuilder()
+            .setState(State.STATE_DUE)
+            .setMethod(Method.METHOD_SET_OFF)
+            .setAmountMinor(left)
+            .setSetOffTo(sender)
+            .setGivesBack(recalled.getRefundNumber()));
+    return left > 0;
   }
 }

@@ -102,7 +102,7 @@ record CorrectionHandler(
     } else if (right.isEmpty()) {
       PaymentRules.remove(corrected, meant[0]);
       InvoiceHandler.setDue(timeMs, corrected, command.getInvoiceDays());
-      InvoiceHandler.dropPayouts(corrected);
+      InvoiceHandler.reopen(booking, corrected);
       RefundRules.balance(corrected, timeMs, record);
     } else {
       PaymentRules.replace(corrected, meant[0], right);

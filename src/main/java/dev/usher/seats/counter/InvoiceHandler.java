@@ -13,6 +13,7 @@ import dev.usher.seats.core.RefundRules;
 import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.core.SeatResults;
+import dev.usher.seats.core.SetOffs;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MoneyMovement;
@@ -65,6 +66,15 @@ record InvoiceHandler(Bookkeeper books, CounterItems items, GroupVersion version
     booking.getRefundsBuilderList().stream()
         .filter(owed -> owed.getState() == RefundRecord.State.STATE_AT_COUNTER)
         .forEach(owed -> owed.setState(RefundRecord.State.STATE_REPLACED));
+  }
+
+  /**
+   * Undoes what a booking has made of money that it has just lost: its payouts that are due, and
+   * then its set-offs.
+   */
+  static void reopen(BookingRecord before, BookingRecord.Builder after) {
+    dropPayouts(after);
+    SetOffs.recall(before, after);
   }
 
   static boolean hasPayment(BookingRecord booking, String requestId) {
@@ -157,7 +167,7 @@ record InvoiceHandler(Bookkeeper books, CounterItems items, GroupVersion version
     paid.getCounterBuilder().getInvoiceBuilder().addRequestIds(requestId);
     money.forEach(payment -> PaymentRules.takeLater(paid, payment));
     if (CounterMoney.sum(money) < 0 && version.has(ClusterFeature.OPEN_AMOUNTS)) {
-      dropPayouts(paid);
+      reopen(booking, paid);
     } else if (CounterMoney.sum(money) < 0) {
       paid.getRefundsBuilderList()
           .forEach(owed -> owed.setState(RefundRecord.State.STATE_REPLACED));

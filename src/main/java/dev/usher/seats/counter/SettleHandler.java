@@ -158,19 +158,40 @@ record SettleHandler(Bookkeeper books, TillMoney till, PayoutHandler payouts, Ma
         booking -> {
           var payment = Exchanges.asPayment(command);
           if (BookingPayments.of(booking).contains(payment)) {
-            return SeatResults.done(booking);
+            return SeatResults.done(giveBack(index, timeMs, booking, command));
           }
           if (command.getAmountMinor() <= 0 || !Invoices.takesPayments(booking)) {
             return SeatResults.refused(
                 SeatResults.malformed(
                     "accept_set_off", "needs an amount, and a booking that was sold"));
           }
-          var record =
-              Bookkeeper.record(LedgerRecord.Type.TYPE_SET_OFF)
-                  .setExchangeBooking(Exchanges.name(command.getFrom()));
+          var record = recordOf(command);
           var paid = SetOffs.receive(booking, timeMs, List.of(payment), record);
+          if (command.getGivesBack() != 0) {
+            RefundRules.find(paid, command.getGivesBack())
+                .ifPresent(
+                    sent ->
+                        sent.setReturnedMinor(sent.getReturnedMinor() + command.getAmountMinor()));
+          }
           return SeatResults.done(books.put(index, timeMs, booking, paid, List.of(record)));
         });
+  }
+
+  private BookingRecord giveBack(
+      long index, long timeMs, BookingRecord booking, AcceptSetOff command) {
+    var unpaid = booking.toBuilder();
+    if (!SetOffs.giveBack(unpaid, timeMs, command)) {
+      return booking;
+    }
+    var record = recordOf(command);
+    InvoiceHandler.reopen(booking, unpaid);
+    RefundRules.balance(unpaid, timeMs, record);
+    return books.put(index, timeMs, booking, unpaid, List.of(record));
+  }
+
+  private static LedgerRecord.Builder recordOf(AcceptSetOff command) {
+    return Bookkeeper.record(LedgerRecord.Type.TYPE_SET_OFF)
+        .setExchangeBooking(Exchanges.name(command.getFrom()));
   }
 
   private static ResourceKey keyOf(BookingRef booking) {

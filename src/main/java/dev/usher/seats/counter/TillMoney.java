@@ -51,12 +51,15 @@ public final class TillMoney {
   }
 
   /**
-   * Gives a booking an invoice with the usual time to pay, or with a later time that its old
-   * tickets had.
+   * Gives a booking an invoice. It is due when the debt that it takes over was, or after the usual
+   * time if that is 0.
    */
   public static void leaveOpen(long timeMs, BookingRecord.Builder booking, long oldDueMs) {
-    long dueMs = timeMs + Duration.ofDays(Invoices.DEFAULT_DAYS).toMillis();
-    booking.getCounterBuilder().getInvoiceBuilder().setDueMillis(Math.max(dueMs, oldDueMs));
+    booking
+        .getCounterBuilder()
+        .getInvoiceBuilder()
+        .setDueMillis(
+            oldDueMs > 0 ? oldDueMs : timeMs + Duration.ofDays(Invoices.DEFAULT_DAYS).toMillis());
   }
 
   /** Counts checked payments in their shift (G17), and returns them with their amounts. */

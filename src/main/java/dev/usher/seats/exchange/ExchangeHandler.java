@@ -220,7 +220,14 @@ record ExchangeHandler(
     int position = booking.getExchangesList().indexOf(lock);
     BookingRecord ended;
     if (command.hasCarriedMinor()) {
-      changed.getExchangesBuilder(position).clearLocked().setCarriedMinor(carried);
+      changed
+          .getExchangesBuilder(position)
+          .clearLocked()
+          .setCarriedMinor(carried)
+          .setTookTheRest(
+              books.marksLastExchange()
+                  && lock.getSeatIdsCount() == booking.getSeatIdsCount()
+                  && lock.getSeatIdsCount() < booking.getLinesCount());
       var staff =
           StaffAction.newBuilder().setUserId(lock.getStaffUserId()).setReason(lock.getReason());
       boolean isOnline = lock.getStaffUserId().isEmpty();

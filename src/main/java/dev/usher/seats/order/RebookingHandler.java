@@ -316,7 +316,7 @@ record RebookingHandler(
             .addAllMoney(
                 counter.till().takeLate(change.getPaymentsList(), change.getShift(), sale));
     if (change.getPayLater() && CounterMoney.sum(payments.getMoneyList()) < draft.getTotalMinor()) {
-      TillMoney.leaveOpen(timeMs, draft, Invoices.dueMs(old));
+      TillMoney.leaveOpen(timeMs, draft, Invoices.open(old) > 0 ? Invoices.dueMs(old) : 0);
     }
     return core.books().sell(index, timeMs, draft, payments.getMoneyList(), sale);
   }

@@ -8,12 +8,14 @@ import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.core.HandBacks;
 import dev.usher.seats.core.RefundRules;
 import dev.usher.seats.core.SetOffs;
+import dev.usher.seats.ledger.ReceiptNumbers;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.ExchangeRecord;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.RefundRecord;
+import dev.usher.ticket.BookingNumber;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -188,6 +190,17 @@ public final class Purchase {
   /** Returns the name of the {@link #first} member, by which the API knows the purchase. */
   public String name() {
     return Exchanges.name(Exchanges.refOf(first()));
+  }
+
+  /**
+   * Returns what the buyer writes on a transfer: the number of the first order or the first
+   * receipt. No exchange changes it, and the office's search finds it.
+   */
+  public String reference() {
+    var first = first();
+    return first.hasOrder() || first.getReceiptsCount() == 0
+        ? BookingNumber.of(first.getEventId(), first.getBookingId())
+        : ReceiptNumbers.format(first.getReceipts(0).getNumber());
   }
 
   public Optional<BookingRecord> member(BookingRef ref) {

@@ -166,6 +166,20 @@ class InvoiceLettersTest {
             "Value €120.00 · Paid €100.00 · To pay €20.00",
             "reference "
                 + scene.things.field("clerk", "GetBooking receipts.number", "name: '$second'"));
+
+    scene.act(
+        "FINANCE",
+        "Settle",
+        "name: '$second' bank_transfer {} other_names: '%s' expected_balance"
+                .formatted(scene.atCounter("SellTickets", "$event", 1, "$school"))
+            + eur(60));
+    assertThat(scene.mails())
+        .filteredOn(mail -> mail.text().contains("We have received"))
+        .singleElement()
+        .satisfies(
+            mail ->
+                assertThat(mail.text())
+                    .containsPattern("(Nothing is left to pay of the invoice \\S+ ?){2}"));
   }
 
   @Test

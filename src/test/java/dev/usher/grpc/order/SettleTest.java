@@ -3,14 +3,17 @@ package dev.usher.grpc.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.BookingPdf;
 import dev.usher.api.counter.v1.ListOpenInvoicesResponse;
 import dev.usher.api.counter.v1.Shift;
 import dev.usher.api.order.v1.Order;
 import dev.usher.api.order.v1.SettleResponse;
+import dev.usher.api.report.v1.BookingHistory;
 import dev.usher.api.report.v1.ExportReportResponse;
 import dev.usher.api.report.v1.Statement;
 import dev.usher.booking.PendingSettlementExecutor;
 import dev.usher.booking.recovery.SetOffRecovery;
+import dev.usher.document.TestPdfs;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.Hledger;
@@ -35,6 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A change moves the balance, and Settle clears it. A balance is written as value, paid, paid back,
@@ -436,6 +440,100 @@ class SettleTest {
             SettleResponse.class, "clerk", "Settle", "name: '" + first + "' validate_only: true");
     assertThat(preview.getOwedElsewhere().getUnits()).isEqualTo(30);
     assertThat(preview.getOwingPurchasesList()).containsExactly(second);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, 0, 40, 60", "30, 0, 0, 30", "70, 0, 10, 60", "100, 1, 40, 30", "20, 1, 0, 0"})
+  void moneyThatIsTakenBackOpensTheInvoicesThatItPaid(
+      int wrong, int returned, int openOfFirst, int openOfSecond) {
+    var first = sell(1, 40, "$school");
+    var second = sell(2, 30, "$school");
+    settle(first, 100, TRANSFER + " other_names: '" + second + "'");
+    if (returned > 0) {
+      giveBack(second, returned);
+    }
+
+    var after =
+        scene.call(
+            Booking.class,
+            "FINANCE",
+            "RecordBankTransfer",
+            once("name: '" + first + "' kind: KIND_CORRECTION amount" + eur(wrong)));
+
+    assertThat(after.getBalance().getToPay().getUnits()).isEqualTo(openOfFirst);
+    assertThat(balance(second))
+        .endsWith(" %d %d".formatted(openOfSecond, Math.max(0, 30 * returned - wrong)));
+  }
+
+  @Test
+  void aJointPaymentIsTakenBackWholeWhereverThatBreaksOff() {
+    Interruption.atEachStep(
+        at -> {
+          var first = sell(1, 40, "$school");
+          var second = sell(2, 30, "$school");
+          settle(first, 100, TRANSFER + " other_names: '" + second + "'");
+          var request = once("name: '" + first + "' not_paid: true reason: 'Wrong payer'");
+
+          at.breakOffAndRepeat(
+              groups,
+              () -> {
+                recover();
+                assertThat(balance(first) + ", " + balance(second))
+                    .isIn("40 100 0 0 0, 60 0 0 0 0", "40 0 0 40 0, 60 0 0 60 0");
+                return things.reason("FINANCE", "CorrectMethod", request);
+              });
+          recover();
+
+          giveBack(second, 1);
+          assertThat(balance(second)).isEqualTo("30 0 0 30 0");
+          giveBack(second, 1);
+          giveBack(first, 1);
+          assertThat(accounts()).isEmpty();
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {3, 60})
+  void anExchangedInvoiceKeepsItsDateItsReferenceAndItsHistory(int days) {
+    var old =
+        sell(
+            3,
+            40,
+            "invoice { buyer_display_name: 'School' buyer_postal_address: 'Leeds' days: "
+                + days
+                + " }");
+    var before = booking(old);
+    giveBack(old, 1);
+
+    var next = exchange(old, 2, 40, "pay_later: true");
+    settle(old, 80, TRANSFER + " received" + eur(30));
+
+    var after = booking(next).getBalance();
+    assertThat(after.getPayByTime()).isEqualTo(before.getBalance().getPayByTime());
+    assertThat(after.getReference()).isEqualTo(before.getReceipts(0).getNumber());
+    assertThat(booking(old).getStatus()).isEqualTo(Booking.Status.STATUS_EXCHANGED);
+    for (var name : List.of(old, next)) {
+      assertThat(
+              scene
+                  .call(
+                      BookingHistory.class,
+                      "FINANCE",
+                      "GetBookingHistory",
+                      "name: '" + name + "' include_purchase: true")
+                  .getEntriesList())
+          .extracting(entry -> entry.getRecord().getType())
+          .containsOnlyOnce("invoice_payment");
+      assertThat(
+              TestPdfs.text(
+                  scene
+                      .call(
+                          BookingPdf.class,
+                          "FINANCE",
+                          "GetBookingsPdf",
+                          "bookings: '" + name + "' content: CONTENT_RECEIPTS")
+                      .getContent()))
+          .contains("reference " + after.getReference(), "Total €120.00", "Total €80.00");
+    }
   }
 
   @Test

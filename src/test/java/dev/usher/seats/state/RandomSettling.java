@@ -78,8 +78,12 @@ record RandomSettling(SeatGroupView view, Random random, RandomChoices choose) {
         TestCounter.payOut("", settle.getRequestId(), shift()).getRecordPayout());
   }
 
-  /** Returns the next of a set-off's two steps, or sometimes the first one again. */
+  /** Returns a recall, the next of a set-off's two steps, or sometimes the first one again. */
   Optional<SeatCommand.Builder> setOffStep() {
+    var recall = choose.anyOf(all().stream().flatMap(from -> Exchanges.recalls(from).stream()));
+    if (recall.isPresent() && choose.oneIn(2)) {
+      return recall.map(SeatCommand.newBuilder()::setAcceptSetOff);
+    }
     return choose
         .anyOf(
             all().stream()
