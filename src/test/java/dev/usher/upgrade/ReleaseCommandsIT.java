@@ -3,7 +3,9 @@ package dev.usher.upgrade;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import com.typesafe.config.Config;
+import dev.usher.api.booking.v1.Booking;
 import dev.usher.cli.TestCli;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.node.Node;
@@ -216,13 +218,21 @@ class ReleaseCommandsIT {
     for (Map.Entry<String, JsonNode> expected : PrintedValues.of(old).entrySet()) {
       var value = values.get(expected.getKey());
       var path = PrintedValues.withoutPositions(expected.getKey());
-      if (!expected.getValue().equals(value) && !mayDiffer.test(read.line(), path)) {
+      if (!withActionNamed(path, expected.getValue()).equals(value)
+          && !mayDiffer.test(read.line(), path)) {
         differences.putIfAbsent(
             where + read.line() + path,
             "usher %s: %s is %s in the release, and %s %s"
                 .formatted(read.filled(), expected.getKey(), expected.getValue(), value, where));
       }
     }
+  }
+
+  /** A release prints an action that is newer than itself as its number. */
+  private static JsonNode withActionNamed(String path, JsonNode value) {
+    return path.endsWith(".actions[]") && value.isInt()
+        ? TextNode.valueOf(String.valueOf(Booking.Action.forNumber(value.intValue())))
+        : value;
   }
 
   /** Returns whether both have the same exit code, and neither has crashed. */
