@@ -235,6 +235,7 @@ export const de = {
     'Das Geld ließ sich nicht einziehen, darum wurden die Plätze freigegeben. Es wurde nichts abgebucht.',
   beingCharged: (price) => `Die Plätze gehören Ihnen. Wir buchen ${price} ab; danach erscheinen hier Ihre Karten.`,
   paid: (price) => `Sie haben ${price} bezahlt.`,
+  noPaymentRecorded: 'Zu dieser Buchung haben wir keine Zahlung. Zeigt Ihre Bank dafür einen Betrag, geht er zurück.',
 
   myTickets: 'Meine Karten',
   noTickets: 'Sie haben noch keine Karten.',

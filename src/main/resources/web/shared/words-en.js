@@ -233,6 +233,7 @@ export const en = {
   paymentFailedText: 'The money could not be collected, so the seats were released. Nothing was charged.',
   beingCharged: (price) => `The seats are yours. We are collecting ${price}; your tickets appear here after that.`,
   paid: (price) => `You paid ${price}.`,
+  noPaymentRecorded: 'We have no payment for this booking. Any amount that your bank shows for it goes back to you.',
 
   myTickets: 'My tickets',
   noTickets: 'You have no tickets yet.',

@@ -117,5 +117,7 @@ export function describeMoney(booking, zone) {
   if (counter.lapsed) return [counterWords.lapsed];
   if (isFree(total) && !balance?.members) return [];
   if (state === 'STATE_PAYMENT_FAILED' && isFree(balance?.paid)) return [w.paymentFailedText];
+  if (!booking.counter && balance?.standing === 'STANDING_NOTHING_TO_PAY' && !balance.members)
+    return [w.noPaymentRecorded];
   return describePurchase(booking, { zone });
 }
