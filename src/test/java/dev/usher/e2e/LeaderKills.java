@@ -3,12 +3,14 @@ package dev.usher.e2e;
 import static dev.usher.e2e.EndToEndFixture.GROUP;
 import static dev.usher.e2e.EndToEndFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.contentOf;
 
 import dev.usher.api.cluster.v1.ClusterStatus;
 import dev.usher.api.cluster.v1.GroupStatus;
 import dev.usher.tools.scenario.LeaderLookup;
 import dev.usher.tools.scenario.LeaderLookup.GroupLeader;
 import dev.usher.tools.scenario.Poll;
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -44,7 +46,12 @@ final class LeaderKills {
     return next;
   }
 
+  /**
+   * During a slow start, the others may hand the group back to balance their load. Only a follower
+   * that has caught up gets it.
+   */
   void assertReturnsAsFollower(GroupLeader old, GroupLeader next) {
+    long transfers = transfersTo(old);
     long goal = fixture.leaderExcept(Set.of(old.id())).commitIndex();
     fixture.cluster().restart(fixture.node(old.id()), progress -> {});
     var agreed =
@@ -54,10 +61,13 @@ final class LeaderKills {
                 Optional.of(observe())
                     .filter(LeaderKills::allNameOneLeader)
                     .flatMap(status -> LeaderLookup.groupStatus(status, old.id(), GROUP))
-                    .filter(group -> group.getRole() == GroupStatus.Role.ROLE_FOLLOWER)
+                    .filter(
+                        group ->
+                            group.getRole() == GroupStatus.Role.ROLE_FOLLOWER
+                                || transfersTo(old) > transfers)
                     .filter(group -> group.getAppliedIndex() >= goal));
     assertThat(agreed)
-        .as("the old leader catches up, and follows the same leader as the others")
+        .as(() -> "the old leader catches up, and follows the others' leader: " + observe())
         .hasValueSatisfying(
             group -> assertThat(group.getTerm()).isGreaterThanOrEqualTo(next.term()));
   }
@@ -71,6 +81,18 @@ final class LeaderKills {
 
   void assertEveryTermHadOneLeader() {
     assertThat(leaders).isNotEmpty().allSatisfy((term, nodes) -> assertThat(nodes).hasSize(1));
+  }
+
+  private long transfersTo(GroupLeader old) {
+    var transfer =
+        "transferring leadership: group=" + GROUP.replace("groups/", "") + " to=" + old.id();
+    return fixture.cluster().layout().nodes().stream()
+        .flatMap(
+            node ->
+                contentOf(node.runDir().resolve("node.log").toFile(), StandardCharsets.UTF_8)
+                    .lines())
+        .filter(line -> line.contains(transfer))
+        .count();
   }
 
   private ClusterStatus observe() {
