@@ -1,6 +1,7 @@
 package dev.usher.e2e;
 
 import static dev.usher.e2e.BrowserBuyer.GOOD_CARD;
+import static dev.usher.e2e.PageText.assertShows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -86,8 +87,11 @@ class BrowsersIT {
       buyer.window.addInitScript(
           "Error = class extends Error { constructor(text) { super(text); } }");
       for (var page : List.of(event, "gate", "operator.html")) {
-        assertThat(buyer.openTab(page).locator("body").innerText())
-            .contains("This browser is too old", "Dieser Browser ist zu alt", "Safari 15");
+        assertShows(
+            buyer.openTab(page).locator("body"),
+            "This browser is too old",
+            "Dieser Browser ist zu alt",
+            "Safari 15");
       }
     }
   }

@@ -1,6 +1,7 @@
 package dev.usher.e2e;
 
 import static dev.usher.e2e.BrowserBuyer.click;
+import static dev.usher.e2e.PageText.assertShows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Timestamp;
@@ -71,9 +72,7 @@ class ChangingEventIT {
     var tab = buyer.openTab(event.getName());
     tab.getByText("The sale has not started yet").waitFor();
     tab.getByText("1 March 2040, 20:00").waitFor();
-    assertThat(tab.locator("main").innerText())
-        .contains("<i>Sung in German.</i>")
-        .doesNotContain("Find the best");
+    assertShows(tab.locator("main"), "<i>Sung in German.</i>").doesNotContain("Find the best");
     assertThat(Chromium.barriers(tab)).isEmpty();
 
     update(fixture, event.toBuilder(), "sale_start_time");
@@ -85,7 +84,7 @@ class ChangingEventIT {
     click(tab, "Reserve 2 seats");
     tab.locator(".kinds select").first().selectOption("reduced");
     tab.locator(".total").getByText("€65").waitFor();
-    assertThat(tab.locator(".checkout").innerText()).contains("fees of €4", "bring your proof");
+    assertShows(tab.locator(".checkout"), "fees of €4", "bring your proof");
     assertThat(Chromium.barriers(tab)).isEmpty();
     BrowserBuyer.pay(tab, BrowserBuyer.GOOD_CARD);
     tab.locator(".ticket").getByText("Student <b> · €20").waitFor();
@@ -107,8 +106,8 @@ class ChangingEventIT {
 
     tab.reload();
     tab.getByText("This event has moved").waitFor();
-    assertThat(tab.getByText("It now takes place on").innerText()).contains("8 March 2040");
-    assertThat(tab.locator(".ticket").innerText()).contains("8 March 2040, 20:00");
+    assertShows(tab.getByText("It now takes place on"), "8 March 2040");
+    assertShows(tab.locator(".ticket"), "8 March 2040, 20:00");
     click(tab, "Cancel this booking");
     tab.getByText("You get €45 back.").waitFor();
     click(tab, "Keep the tickets");

@@ -4,6 +4,8 @@ import static dev.usher.e2e.BrowserBuyer.CARD_WITH_3D_SECURE;
 import static dev.usher.e2e.BrowserBuyer.GOOD_CARD;
 import static dev.usher.e2e.BrowserBuyer.click;
 import static dev.usher.e2e.BrowserBuyer.pay;
+import static dev.usher.e2e.PageText.assertShows;
+import static dev.usher.e2e.PageText.assertShowsOnly;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -118,8 +120,7 @@ class CheckoutIT {
     assertThat(Chromium.barriers(tab)).isEmpty();
 
     tab = buyer.openTab("");
-    assertThat(tab.locator(".reservation").innerText())
-        .contains("2 seats reserved")
+    assertShows(tab.locator(".reservation"), "2 seats reserved")
         .containsPattern("1[0-5]:\\d\\d left");
     click(tab, "Change");
     tab.locator(".choice .remove").first().click();
@@ -182,7 +183,7 @@ class CheckoutIT {
 
     tab.reload();
 
-    assertThat(tab.locator(".choice ul").innerText()).isEqualTo(chosen);
+    assertShowsOnly(tab.locator(".choice ul"), chosen);
   }
 
   @Test
@@ -208,7 +209,7 @@ class CheckoutIT {
     var tab = buyer.openTab(hold.getName());
 
     tab.getByText("We cannot find this reservation").waitFor();
-    assertThat(tab.locator("main").innerText()).contains("My tickets").doesNotContain("charged");
+    assertShows(tab.locator("main"), "My tickets").doesNotContain("charged");
   }
 
   @Test
@@ -234,7 +235,7 @@ class CheckoutIT {
     pay(tab, CARD_WITH_3D_SECURE);
 
     var note = tab.getByRole(AriaRole.ALERT).filter(hasText("Too many requests"));
-    assertThat(note.innerText()).contains("We do not know yet").doesNotContain("Nothing was");
+    assertShows(note, "We do not know yet").doesNotContain("Nothing was");
     tab.evaluate("globalThis.isCalm = true");
     tab.frameLocator(".bank").getByText("Approve").click();
     assertPaidOnce(tab);
@@ -391,7 +392,7 @@ class CheckoutIT {
           tab.reload();
           return tab.locator(".money").innerText().contains("We have refunded €90");
         });
-    assertThat(tab.locator("h1").innerText()).isEqualTo("These tickets are not valid");
+    assertShowsOnly(tab.locator("h1"), "These tickets are not valid");
     assertThat(tab.locator(".ticket").count()).isZero();
     // Until then, reconcile reports the booking to the other tests of this cluster.
     buyer.client.call(
@@ -405,10 +406,10 @@ class CheckoutIT {
         "Öffentliche Probe für Groß und Klein, mit Gespräch über Bühne, Kostüme und Musik 🎭";
     var free = publish(fixture, "free", title, "0", "EUR");
     var tab = buyer.openTab("");
-    assertThat(tab.locator(".bill a").filter(hasText(title)).innerText()).contains("Free");
+    assertShows(tab.locator(".bill a").filter(hasText(title)), "Free");
 
     tab = buyer.reserve(free);
-    assertThat(tab.locator("main").innerText()).contains("Free").doesNotContain("€");
+    assertShows(tab.locator("main"), "Free").doesNotContain("€");
     click(tab, "Get tickets");
     tab.locator(".ticket").nth(1).waitFor();
 

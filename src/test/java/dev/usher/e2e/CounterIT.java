@@ -1,6 +1,7 @@
 package dev.usher.e2e;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static dev.usher.e2e.PageText.assertShows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.type.Money;
@@ -221,7 +222,7 @@ class CounterIT {
     page.goBack();
     counter.choose(1);
     counter.begin("Enter", "");
-    assertThat(page.locator("dialog.sheet").innerText()).contains("Elektra", "2042", "Not today");
+    assertShows(page.locator("dialog.sheet"), "Elektra", "2042", "Not today");
     counter.keys.scan("96385074", TimedKeys.US);
     page.getByText("Results for “96385074”").waitFor();
     assertThat(counter.closeShift("36")).containsPattern("Difference\\s+€0.00");
@@ -374,9 +375,7 @@ class CounterIT {
     counter.button("To the safe").click();
     counter.keys.type("30\n");
     page.getByText("To the safe: €30.00").waitFor();
-    assertThat(page.locator("main").innerText())
-        .contains("two cards", "Clerk")
-        .doesNotContain("€70");
+    assertShows(page.locator("main"), "two cards", "Clerk").doesNotContain("€70");
     findBarriers(page);
     assertThat(counter.closeShift("70"))
         .containsPattern("Terminal taken\\s+€9.00")

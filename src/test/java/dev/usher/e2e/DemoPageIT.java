@@ -1,5 +1,6 @@
 package dev.usher.e2e;
 
+import static dev.usher.e2e.PageText.assertShows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
@@ -71,7 +72,7 @@ class DemoPageIT {
       button(page.locator(".node.leads"), "Kill").click();
       button(page.locator("#buttons"), "Another rush").waitFor();
 
-      assertThat(page.locator("#rush").innerText()).contains("Sold out: 159 seats");
+      assertShows(page.locator("#rush"), "Sold out: 159 seats");
       assertThat(
               Stream.of("arrived", "waiting", "served", "late", "seen")
                   .map(kind -> rushCount(page, kind)))

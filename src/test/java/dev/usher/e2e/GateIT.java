@@ -1,5 +1,6 @@
 package dev.usher.e2e;
 
+import static dev.usher.e2e.PageText.assertShows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
@@ -89,8 +90,12 @@ class GateIT {
 
       gate.awaitCount(3, 4);
       gate.button("Conflicts: 1").click();
-      assertThat(gate.page.locator("dialog tbody").innerText())
-          .contains("North door", party.getNumber(), "Already used", "South door");
+      assertShows(
+          gate.page.locator("dialog tbody"),
+          "North door",
+          party.getNumber(),
+          "Already used",
+          "South door");
       assertFits(gate.page);
       gate.page.keyboard().press("Escape");
       admitByNumber(gate, party);

@@ -2,6 +2,7 @@ package dev.usher.e2e;
 
 import static dev.usher.e2e.BrowserBuyer.GOOD_CARD;
 import static dev.usher.e2e.BrowserBuyer.click;
+import static dev.usher.e2e.PageText.assertShows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
@@ -107,7 +108,7 @@ final class GermanWalk implements AutoCloseable {
     open(hold(0));
     pay(GOOD_CARD);
     awaitTickets();
-    assertThat(tab.locator(".order-extras").innerText()).contains("Gutschein Nr.", "Spende");
+    assertShows(tab.locator(".order-extras"), "Gutschein Nr.", "Spende");
     giveBack("auf den Gutschein zurück");
   }
 

@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static dev.usher.e2e.BrowserBuyer.GOOD_CARD;
 import static dev.usher.e2e.BrowserBuyer.click;
 import static dev.usher.e2e.BrowserBuyer.pay;
+import static dev.usher.e2e.PageText.assertShows;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -83,9 +84,9 @@ class GuestIT {
     BrowserBuyer.enterCard(tab, GOOD_CARD);
 
     assertThat(tab.locator("main input:not([name=way])").count()).isOne();
-    assertThat(tab.locator("header.site").innerText()).contains("Log in");
-    assertThat(tab.locator("main").innerText())
-        .contains("€45", "€90", "No booking fee", "You can return tickets online until");
+    assertShows(tab.locator("header.site"), "Log in");
+    assertShows(
+        tab.locator("main"), "€45", "€90", "No booking fee", "You can return tickets online until");
     assertFits(tab);
     click(tab, "Pay €90");
     tab.locator(".ticket").nth(1).waitFor();
@@ -268,8 +269,12 @@ class GuestIT {
     tab.locator(".countdown").waitFor();
     click(tab, "Remove the code");
     tab.getByText("These seats come only with your code").waitFor();
-    assertThat(tab.locator(".checkout").innerText())
-        .contains("Stalls, row A", "saves you €4", "fees of €5", "Includes €2.69 VAT at 7%");
+    assertShows(
+        tab.locator(".checkout"),
+        "Stalls, row A",
+        "saves you €4",
+        "fees of €5",
+        "Includes €2.69 VAT at 7%");
     tab.setViewportSize(1280, 800);
     BrowserBuyer.enterCard(tab, GOOD_CARD);
     assertFits(tab);

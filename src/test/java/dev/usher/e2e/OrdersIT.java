@@ -3,6 +3,8 @@ package dev.usher.e2e;
 import static dev.usher.e2e.BrowserBuyer.GOOD_CARD;
 import static dev.usher.e2e.BrowserBuyer.click;
 import static dev.usher.e2e.BrowserBuyer.pay;
+import static dev.usher.e2e.PageText.assertShows;
+import static dev.usher.e2e.PageText.assertShowsOnly;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.util.Timestamps;
@@ -153,12 +155,12 @@ class OrdersIT {
     reloadAt(tab, "Thank you for your order");
 
     assertThat(charges()).containsExactly(dueMinor);
-    assertThat(tab.locator(".money").innerText())
-        .isEqualTo(
-            "You paid %s. %s of that was paid with iDEAL | Wero.",
-            euros(dueMinor + 2050), euros(dueMinor));
+    assertShowsOnly(
+        tab.locator(".money"),
+        "You paid %s. %s of that was paid with iDEAL | Wero."
+            .formatted(euros(dueMinor + 2050), euros(dueMinor)));
     assertThat(tab.getByText("See the tickets").count()).isEqualTo(2);
-    assertThat(tab.locator(".order").innerText()).contains("Its balance is now €0.");
+    assertShows(tab.locator(".order"), "Its balance is now €0.");
     assertThat(Chromium.barriers(tab)).isEmpty();
     assertThat(
             tab.waitForDownload(() -> click(tab, "Download the confirmation")).suggestedFilename())
@@ -179,7 +181,7 @@ class OrdersIT {
     tab.getByText("Add a donation").click();
     BrowserBuyer.enterCard(tab, GOOD_CARD);
     tab.evaluate(TRANSLATE);
-    assertThat(button.innerText()).isEqualTo("PAY " + euros(2 * ticketMinor));
+    assertShowsOnly(button, "PAY " + euros(2 * ticketMinor));
     var countdown = tab.locator(".countdown b");
     var timeLeft = countdown.innerText();
     tab.waitForCondition(() -> !countdown.innerText().equals(timeLeft));
@@ -189,7 +191,7 @@ class OrdersIT {
       var sum = euros(2 * ticketMinor + 100L * donation);
       tab.waitForCondition(() -> button.isEnabled() && button.innerText().equals("Pay " + sum));
       tab.evaluate(TRANSLATE);
-      assertThat(button.innerText()).isEqualTo("PAY " + sum);
+      assertShowsOnly(button, "PAY " + sum);
     }
     button.click();
 
@@ -281,7 +283,7 @@ class OrdersIT {
     tab.navigate(guest.site + "/vouchers");
     tab.getByLabel("Voucher code").fill(code);
     click(tab, "Check");
-    assertThat(tab.locator(".worth b").innerText()).isEqualTo(euros(ticketMinor));
+    assertShowsOnly(tab.locator(".worth b"), euros(ticketMinor));
   }
 
   @Test
@@ -306,15 +308,15 @@ class OrdersIT {
       assertThat(Chromium.barriers(tab)).isEmpty();
       click(tab, "Reserve the subscription");
       reloadAt(tab, "Your basket");
-      assertThat(tab.locator(".basket-part").innerText()).contains("autumn", "seat 5", "€19.99");
-      assertThat(tab.locator(".conditions").innerText()).contains("no statutory right");
+      assertShows(tab.locator(".basket-part"), "autumn", "seat 5", "€19.99");
+      assertShows(tab.locator(".conditions"), "no statutory right");
       tab.getByText("can be exchanged, but not returned").waitFor();
       tab.getByText("VAT at 7%.").waitFor();
       pay(tab, GOOD_CARD);
       tab.getByText("See the tickets").first().click();
       tab.locator("b.booking-number").waitFor();
       tab.getByText("Subscription autumn").waitFor();
-      assertThat(tab.locator(".ticket-terms").innerText()).contains("but not returned");
+      assertShows(tab.locator(".ticket-terms"), "but not returned");
 
       operator.call(
           SeriesServiceGrpc.getRenewSeriesMethod(),
@@ -412,8 +414,7 @@ class OrdersIT {
       tab.navigate(fixture.site() + text.replaceFirst("(?s).*(/account/confirm#\\S+).*", "$1"));
       tab.getByText("Weiter zum Umtausch").click();
       tab.getByLabel("Ihre gewohnten Plätze").check();
-      assertThat(tab.locator(".order").innerText())
-          .contains("Reihe C, Platz 5", "Nichts zu zahlen");
+      assertShows(tab.locator(".order"), "Reihe C, Platz 5", "Nichts zu zahlen");
       assertThat(Chromium.barriers(tab)).isEmpty();
       click(tab, "Auf diesen Termin tauschen");
       tab.locator(".ticket").waitFor();

@@ -1,6 +1,7 @@
 package dev.usher.e2e;
 
 import static dev.usher.e2e.BrowserBuyer.click;
+import static dev.usher.e2e.PageText.assertShowsOnly;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.util.FieldMaskUtil;
@@ -170,8 +171,8 @@ class RoomIT {
     second.navigate(site + "/" + EVENT);
     tab.reload();
 
-    assertThat(second.locator(".place b").innerText()).isEqualTo(place);
-    assertThat(tab.locator(".place b").innerText()).isEqualTo(place);
+    assertShowsOnly(second.locator(".place b"), place);
+    assertShowsOnly(tab.locator(".place b"), place);
     second.getByText("Check the draw").click();
     assertFits(second);
     var list = second.waitForDownload(() -> second.getByText("list.json").click());

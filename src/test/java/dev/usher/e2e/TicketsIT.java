@@ -2,6 +2,7 @@ package dev.usher.e2e;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static dev.usher.e2e.BrowserBuyer.click;
+import static dev.usher.e2e.PageText.assertShows;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -104,11 +105,20 @@ class TicketsIT {
     var tab = open(link, new Browser.NewContextOptions());
 
     tab.getByText("You paid €180.").waitFor();
-    assertThat(ticket(tab, 0).innerText())
-        .contains(TITLE, "5 March 2042, 19:30", "Doors 18:45 · 2 h 30 min", "Market 1")
-        .contains("Stalls", "Wheelchair space", "Full price · €45", "a fee of €2", "€2.94 VAT")
-        .contains("Can be returned until", booking.getNumber());
-    assertThat(ticket(tab, 1).innerText()).contains("Companion seat");
+    assertShows(
+        ticket(tab, 0),
+        TITLE,
+        "5 March 2042, 19:30",
+        "Doors 18:45 · 2 h 30 min",
+        "Market 1",
+        "Stalls",
+        "Wheelchair space",
+        "Full price · €45",
+        "a fee of €2",
+        "€2.94 VAT",
+        "Can be returned until",
+        booking.getNumber());
+    assertShows(ticket(tab, 1), "Companion seat");
     assertFits(tab);
     var calendar =
         Files.readString(tab.waitForDownload(tab.getByText("Add to calendar")::click).path());
@@ -124,7 +134,7 @@ class TicketsIT {
         .waitFor();
     click(tab, "Return the ticket");
     tab.getByText("We have refunded €90").waitFor();
-    assertThat(tab.locator(".receipts").innerText()).contains("Receipt", "Credit note", "−€90");
+    assertShows(tab.locator(".receipts"), "Receipt", "Credit note", "−€90");
     tab.getByText("Name and address on the receipt").click();
     tab.getByLabel("Name, school or firm").fill("Hill School");
     tab.getByLabel("Postal address").fill("York");

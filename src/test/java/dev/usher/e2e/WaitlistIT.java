@@ -1,6 +1,7 @@
 package dev.usher.e2e;
 
 import static dev.usher.e2e.BrowserBuyer.click;
+import static dev.usher.e2e.PageText.assertShows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
@@ -74,7 +75,7 @@ class WaitlistIT {
     var office = open(browser, site + "/office/" + event + "/waitlist", 1280);
     logIn(office, hireClerk(organizer));
     office.getByText("Offered until").waitFor();
-    assertThat(office.locator("tbody").innerText()).contains(email, "2 seats");
+    assertShows(office.locator("tbody"), email, "2 seats");
     assertAccessible(office);
 
     var laptop = open(browser, offer, 1280);
