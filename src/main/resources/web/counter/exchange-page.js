@@ -40,14 +40,19 @@ import { t } from './words.js';
 /** @import { Wish } from './seat-choice.js' */
 
 /**
- * @typedef {{ name?: string, seats: string[], newEvent: string, keepTerms: boolean, payLater: boolean }} Order
+ * @typedef {{ name?: string, seats: string[], newEvent: string, keepTerms?: boolean, payLater?: boolean, add?: boolean }} Order
  * @typedef {{ sold: BookingJson, sums: ExchangeSumsJson, waives: boolean, change?: Money }} Result
  */
 
 const x = ownWords({
   en: {
     begin: 'Exchange…',
-    title: (number = '') => `Exchange tickets of ${number}`,
+    title: (number = '') => `Change tickets of ${number}`,
+    only: 'Keep these tickets, and add more for this performance',
+    add: 'Add tickets',
+    price: 'Added tickets',
+    added: (number = '') => `Added: ${number}`,
+    addedText: 'The earlier tickets stay valid.',
     nothing: 'This booking has no ticket that can be exchanged. Scanned and sent tickets cannot.',
     newEvent: 'New event',
     choose: 'Choose…',
@@ -70,6 +75,7 @@ const x = ownWords({
       TICKET_CANCELLED: ['A ticket was returned or exchanged', 'Look at the booking again.'],
       TICKET_ALREADY_REDEEMED: ['A ticket was scanned', 'It can only be returned.'],
       TICKET_REFUNDED: ['Money of this booking was refunded elsewhere', 'Finance has to credit that amount first.'],
+      CORRECTION_REFUSED: ['This booking takes no further tickets', 'Sell them separately.'],
       TICKET_DISPUTED: ['The payment is disputed', 'These tickets cannot be exchanged.'],
       EXCHANGE_CURRENCY: ['This event has another currency', 'Return the old tickets, and sell the new ones.'],
       BOOKING_FENCED: [
@@ -80,7 +86,12 @@ const x = ownWords({
   },
   de: {
     begin: 'Umtauschen…',
-    title: (number = '') => `Karten von ${number} umtauschen`,
+    title: (number = '') => `Karten von ${number} ändern`,
+    only: 'Diese Karten behalten und weitere für diese Vorstellung hinzufügen',
+    add: 'Karten hinzufügen',
+    price: 'Weitere Karten',
+    added: (number = '') => `Hinzugefügt: ${number}`,
+    addedText: 'Die bisherigen Karten bleiben gültig.',
     nothing: 'Diese Buchung hat keine Karte zum Umtauschen. Gescannte und weitergegebene Karten sind ausgenommen.',
     newEvent: 'Neue Veranstaltung',
     choose: 'Bitte wählen…',
@@ -106,6 +117,7 @@ const x = ownWords({
         'Geld dieser Buchung wurde anderswo erstattet',
         'Die Buchhaltung muss den Betrag zuerst gutschreiben.',
       ],
+      CORRECTION_REFUSED: ['Diese Buchung nimmt keine weiteren Karten auf', 'Verkaufen Sie sie einzeln.'],
       TICKET_DISPUTED: ['Die Zahlung ist angefochten', 'Diese Karten können nicht umgetauscht werden.'],
       EXCHANGE_CURRENCY: [
         'Diese Veranstaltung hat eine andere Währung',
@@ -144,39 +156,50 @@ function Exchange({ old, events, category, parent }) {
     old.lines?.find(({ sold }) => sold?.seat === seatOf(ticket))?.sold?.kindDisplayName;
   const tickets = (old.tickets ?? []).filter((ticket) => !ticket.redeemTime && !ticket.transferred);
   const [seats, setSeats] = useState(tickets.map(seatOf));
-  const [newEvent, setNewEvent] = useState('');
+  const [add, setAdd] = useState(false);
+  const [chosenEvent, setNewEvent] = useState('');
+  const newEvent = add ? parent : chosenEvent;
   const [keepTerms, setKeepTerms] = useState(Boolean(old.promoCode));
   const [result, setResult] = useState(/** @type {Result | undefined} */ (undefined));
-  if (result) return html`<${Exchanged} ...${result} />`;
+  if (result) return html`<${Exchanged} ...${result} add=${add} />`;
   const event = events.find(({ name }) => name === parent);
   const options = onOffer(events).map((each) => [
     each.name,
     `${each.displayName} · ${when(each.startTime, each.timeZone)}`,
   ]);
-  const lines = (old.lines ?? []).filter(({ sold }) => seats.includes(sold?.seat ?? ''));
+  const lines = add ? usualTicket(old) : (old.lines ?? []).filter(({ sold }) => seats.includes(sold?.seat ?? ''));
   const kindIds = lines.map(({ sold }) => sold?.kindId);
   // A subscriber's other night begins with the same seats, or the best of their category.
   const propose =
-    old.subscription && newEvent !== parent
+    add || (old.subscription && newEvent !== parent)
       ? (/** @type {Sale} */ sale) => wishOf({ lines }, sale, true, category)
       : undefined;
+  const order = { name: old.name, newEvent, ...(add ? { add, seats: [] } : { seats, keepTerms, payLater: true }) };
   const oldTickets = html`
     <${Card} title=${x.title(old.number)} text=${event && `${event.displayName} · ${dateAndTime(event.startTime ?? 0, event.timeZone)}`}
       actions=${html`<a href=${counterPath(old)}>${t.showBooking}</a>`}>
-      <${CheckList} label=${x.oldValue} options=${tickets.map((ticket) => [seatOf(ticket), nameOfSeat(ticket.seat ?? {}), kindOf(ticket)])} value=${seats} onChange=${setSeats} />
-      ${old.returnTerms?.freeChange && html`<p class="hint">${x.freeTerms}</p>`}
+      <${CheckField} label=${x.only} name="add" value=${add} onChange=${setAdd} />
+      ${!add && html`<${CheckList} label=${x.oldValue} options=${tickets.map((ticket) => [seatOf(ticket), nameOfSeat(ticket.seat ?? {}), kindOf(ticket)])} value=${seats} onChange=${setSeats} />`}
+      ${!add && old.returnTerms?.freeChange && html`<p class="hint">${x.freeTerms}</p>`}
       ${old.promoCode && html`<${CheckField} label=${x.keep(old.promoCode)} name="keepTerms" value=${keepTerms} onChange=${setKeepTerms} />`}
-      ${tickets.length > 0 ? html`<${SelectField} label=${x.newEvent} name="newEvent" value=${newEvent} onChange=${setNewEvent} options=${[['', x.choose], ...options]} />` : html`<p>${x.nothing}</p>`}
+      ${!add && (tickets.length > 0 ? html`<${SelectField} label=${x.newEvent} name="newEvent" value=${newEvent} onChange=${setNewEvent} options=${[['', x.choose], ...options]} />` : html`<p>${x.nothing}</p>`)}
     <//>`;
   // The first card stays in place when the event changes, so that its list keeps the keyboard.
   return html`
     <div class="selling exchanging">
       ${oldTickets}
-      ${newEvent && html`<${NewEvent} key=${newEvent} order=${{ name: old.name, seats, newEvent, keepTerms, payLater: true }} ...${{ kindIds, propose }} isExchangeOnly=${old.returnTerms?.rule === 'RULE_EXCHANGE_ONLY'} isOpen=${Boolean(old.balance?.toSettle)} onDone=${setResult} />`}
+      ${newEvent && html`<${NewEvent} key=${newEvent} ...${{ order, kindIds, propose }} code=${add && keepTerms ? old.promoCode : ''} isExchangeOnly=${old.returnTerms?.rule === 'RULE_EXCHANGE_ONLY'} isOpen=${Boolean(old.balance?.toSettle)} onDone=${setResult} />`}
     </div>`;
 }
 
-/** @typedef {{ order: Order, kindIds: string[], propose?: (sale: Sale) => Wish, isExchangeOnly: boolean, isOpen: boolean, onDone: (result: Result) => void }} Props */
+/** Returns one line of the booking's most frequent kind, as a list. @param {BookingJson} booking */
+function usualTicket({ lines = [] }) {
+  const valid = lines.filter(({ returned }) => !returned);
+  const count = (kindId = '') => valid.filter(({ sold }) => sold?.kindId === kindId).length;
+  return [...valid].sort((a, b) => count(b.sold?.kindId) - count(a.sold?.kindId)).slice(0, 1);
+}
+
+/** @typedef {{ order: Order, code: string, kindIds: string[], propose?: (sale: Sale) => Wish, isExchangeOnly: boolean, isOpen: boolean, onDone: (result: Result) => void }} Props */
 
 /** @param {Props} props */
 function NewEvent(props) {
@@ -187,7 +210,12 @@ function NewEvent(props) {
 function NewSeats({ sale, ...props }) {
   const choice = useSeatChoice(sale, props.propose?.(sale));
   useLayoutEffect(() => choice.askFor(props.kindIds), [props.kindIds.join()]);
-  const request = choice.quote && props.order.seats.length > 0 ? { ...props.order, choice: choice.request } : undefined;
+  useLayoutEffect(() => {
+    choice.typeCode(props.code);
+    choice.applyCode();
+  }, [props.code]);
+  const { add, seats } = props.order;
+  const request = choice.quote && (add || seats.length > 0) ? { ...props.order, choice: choice.request } : undefined;
   const key = JSON.stringify([request, choice.quote?.total]);
   const preview = useLoaded(
     async () => ({
@@ -203,9 +231,9 @@ function NewSeats({ sale, ...props }) {
       <${ChoiceFields} sale=${sale} choice=${choice} />
       <${ChoiceTotal} choice=${choice} />
       <${Problem} error=${preview.error} retry=${preview.reload} texts=${problems()} />
-      <div role="status">${sums && html`<${Facts} kind="sums" rows=${rowsOf(sums, Boolean(sums.freeChange))} />`}</div>
+      <div role="status">${sums && !add && html`<${Facts} kind="sums" rows=${rowsOf(sums, Boolean(sums.freeChange))} />`}</div>
       ${sums && props.isExchangeOnly && html`<${RefundWarning} sums=${sums} />`}
-      <button class="primary" name="exchange" disabled=${!sums} onClick=${() => setConfirming({ sums, choice: choice.request })}>${x.begin}</button>
+      <button class="primary" name="exchange" disabled=${!sums} onClick=${() => setConfirming({ sums, choice: choice.request })}>${add ? `${x.add}…` : x.begin}</button>
     <//>
     ${sale.plan.numbered > 0 && html`<div class="stack new-seats"><${ChoiceMap} sale=${sale} choice=${choice} /></div>`}
     ${confirming && html`<${ExchangeDialog} ...${props} ...${confirming} event=${sale.event} onClose=${() => setConfirming(undefined)} />`}`;
@@ -216,8 +244,9 @@ const RefundWarning = ({ sums }) =>
   !isFree(sums.refund) &&
   html`<${Note} title=${subscriptionWords.noReturn}><p>${subscriptionWords.noReturnText}</p><//>`;
 
-/** @type {(sums: ExchangeSumsJson, waives: boolean) => FactRows} */
-function rowsOf({ oldValue, newTotal, payment, refund, offInvoice, freeChange }, waives) {
+/** @type {(sums: ExchangeSumsJson, waives: boolean, add?: boolean) => FactRows} */
+function rowsOf({ oldValue, newTotal, payment, refund, offInvoice, freeChange }, waives, add) {
+  if (add) return [[x.price, exactMoney(newTotal)]];
   return [
     [x.oldValue, exactMoney(oldValue)],
     [x.newTotal, exactMoney(newTotal)],
@@ -241,7 +270,7 @@ function ExchangeDialog({ order, event, isExchangeOnly, isOpen, sums, choice, on
   const held = useLoaded(() => holding, []);
   const [reason, setReason] = useState(sums.freeChange ? x.freeChange : '');
   const paying = useSurcharge(sums.payment, {
-    ways: ['cash', 'terminal', 'later', 'waive'],
+    ways: order.add ? undefined : ['cash', 'terminal', 'later', 'waive'],
     usual: sums.freeChange ? 'waive' : isOpen && 'later',
   });
   const box = useWayFocus(paying.entry);
@@ -266,8 +295,9 @@ function ExchangeDialog({ order, event, isExchangeOnly, isOpen, sums, choice, on
     if (!hasUnanswered()) holding.then(({ name }) => api(COUNTER, 'ReleaseSeats', { name })).catch(() => {});
     onClose();
   };
+  const [verb, text] = order.add ? [x.add, x.addedText] : [x.confirm, x.held];
   return html`
-    <${Confirm} title=${x.confirm} label=${x.confirm} text=${held.value && x.held} sums=${rowsOf(sums, waives)} action=${exchange} onClose=${close}
+    <${Confirm} title=${verb} label=${verb} text=${held.value && text} sums=${rowsOf(sums, waives, order.add)} action=${exchange} onClose=${close}
       head=${html`<${Performance} event=${event} isSale />`} texts=${problems()} disabled=${!held.value || paying.isWrong}>
       ${isExchangeOnly && html`<${RefundWarning} sums=${sums} />`}
       <${Problem} error=${held.error} texts=${problems()} />
@@ -279,11 +309,11 @@ function ExchangeDialog({ order, event, isExchangeOnly, isOpen, sums, choice, on
     ${paying.opening}`;
 }
 
-/** @param {Result} props */
-const Exchanged = ({ sold, sums, waives, change }) => html`
+/** @param {Result & { add: boolean }} props */
+const Exchanged = ({ sold, sums, waives, change, add }) => html`
   <div class="counter-booking exchanged" role="status">
-    <${Card} title=${x.done(sold.number)} text=${x.doneText}>
-      <${Facts} kind="sums" rows=${[...rowsOf(sums, waives), change && [t.change, exactMoney(change)]]} />
+    <${Card} title=${(add ? x.added : x.done)(sold.number)} text=${add ? x.addedText : x.doneText}>
+      <${Facts} kind="sums" rows=${[...rowsOf(sums, waives, add), change && [t.change, exactMoney(change)]]} />
       <${BalanceBar} balance=${sold.balance} shown=${[sold.name]} />
       <div class="cluster">
         ${sold.balance?.toSettle && html`<a class="button primary" href="${counterPath(sold)}#settle">${t.settle}</a>`}

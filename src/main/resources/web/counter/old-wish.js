@@ -6,15 +6,15 @@ import { lastPart } from '../shared/ids.js';
 /** @import { Sale } from '../shared/sale.js' */
 /** @import { Wish } from './seat-choice.js' */
 
-/** The category of a subscription's date; undefined for another booking. @type {(old: BookingJson, event: string) => Promise<string | undefined>} */
+/** Returns the category of a booking's first seat. @type {(old: BookingJson, event: string) => Promise<string | undefined>} */
 export async function categoryOf(old, event) {
-  const hall = old.subscription ? await loadHall(event) : undefined;
+  const hall = await loadHall(event);
   return Object(hall?.places?.get(lastPart(old.seats?.[0]))).category;
 }
 
 /**
  * The booking's kinds and places. At another date: the same places if they are free, or else the best.
- * A subscription's date stays in its category, if the other date has that.
+ * The booking stays in its category, if the other date has that.
  *
  * @type {(old: BookingJson, sale: Sale, moves: boolean, category?: string) => Wish}
  */

@@ -117,7 +117,15 @@ class CounterIT {
     assertThat(counter.page.locator(".balance .figures"))
         .hasText("Value€18.00Paid€54.00Paid back€36.00");
 
-    assertThat(counter.closeShift("118")).containsPattern("Expected cash\\s+€118");
+    counter.page.locator("a[href$='/exchange'].button").click();
+    counter.page.getByLabel("Keep these tickets").check();
+    counter.page.locator("[name=exchange]:enabled").waitFor();
+    findBarriers(counter.page);
+    assertThat(counter.confirmExchange())
+        .containsPattern("Added tickets\\s+€18.00\\s+Value\\s+€36.00");
+    findBarriers(counter.page);
+
+    assertThat(counter.closeShift("136")).containsPattern("Expected cash\\s+€136");
 
     counter.page.navigate(firstBooking);
     counter.page.locator("h1").getByText("Exchanged").waitFor();

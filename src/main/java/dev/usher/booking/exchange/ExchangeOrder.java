@@ -32,17 +32,8 @@ public record ExchangeOrder(ExchangeCommand lock, SellTickets terms) {
    */
   public SellTickets sale(BookingRecord locked) {
     var exchange = Exchanges.find(locked, newBooking()).orElseThrow();
-    var sale =
-        terms.toBuilder()
-            .setBookingId(newBooking().getBookingId())
-            .setUserId(locked.getUserId())
-            .setNoCustomer(locked.getCounter().getNoCustomer())
-            .setOrderDigest(exchange.getOrderDigest());
-    sale.getExchangeBuilder()
-        .setOldBooking(oldBooking())
-        .addAllLines(Exchanges.lines(locked, exchange))
-        .setCurrency(locked.getCurrency())
-        .setReason(exchange.getReason());
+    var sale = toBuyerOf(locked);
+    sale.getExchangeBuilder().addAllLines(Exchanges.lines(locked, exchange));
     if (exchange.getTraced()) {
       sale.getExchangeBuilder()
           .setPayLater(true)
@@ -54,6 +45,27 @@ public record ExchangeOrder(ExchangeCommand lock, SellTickets terms) {
       keepKinds(sale.getSeatsBuilder(), sale.getExchange().getLinesList());
     }
     return sale.build();
+  }
+
+  /** Returns the sale that only adds tickets to the old booking's purchase. It needs no lock. */
+  public SellTickets addition(BookingRecord old) {
+    var sale = toBuyerOf(old);
+    sale.getExchangeBuilder().setAdds(true).setPayLater(true);
+    return sale.build();
+  }
+
+  private SellTickets.Builder toBuyerOf(BookingRecord old) {
+    var sale =
+        terms.toBuilder()
+            .setBookingId(newBooking().getBookingId())
+            .setUserId(old.getUserId())
+            .setNoCustomer(old.getCounter().getNoCustomer())
+            .setOrderDigest(lock.getLock().getOrderDigest());
+    sale.getExchangeBuilder()
+        .setOldBooking(oldBooking())
+        .setCurrency(old.getCurrency())
+        .setReason(lock.getLock().getReason());
+    return sale;
   }
 
   /**

@@ -66,6 +66,13 @@ public final class ExchangeTicketsCommand extends ApiCommand {
   boolean keepTerms;
 
   @Option(
+      names = "--add",
+      description =
+          "Keep all old tickets, and add the new ones to their purchase. Both need the same event.",
+      order = 23)
+  boolean add;
+
+  @Option(
       names = "--later",
       description = "Leave a shortfall to pay within 14 days. The old tickets may be unpaid.",
       order = 24)
@@ -102,6 +109,7 @@ public final class ExchangeTicketsCommand extends ApiCommand {
             .setChoice(newSeats.choice(lookup))
             .setWaive(waive)
             .setPayLater(later)
+            .setAdd(add)
             .setKeepTerms(keepTerms)
             .setReason(reason)
             .setValidateOnly(dryRun)
@@ -119,8 +127,12 @@ public final class ExchangeTicketsCommand extends ApiCommand {
     var sums = response.getSums();
     var places = lookup.text(sums.getNewPricesList().stream().map(TicketPrice::getSeat).toList());
     var lines = new ArrayList<String>();
-    lines.add((dryRun ? "Would exchange for " : "Exchanged for ") + places + ".");
-    lines.add("Old tickets: " + Amounts.text(sums.getOldValue()));
+    if (add) {
+      lines.add((dryRun ? "Would add " : "Added ") + places + ".");
+    } else {
+      lines.add((dryRun ? "Would exchange for " : "Exchanged for ") + places + ".");
+      lines.add("Old tickets: " + Amounts.text(sums.getOldValue()));
+    }
     lines.add("New tickets: " + Amounts.text(sums.getNewTotal()));
     add(lines, "Waived", sums.getWaived());
     add(lines, dryRun || !tender.method.isGiven() ? "To pay" : "Paid", sums.getPayment());
@@ -132,7 +144,8 @@ public final class ExchangeTicketsCommand extends ApiCommand {
         lines.add(BalanceText.line(response.getNewBooking().getBalance()));
       }
       lines.add(
-          "The old codes no longer admit. Show the new ones: usher tickets "
+          (add ? "The old codes stay valid." : "The old codes no longer admit.")
+              + " Show the new ones: usher tickets "
               + response.getNewBooking().getName());
     }
     return String.join("\n", lines);

@@ -14,6 +14,7 @@ import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.Additions;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.proto.BookingRecord;
@@ -179,6 +180,8 @@ public final class TheftReports {
                 booking.getOrder().getOldTickets().getBooking(),
                 counter.getSuccessor(),
                 Exchanges.ref(booking.getEventId(), counter.getReservationId())),
+            Additions.addedTo(booking).stream(),
+            Additions.of(booking),
             booking.getOrder().getPartsList().stream().map(OrderPart::getBooking),
             booking.getExchangesList().stream().map(ExchangeRecord::getNewBooking))
         .flatMap(refs -> refs)

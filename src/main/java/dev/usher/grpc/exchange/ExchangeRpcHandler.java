@@ -43,8 +43,10 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.ExchangeCommand;
 import dev.usher.seats.proto.ExchangeOffer;
+import dev.usher.seats.proto.ExchangeRecord;
 import dev.usher.seats.proto.MoveTickets;
 import dev.usher.seats.proto.RefundRecord;
+import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.SellTickets;
@@ -82,6 +84,9 @@ public record ExchangeRpcHandler(
         .ifPresent(old -> passTermsOn(old, terms.getExchangeBuilder(), call));
     var spelled = SeatRequests.spell(terms.getSeats().toBuilder(), call);
     var order = new ExchangeOrder(lock, terms.setSeats(spelled).build());
+    if (in.getAdd()) {
+      return add(in, order, call);
+    }
     if (in.getValidateOnly()) {
       return preview(order, call);
     }
@@ -90,6 +95,43 @@ public record ExchangeRpcHandler(
       NewInvoice.passBuyerOn(order.oldBooking(), order.newBooking(), call);
     }
     return run(order, call);
+  }
+
+  private ExchangeTicketsResponse add(
+      ExchangeTicketsRequest in, ExchangeOrder order, CallContext call) {
+    ApiErrors.requireSupported(ClusterFeature.SETTLING.isOn(call.seats().all()));
+    var eventId = order.oldBooking().getEventId();
+    if (!eventId.equals(order.newBooking().getEventId())
+        || in.getSeatsCount() > 0
+        || in.getKeepTerms()
+        || in.getWaive()) {
+      call.fields()
+          .add("add", "needs the old booking's event, and none of seats, keep_terms and waive");
+    }
+    call.check();
+    var old =
+        call.readBooking(order.oldBooking())
+            .filter(found -> !found.getUserId().isEmpty())
+            .orElseThrow(() -> ApiErrors.notFound(in.getName()));
+    var command = order.addition(old);
+    var response = ExchangeTicketsResponse.newBuilder();
+    if (in.getValidateOnly()) {
+      require(ExchangeSale.checkAddition(old));
+      return response.setSums(sums(quote(command, call), eventId, old, 0)).build();
+    }
+    passAddress(order, call);
+    NewInvoice.passBuyerOn(order.oldBooking(), order.newBooking(), call);
+    var sold =
+        call.propose("", SeatCommand.newBuilder().setSellTickets(command).build()).getBooking();
+    var joined = ApiErrors.readBack(() -> call.readBooking(order.oldBooking())).orElse(old);
+    return response
+        .setSums(
+            sums(ExchangePrice.asSold(sold, ExchangeRecord.getDefaultInstance()), eventId, old, 0))
+        .setOldBooking(HolderViews.of(joined, call.userId(), true).orElseThrow())
+        .setNewBooking(
+            ticketCodes.sign(
+                HolderViews.of(sold, call.userId(), true).orElseThrow(), call.timeout()))
+        .build();
   }
 
   /**
@@ -189,6 +231,16 @@ public record ExchangeRpcHandler(
             call);
     var old = locked.getBooking();
     var command = order.sale(old);
+    var eventId = order.newBooking().getEventId();
+    var price = quote(command, call);
+    var sums = sums(price, eventId, old, laterPayout(old, price));
+    boolean isFree = isFreeChange(old, command.getExchange().getLinesList(), eventId, price, call);
+    return ExchangeTicketsResponse.newBuilder()
+        .setSums(sums.toBuilder().setFreeChange(isFree))
+        .build();
+  }
+
+  private ExchangePrice quote(SellTickets command, CallContext call) {
     var choice = command.getSeats();
     var quote =
         read(
@@ -196,17 +248,14 @@ public record ExchangeRpcHandler(
             view -> view.counter().quote(choice, view.revision(), view.timeMs()),
             call);
     var sale = new ExchangeSale(quote.getHold(), command);
-    var refusal = sale.checkPrice();
-    if (refusal.isPresent()) {
-      throw ApiErrors.refusal(refusal.get());
+    require(sale.checkPrice());
+    return sale.price();
+  }
+
+  private static void require(Optional<Refusal> check) {
+    if (check.isPresent()) {
+      throw ApiErrors.refusal(check.get());
     }
-    var sums = sums(sale.price(), choice.getEventId(), old, laterPayout(old, sale.price()));
-    boolean isFree =
-        isFreeChange(
-            old, command.getExchange().getLinesList(), choice.getEventId(), sale.price(), call);
-    return ExchangeTicketsResponse.newBuilder()
-        .setSums(sums.toBuilder().setFreeChange(isFree))
-        .build();
   }
 
   /** The preview has just read both groups linearizably. */

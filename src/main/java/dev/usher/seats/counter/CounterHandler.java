@@ -12,11 +12,13 @@ import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.core.Bookkeeper;
 import dev.usher.seats.core.EventTable;
 import dev.usher.seats.core.GroupVersion;
+import dev.usher.seats.core.PaymentRules;
 import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatCore;
 import dev.usher.seats.core.SeatResourceName;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.core.SeatResults;
+import dev.usher.seats.core.SetOffs;
 import dev.usher.seats.exchange.ExchangeSale;
 import dev.usher.seats.hold.HoldHandler;
 import dev.usher.seats.ledger.TicketLines;
@@ -148,6 +150,7 @@ final class CounterHandler implements CounterView {
             ? Optional.of(found.getRefusal())
             : exchange
                 .flatMap(ExchangeSale::check)
+                .or(() -> checkAddition(booking))
                 .or(
                     () ->
                         openMinor > 0
@@ -159,6 +162,13 @@ final class CounterHandler implements CounterView {
       return SeatResults.refused(refusal.get());
     }
     seats.book(index, hold, order.getBookingId());
+    if (!booking.getCounter().getAddedTo().isEmpty()) {
+      var joined =
+          SetOffs.markSetsOff(
+              PaymentRules.withRows(books.upgraded(bookings.get(addedTo(booking)))));
+      joined.getCounterBuilder().addAdditions(order.getBookingId());
+      books.put(index, timeMs, joined);
+    }
     if (command.hasPayByMillis()) {
       return SeatResults.done(
           reservations.reserve(index, timeMs, booking, command.getPayByMillis()));
@@ -175,6 +185,19 @@ final class CounterHandler implements CounterView {
     var payments =
         CounterMoney.completed(terms.getPaymentsList(), BookingMoney.value(booking) - openMinor);
     return confirm(index, timeMs, booking, payments, command.getShift(), staff);
+  }
+
+  private Optional<Refusal> checkAddition(BookingRecord.Builder booking) {
+    return booking.getCounter().getAddedTo().isEmpty()
+        ? Optional.empty()
+        : bookings
+            .find(addedTo(booking))
+            .map(ExchangeSale::checkAddition)
+            .orElseGet(() -> Optional.of(Bookkeeper.notFound(addedTo(booking)).getRefusal()));
+  }
+
+  private static ResourceKey addedTo(BookingRecord.Builder booking) {
+    return new ResourceKey(booking.getEventId(), booking.getCounter().getAddedTo());
   }
 
   private SeatResult repeat(BookingRecord existing, CommitBooking order) {

@@ -1,6 +1,9 @@
 package dev.usher.seats.exchange;
 
 import dev.usher.error.ErrorReason;
+import dev.usher.seats.booking.Additions;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.core.SeatResults;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ExchangeOffer;
 import dev.usher.seats.proto.HoldRecord;
@@ -87,6 +90,10 @@ public final class ExchangeSale {
   /** Sets the prices and the origin of the booking. */
   public void reprice(BookingRecord.Builder booking) {
     booking.clearLines().addAllLines(price.lines()).setTotalMinor(price.totalMinor());
+    if (offer.getAdds()) {
+      booking.getCounterBuilder().setSetsOff(true).setAddedTo(offer.getOldBooking().getBookingId());
+      return;
+    }
     booking.setNoReturn(offer.getNoReturn());
     if (offer.hasMark()) {
       booking.getLinesBuilderList().forEach(line -> line.setExchanged(offer.getMark()));
@@ -120,5 +127,29 @@ public final class ExchangeSale {
     return price.carriedMinor() == 0
         ? command
         : command.toBuilder().addPayments(0, tickets).build();
+  }
+
+  /** Checks that tickets can be added to the purchase of a booking. */
+  public static Optional<Refusal> checkAddition(BookingRecord old) {
+    var name = Exchanges.name(Exchanges.refOf(old));
+    if (old.getState() != BookingRecord.State.STATE_CONFIRMED) {
+      return Optional.of(
+          SeatResults.refusal(
+              ErrorReason.TICKET_CANCELLED,
+              name + " has no valid tickets, so none can be added to it.",
+              "name",
+              name));
+    }
+    return old.getCounter().getAdditionsCount() < Additions.MAX_PER_BOOKING
+        ? Optional.empty()
+        : Optional.of(
+            SeatResults.refusal(
+                ErrorReason.CORRECTION_REFUSED,
+                name
+                    + " has had "
+                    + Additions.MAX_PER_BOOKING
+                    + " additions; sell the tickets separately.",
+                "name",
+                name));
   }
 }

@@ -1,5 +1,6 @@
 package dev.usher.seats.purchase;
 
+import dev.usher.seats.booking.Additions;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
@@ -24,11 +25,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
- * A booking or an order, with its parts and all that was exchanged from it. These are its
- * <em>members</em>. They form a tree, in which each member's parent is its payer: the order or the
- * old booking that has paid for it. {@link PurchaseReader} reads purchases.
+ * A booking or an order, with its parts and all that was exchanged from it or added to it. These
+ * are its <em>members</em>. They form a tree, in which each member's parent is the order or the old
+ * booking that has paid for it, or the booking to which it was added. {@link PurchaseReader} reads
+ * purchases.
  *
  * <p>A refund travels up that tree in several log entries, and a set-off across it. Nothing can
  * stop them, so the balance counts them as having arrived, and is the same before and after each of
@@ -64,7 +67,20 @@ public final class Purchase {
 
   /** Whether the purchase of a booking or order may have further members. */
   public static boolean isLinked(BookingRecord member) {
-    return hasPayer(member) || member.getExchangesCount() > 0;
+    return parentOf(member).isPresent()
+        || member.getExchangesCount() > 0
+        || member.getCounter().getAdditionsCount() > 0;
+  }
+
+  static Optional<BookingRef> parentOf(BookingRecord member) {
+    return hasPayer(member) ? Optional.of(Exchanges.payer(member)) : Additions.addedTo(member);
+  }
+
+  /** Names the bookings and orders that may have this member as their parent. */
+  static Stream<BookingRef> childrenOf(BookingRecord member) {
+    return Stream.concat(
+        member.getExchangesList().stream().map(ExchangeRecord::getNewBooking),
+        Additions.of(member));
   }
 
   static boolean hasPayer(BookingRecord member) {

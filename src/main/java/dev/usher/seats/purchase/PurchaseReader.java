@@ -72,10 +72,8 @@ public final class PurchaseReader {
 
   private void add(BookingRecord member) {
     found.put(Exchanges.refOf(member), member);
-    if (Purchase.hasPayer(member)) {
-      want(Exchanges.payer(member));
-    }
-    member.getExchangesList().forEach(exchange -> want(exchange.getNewBooking()));
+    Purchase.parentOf(member).ifPresent(this::want);
+    Purchase.childrenOf(member).forEach(this::want);
   }
 
   private void want(BookingRef ref) {
@@ -134,7 +132,7 @@ public final class PurchaseReader {
     var line = new ArrayDeque<BookingRecord>();
     for (var each = member;
         each != null;
-        each = Purchase.hasPayer(each) ? found.get(Exchanges.payer(each)) : null) {
+        each = Purchase.parentOf(each).map(found::get).orElse(null)) {
       line.addFirst(each);
     }
     var members = new LinkedHashMap<BookingRef, BookingRecord>();
@@ -146,12 +144,10 @@ public final class PurchaseReader {
       if (members.put(ref, payer) != null) {
         continue;
       }
-      for (var exchange : payer.getExchangesList()) {
-        var paid = found.get(exchange.getNewBooking());
-        if (paid != null && Purchase.hasPayer(paid) && Exchanges.payer(paid).equals(ref)) {
-          next.add(paid);
-        }
-      }
+      Purchase.childrenOf(payer)
+          .map(found::get)
+          .filter(child -> child != null && Purchase.parentOf(child).equals(Optional.of(ref)))
+          .forEach(next::add);
     }
     return members;
   }

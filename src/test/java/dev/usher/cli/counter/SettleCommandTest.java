@@ -61,6 +61,13 @@ class SettleCommandTest {
   }
 
   @Test
+  void aTicketIsAddedToAnInvoice() {
+    assertThat(run("exchange $invoice --for $eventId --best 1 --add"))
+        .startsWith("Added ")
+        .contains("to pay 25.00 EUR", "The old codes stay valid.");
+  }
+
+  @Test
   void optionsThatDoNotFitChangeNothing() {
     assertThat(run("settle $owed --cash --transfer")).contains("only one of");
     assertThat(run("settle $owed --amount 5")).contains("--amount needs");

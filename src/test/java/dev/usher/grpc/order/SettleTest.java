@@ -6,33 +6,21 @@ import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingPdf;
 import dev.usher.api.counter.v1.ListOpenInvoicesResponse;
 import dev.usher.api.counter.v1.Shift;
-import dev.usher.api.order.v1.Order;
 import dev.usher.api.order.v1.SettleResponse;
 import dev.usher.api.report.v1.BookingHistory;
 import dev.usher.api.report.v1.ExportReportResponse;
-import dev.usher.api.report.v1.Statement;
-import dev.usher.booking.PendingSettlementExecutor;
-import dev.usher.booking.recovery.SetOffRecovery;
 import dev.usher.document.TestPdfs;
 import dev.usher.grpc.testing.ApiScene;
-import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.Hledger;
 import dev.usher.grpc.testing.Interruption;
 import dev.usher.grpc.testing.TestReversals;
 import dev.usher.replica.ClusterVersion;
-import dev.usher.replica.statemachine.LocalReplica;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.text.MoneyDecimals;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,136 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A change moves the balance, and Settle clears it. A balance is written as value, paid, paid back,
  * to pay and owed, in euros.
  */
-class SettleTest {
-  private static final String TRANSFER = "bank_transfer { reference: 'Sheet 7' }";
-  private static final String DAYS = "days { first_day: '2020-01-01' last_day: '2099-12-31' }";
-
-  @AutoClose private final StaffScene scene = new StaffScene();
-  private final EdgeFixture edge = scene.edge;
-  private final ApiScene things = scene.things;
-  private final List<LocalReplica<?>> groups = List.of(edge.first, edge.second);
-  private int count;
-
-  @BeforeEach
-  void openTheHouse() {
-    things.get("$bankAccount");
-    things.get("$shift");
-    things.get("$confirmed");
-  }
-
-  private static String eur(long units) {
-    return " { currency_code: 'EUR' units: " + units + " } ";
-  }
-
-  private String once(String request) {
-    return request + " request_id: 'r" + ++count + "'";
-  }
-
-  private String show(int price) {
-    var id = "show-" + ++count;
-    edge.publishNextMonth(id, 30);
-    things.call(
-        "ORGANIZER",
-        "UpdateEvent",
-        "event { name: 'events/" + id + "' prices { category: 'stalls' price" + eur(price) + "} }");
-    return "events/" + id;
-  }
-
-  private static String best(int seats) {
-    return " choice { best_available { count: " + seats + " } } ";
-  }
-
-  private String counter(String method, int seats, int price, String how) {
-    return things.field(
-        "clerk",
-        method + " name",
-        once("parent: '" + show(price) + "' customer { user: '$user' }" + best(seats) + how));
-  }
-
-  private String sell(int seats, int price, String how) {
-    return counter("SellTickets", seats, price, how);
-  }
-
-  private String reserve(int seats, int price) {
-    return counter("ReserveTickets", seats, price, "");
-  }
-
-  private String exchange(String booking, int seats, int price, String how) {
-    return things.field(
-        "clerk",
-        "ExchangeTickets new_booking.name",
-        once(tickets(booking, seats) + " new_event: '" + show(price) + "'" + best(seats) + how));
-  }
-
-  private Booking booking(String name) {
-    return scene.call(Booking.class, "clerk", "GetBooking", "name: '" + name + "'");
-  }
-
-  private String tickets(String booking, int seats) {
-    return booking(booking).getSeatsList().stream()
-        .limit(seats)
-        .collect(Collectors.joining("' seats: '", "name: '" + booking + "' seats: '", "'"));
-  }
-
-  private void giveBack(String booking, int seats) {
-    things.call("clerk", "ReturnTickets", once(tickets(booking, seats) + " reason: 'Ill'"));
-  }
-
-  private String request(String name, long seen, String how) {
-    return once("name: '" + name + "' expected_balance" + eur(seen) + how);
-  }
-
-  private SettleResponse settle(String name, long seen, String how) {
-    return scene.call(
-        SettleResponse.class,
-        how.contains("bank_transfer") ? "FINANCE" : "clerk",
-        "Settle",
-        request(name, seen, how));
-  }
-
-  private String balance(String name) {
-    var shown = booking(name).getBalance();
-    assertThat(shown.hasUncredited()).as("%s", shown).isFalse();
-    return Stream.of(
-            shown.getValue(),
-            shown.getPaid(),
-            shown.getPaidBack(),
-            shown.getToPay(),
-            shown.getOwed())
-        .map(each -> Long.toString(each.getUnits()))
-        .collect(Collectors.joining(" "));
-  }
-
-  /** Returns the statement's accounts of money and debts that are not 0. */
-  private List<String> accounts() {
-    return scene
-        .call(Statement.class, "FINANCE", "GetStatement", DAYS)
-        .getCurrencies(0)
-        .getAccountsList()
-        .stream()
-        .filter(
-            row ->
-                row.getClosing().getUnits() != 0
-                    && !row.getAccount().contains("sales")
-                    && !row.getAccount().contains(":"))
-        .map(row -> row.getAccount() + " " + row.getClosing().getUnits())
-        .toList();
-  }
-
-  private static <T> T join(CompletionStage<T> stage) {
-    return EdgeFixture.await(stage.toCompletableFuture());
-  }
-
-  private void recover() {
-    var settlements = new PendingSettlementExecutor(edge.backend);
-    for (var group : edge.seats.all()) {
-      join(group.readStale(view -> view.pendingSettlements(100)))
-          .forEach(each -> join(settlements.settle(each)));
-    }
-    var setOffs = new SetOffRecovery(edge.seats);
-    join(setOffs.find(Set.of())).forEach(each -> join(setOffs.complete(each)));
-  }
-
+class SettleTest extends AtTheTill {
   @Test
   void aCallerPaysASurchargeLaterAndGetsOnePayout() {
     var old = sell(2, 40, "$cash");
@@ -605,29 +464,9 @@ class SettleTest {
 
   @Test
   void aSubscriberAddsSeatsTwiceAndPaysOnce() {
-    var first = show(40);
-    things.call(
-        "ORGANIZER",
-        "SaveSeries",
-        "series { name: 'series/two' display_name: 'Two' events: '%s' events: '%s' same_seat: true published: true prices { category: 'stalls' price %s } }"
-            .formatted(first, show(40), eur(60)));
+    var name = subscribe("$school");
+    var first = eventOf(name);
     var seats = new StringBuilder("seats: '" + first + "/seats/A-1'");
-    var holds =
-        scene
-            .call(
-                Order.class,
-                "clerk",
-                "HoldSeries",
-                "name: 'series/two' at_counter: true choices { " + seats + " }")
-            .getPartsList()
-            .stream()
-            .map(part -> "holds: '" + part.getHold() + "'")
-            .collect(Collectors.joining(" "));
-    var name =
-        things.field(
-            "clerk",
-            "SellOrder parts.booking",
-            once("items { " + holds + " } customer { user: '$user' } $school"));
 
     for (int seat = 2; seat <= 3; seat++) {
       seats.append(" seats: '%s/seats/A-%d'".formatted(first, seat));
