@@ -30,7 +30,8 @@ import dev.usher.grpc.Violations;
 import dev.usher.grpc.ledger.ShiftName;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
-import dev.usher.seats.proto.Done;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.proto.ExchangeLock;
 import dev.usher.seats.proto.FenceShift;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.ShiftTotals;
@@ -189,7 +190,35 @@ final class ShiftRpcHandler {
   private List<ShiftTotals> fence(ShiftRecord shift, CallContext call) {
     var fence = FenceShift.newBuilder().setShift(ShiftName.refOf(shift));
     var command = SeatCommand.newBuilder().setFenceShift(fence).build();
-    return call.proposeToEachGroup("", command).stream().map(Done::getShift).toList();
+    call.proposeToEachGroup("", command);
+    return ApiErrors.readBack(
+        () -> {
+          if (!shift.hasEnd()
+              && call.readAll(
+                      view -> List.of(awaitsSurcharge(shift, view)), Comparator.naturalOrder())
+                  .contains(true)) {
+            throw ApiErrors.of(
+                ErrorReason.OUTCOME_UNKNOWN,
+                "The shift takes no more money, but a change of a subscription has yet to record"
+                    + " its surcharge. Close the shift again in a moment.");
+          }
+          return totals(shift, call);
+        });
+  }
+
+  /** A fenced shift gets no new locks, so its sums are final once these have ended. */
+  private static boolean awaitsSurcharge(ShiftRecord shift, SeatGroupView view) {
+    return view.exchanges().locks().stream()
+        .map(ExchangeLock::getOldBooking)
+        .flatMap(ref -> view.booking(ref.getEventId(), ref.getBookingId()).stream())
+        .flatMap(booking -> booking.getExchangesList().stream())
+        .anyMatch(lock -> lock.getTillId().equals(shift.getStart().getTillId()));
+  }
+
+  private static List<ShiftTotals> totals(ShiftRecord shift, CallContext call) {
+    return call.readAll(
+        view -> List.of(view.counter().shift(shift.getStart().getTillId(), shift.getNumber())),
+        Comparator.comparingLong(ShiftTotals::getNumber));
   }
 
   private static ShiftSums sum(List<ShiftTotals> totals) {
@@ -206,10 +235,7 @@ final class ShiftRpcHandler {
     if (shift.hasEnd()) {
       return closed(shift);
     }
-    var totals =
-        call.readAll(
-            view -> List.of(view.counter().shift(shift.getStart().getTillId(), shift.getNumber())),
-            Comparator.comparingLong(ShiftTotals::getNumber));
+    var totals = totals(shift, call);
     return message(shift, sum(totals))
         .setState(
             totals.stream().anyMatch(ShiftTotals::getFenced)

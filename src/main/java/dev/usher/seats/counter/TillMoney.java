@@ -87,6 +87,13 @@ public final class TillMoney {
         .toList();
   }
 
+  /**
+   * Counts payments for which the close of their shift waits, also if the shift is fenced by now.
+   */
+  public List<MoneyMovement> takeAwaited(List<MoneyMovement> payments, ShiftRef shift) {
+    return shifts.count(shift, payments);
+  }
+
   /** Like {@link #take}, for money that is paid out. The amounts that it returns are negative. */
   public List<MoneyMovement> payOut(long dueMinor, List<MoneyMovement> offered, ShiftRef shift) {
     return shifts.count(

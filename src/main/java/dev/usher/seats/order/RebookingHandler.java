@@ -174,6 +174,7 @@ record RebookingHandler(
           .setNewBooking(order)
           .addAllSeatIds(booking.getSeatIdsList())
           .setLocked(true)
+          .setTillId(awaitedTill(lock.getPart().getRebooking()))
           .setValueMinor(TicketLines.left(Reservations.lines(booking)))
           .setStaffUserId(lock.getStaffUserId());
     }
@@ -195,16 +196,26 @@ record RebookingHandler(
     if (locked == null) {
       return SeatResults.done();
     }
+    boolean isAwaited =
+        Exchanges.find(locked, Orders.ref(orderId))
+            .filter(lock -> !lock.getTillId().isEmpty())
+            .isPresent();
     var booking = unlock(orderId, locked);
     var after =
         command.getKept()
-            ? rebook(index, timeMs, orderId, booking, part.getRebooking())
+            ? rebook(index, timeMs, orderId, booking, part.getRebooking(), isAwaited)
             : core.books().put(index, timeMs, booking.toBuilder());
     return SeatResults.done(
         counter
             .reservations()
             .lapseIfOverdue(
                 index, timeMs, refunds.cancellations().afterLock(index, timeMs, after)));
+  }
+
+  private String awaitedTill(Rebooking change) {
+    return change.getPaymentsCount() > 0 && core.version().has(ClusterFeature.SETTLING)
+        ? change.getShift().getTillId()
+        : "";
   }
 
   private void releaseFurtherSeats(long index, long timeMs, String orderId, OrderPart part) {
@@ -235,7 +246,12 @@ record RebookingHandler(
   }
 
   private BookingRecord rebook(
-      long index, long timeMs, String orderId, BookingRecord booking, Rebooking change) {
+      long index,
+      long timeMs,
+      String orderId,
+      BookingRecord booking,
+      Rebooking change,
+      boolean isAwaited) {
     BookingRecord after;
     if (change.getLinesCount() == 0) {
       after = giveUp(index, timeMs, booking, cause(change));
@@ -243,7 +259,7 @@ record RebookingHandler(
       after =
           core.books().put(index, timeMs, counter.reservations().reseat(index, booking, change));
     } else {
-      after = exchange(index, timeMs, booking, change);
+      after = exchange(index, timeMs, booking, change, isAwaited);
     }
     moveBlock(index, booking, change);
     if (change.getMails() && !booking.getCounter().getNoCustomer()) {
@@ -272,7 +288,8 @@ record RebookingHandler(
    * Exchanges a paid date for a new booking. Both sides are in one entry, so the new booking can
    * take seats of the old one.
    */
-  private BookingRecord exchange(long index, long timeMs, BookingRecord old, Rebooking change) {
+  private BookingRecord exchange(
+      long index, long timeMs, BookingRecord old, Rebooking change, boolean isAwaited) {
     var next = Exchanges.ref(old.getEventId(), change.getNewBookingId());
     long valueMinor = TicketLines.left(Reservations.lines(old));
     long unpaidMinor = change.getPayLater() ? Math.min(valueMinor, Invoices.open(old)) : 0;
@@ -314,7 +331,9 @@ record RebookingHandler(
     var payments =
         Bookkeeper.addMoney(LedgerRecord.newBuilder(), Method.METHOD_EXCHANGE, carriedMinor, "")
             .addAllMoney(
-                counter.till().takeLate(change.getPaymentsList(), change.getShift(), sale));
+                isAwaited
+                    ? counter.till().takeAwaited(change.getPaymentsList(), change.getShift())
+                    : counter.till().takeLate(change.getPaymentsList(), change.getShift(), sale));
     if (change.getPayLater() && CounterMoney.sum(payments.getMoneyList()) < draft.getTotalMinor()) {
       TillMoney.leaveOpen(timeMs, draft, Invoices.open(old) > 0 ? Invoices.dueMs(old) : 0);
     }

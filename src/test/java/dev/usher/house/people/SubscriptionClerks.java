@@ -290,7 +290,7 @@ record SubscriptionClerks(
     if (sums.payment() > 0 && !request.hasTender()) {
       house.count(Reached.CHANGE_OF_A_SUBSCRIPTION_IS_LEFT_OPEN);
     } else if (sums.payment() > 0) {
-      counter.till().takeForDates(request.getTender(), sums.payment(), changed);
+      counter.till().take(request.getTender(), sums.payment());
       house.count(Reached.CHANGE_OF_A_SUBSCRIPTION_COSTS_MORE);
     }
     if (sums.refund() > 0) {

@@ -25,12 +25,10 @@ import dev.usher.api.report.v1.HistoryEntry;
 import dev.usher.house.model.Expect;
 import dev.usher.house.model.ModelBooking;
 import dev.usher.house.model.ModelPayer;
-import dev.usher.house.world.Excuse;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -117,28 +115,6 @@ final class Till {
     terminal.merge(tender.getShift(), amount - inCash, Long::sum);
 
     return amount;
-  }
-
-  /**
-   * Takes the surcharge for a changed subscription. Each date records its share by itself, and the
-   * sums of a shift that was closed in between lack the later shares (G17).
-   */
-  void takeForDates(Tender tender, long amount, Set<String> dates) {
-    take(tender, amount);
-    if (tender.getShift().equals(shift) && !isChangingShifts) {
-      return;
-    }
-    for (var record : records(tender.getShift())) {
-      if (record.getAfterClose() && dates.contains(record.getBooking())) {
-        for (var money : record.getMoneyList()) {
-          if (!money.getShift().isEmpty()
-              && house.story.excuses(Excuse.SURCHARGE_AFTER_THE_COUNT)) {
-            var sums = money.getMethod().equals("cash") ? cash : terminal;
-            sums.merge(money.getShift(), -cents(money.getAmount()), Long::sum);
-          }
-        }
-      }
-    }
   }
 
   long takeSale(Tender tender, ModelBooking booking) {
