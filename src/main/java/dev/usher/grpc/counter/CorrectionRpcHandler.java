@@ -16,11 +16,15 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.grpc.ledger.ShiftName;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.price.TicketPrice;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.CorrectKind;
 import dev.usher.seats.proto.CorrectMethod;
 import dev.usher.seats.proto.Correction;
@@ -104,6 +108,10 @@ record CorrectionRpcHandler(CounterLog log, BookingCoordinator bookings, Environ
     }
     command.setCorrection(withCause(correction, in.getReason(), in.getRequestId(), call));
     command.setPayLater(NewInvoice.allowsLater(in.getPayLater(), call));
+    command.setPaidByVouchers(
+        ClusterFeature.SETTLING.isOn(call.seats().all())
+            && isPaidByVouchers(
+                Exchanges.ref(correction.getEventId(), correction.getBookingId()), call));
     if (in.hasTender()) {
       var payment = TillPayment.parse(in.getTender(), call.fields());
       command.addAllPayments(payment.payments()).setShift(payment.findShift(call));
@@ -111,6 +119,14 @@ record CorrectionRpcHandler(CounterLog log, BookingCoordinator bookings, Environ
     var corrected =
         call.propose("", SeatCommand.newBuilder().setCorrectKind(command).build()).getBooking();
     return log.show(refund(corrected, call), call);
+  }
+
+  private static boolean isPaidByVouchers(BookingRef booking, CallContext call) {
+    return call.readBooking(booking)
+        .filter(Orders::isPart)
+        .flatMap(part -> call.readBooking(Exchanges.payer(part)))
+        .filter(order -> !Orders.byVoucher(order.getOrder()).isEmpty())
+        .isPresent();
   }
 
   /** Tries the refund once, so that an order has its new sum at once. Recovery does the rest. */

@@ -169,7 +169,13 @@ public final class BookingPayments {
    */
   public static List<RefundRecord.Builder> divide(BookingRecordOrBuilder booking, long minor) {
     var byPayer = Exchanges.methodOfPayer(booking);
-    long toPayer = Math.min(minor, notRefunded(booking, byPayer::equals));
+    long ofPayer = notRefunded(booking, byPayer::equals);
+    // An order refunds money before vouchers, so a part's own surcharge goes back first.
+    long surcharge =
+        booking.getCounter().getSurchargeFirst()
+            ? Math.max(0, Math.min(minor, taken(booking) - Invoices.paidBack(booking) - ofPayer))
+            : 0;
+    long toPayer = Math.min(minor - surcharge, ofPayer);
     var toVouchers = Orders.toVouchers(booking, minor - toPayer);
     long rest =
         minor - toPayer - toVouchers.stream().mapToLong(RefundRecord.Builder::getAmountMinor).sum();

@@ -27,9 +27,40 @@ public final class Invoices {
 
   /** What is left to pay, in minor units; 0 without an invoice. */
   public static long open(BookingRecordOrBuilder booking) {
-    return has(booking)
-        ? Math.max(0, charged(booking) + paidBack(booking) - BookingPayments.taken(booking))
-        : 0;
+    if (!has(booking)) {
+      return 0;
+    }
+    long taken = BookingPayments.taken(booking);
+    long open = Math.max(0, charged(booking) + paidBack(booking) - taken);
+    long asked = booking.getCounter().getInvoice().getAskedMinor() - taken;
+    // A credit first covers what has left at the provider, but no invoice asks for such money.
+    return asked > open ? Math.clamp(BookingMoney.shortfall(booking), open, asked) : open;
+  }
+
+  /**
+   * Notes that a change asks the buyer for a further amount. Only a booking that the provider has
+   * paid needs that, since money can leave it there without a credit.
+   */
+  public static void ask(BookingRecord before, BookingRecord.Builder after, long moreMinor) {
+    if (has(after)
+        && after.getCounter().getSetsOff()
+        && BookingPayments.takenAtProvider(after) > 0) {
+      after
+          .getCounterBuilder()
+          .getInvoiceBuilder()
+          .setAskedMinor(BookingPayments.taken(before) + open(before) + moreMinor);
+    }
+  }
+
+  /**
+   * Forgets what an invoice no longer asks for, so that a later loss at the provider does not open
+   * it again.
+   */
+  public static void updateAsked(BookingRecord.Builder booking) {
+    if (booking.getCounterOrBuilder().getInvoiceOrBuilder().getAskedMinor() > 0) {
+      long asked = BookingPayments.taken(booking) + open(booking);
+      booking.getCounterBuilder().getInvoiceBuilder().setAskedMinor(asked);
+    }
   }
 
   /** What the buyer still has of the booking or order, with its gifts, parts and exchanges. */

@@ -266,6 +266,7 @@ public final class Bookkeeper {
     if (hasLedger()) {
       records.forEach(record -> append(index, timeMs, changed, record));
     }
+    Invoices.updateAsked(changed);
     if (closesReservation(changed)) {
       changed.getCounterBuilder().setCloseTimeMillis(timeMs);
     }

@@ -184,11 +184,22 @@ public final class RefundRules {
 
   /** Replaces all {@link BookingMoney#creditable} refunds with one voucher. */
   public static void takeCredit(BookingRecord.Builder booking, long timeMs) {
+    takeCredit(booking, timeMs, 0);
+  }
+
+  /**
+   * Does the same for at least an amount, even if more has left at the provider than was credited.
+   */
+  public static void takeCredit(BookingRecord.Builder booking, long timeMs, long leastMinor) {
     for (var owed : BookingMoney.creditable(booking)) {
       find(booking, owed.getNumber()).orElseThrow().setState(State.STATE_REPLACED);
     }
     int first = booking.getRefundsCount();
-    add(booking, timeMs, RefundRecord.newBuilder().setAmountMinor(BookingMoney.surplus(booking)));
+    add(
+        booking,
+        timeMs,
+        RefundRecord.newBuilder()
+            .setAmountMinor(Math.max(leastMinor, BookingMoney.surplus(booking))));
     nameSuccessor(booking, first, refund -> true);
     asCredit(booking, timeMs, first);
   }

@@ -333,9 +333,13 @@ record CorrectionHandler(
     boolean isInvoiced = more > 0 && Invoices.open(booking) > 0;
     if (hasNoPayment && command.getPayLater() && !isSetOff && !isInvoiced) {
       TillMoney.leaveOpen(timeMs, SetOffs.markSetsOff(corrected), 0);
-      // An invoice knows nothing of what has left at the provider, and would then ask for too
-      // little.
-      isInvoiced = Invoices.open(corrected) == more;
+      isInvoiced = true;
+    }
+    if (isInvoiced) {
+      Invoices.ask(booking, corrected, more);
+    }
+    if (more > 0 && command.getPaidByVouchers()) {
+      corrected.getCounterBuilder().setSurchargeFirst(true);
     }
     long due = isInvoiced || isSetOff ? 0 : more;
     if (due > 0 && command.getPaymentsCount() == 0) {

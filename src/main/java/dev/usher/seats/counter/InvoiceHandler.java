@@ -73,6 +73,7 @@ record InvoiceHandler(Bookkeeper books, CounterItems items, GroupVersion version
    * then its set-offs.
    */
   static void reopen(BookingRecord before, BookingRecord.Builder after) {
+    Invoices.ask(before, after, Invoices.paidBack(after) - Invoices.paidBack(before));
     dropPayouts(after);
     SetOffs.recall(before, after);
   }

@@ -68,9 +68,8 @@ record SettleHandler(Bookkeeper books, TillMoney till, PayoutHandler payouts, Ma
     return switch (command.getMoneyCase()) {
       case RECEIVED_MINOR -> ofRequest.or(() -> checkReceived(booking, command));
       case PAYOUT -> ofRequest;
-      // A voucher would be lowered by what has left at the provider.
       case AS_VOUCHER ->
-          BookingMoney.creditable(booking).isEmpty() || BookingMoney.surplus(booking) < 0
+          BookingMoney.creditable(booking).isEmpty()
               ? refusal(
                   ErrorReason.NO_PAYOUT_DUE, booking, " is owed nothing that can become a voucher.")
               : ofRequest;
@@ -113,7 +112,8 @@ record SettleHandler(Bookkeeper books, TillMoney till, PayoutHandler payouts, Ma
         return payouts.checkAndPayOut(index, timeMs, changed.build(), command.getPayout());
       }
       case AS_VOUCHER -> {
-        RefundRules.takeCredit(withId(changed, command), timeMs);
+        RefundRules.takeCredit(
+            withId(changed, command), timeMs, CounterMoney.payableMinor(booking));
         changed.getRefundsBuilderList().getLast().setPayoutId(command.getRequestId());
       }
       case MONEY_NOT_SET ->

@@ -132,7 +132,10 @@ record ExchangeHandler(
       return returned;
     }
     var credit = returned.getDone().getCredit();
-    long unpaid = Math.min(Invoices.open(booking), credit.getAmountMinor());
+    long unpaid =
+        command.getPayLater()
+            ? Invoices.open(booking) - Invoices.open(returned.getDone().getBooking())
+            : 0;
     var refusal =
         check(command)
             .or(() -> transfers.checkValid(booking, seatIds))

@@ -25,6 +25,15 @@ public final class TestReversals {
             .setAmountMinor(BookingPayments.takenAtProvider(stored)));
   }
 
+  /** Records a refund that staff have made at the provider, or its new state. */
+  public static void refundByStaff(
+      EdgeFixture edge, String payer, long minor, ReversalRecord.State state) {
+    record(
+        edge,
+        read(edge, payer),
+        ReversalRecord.newBuilder().setId("by_staff").setState(state).setAmountMinor(minor));
+  }
+
   public static void failLastRefund(EdgeFixture edge, String payer, String reason) {
     var stored = read(edge, payer);
     var refund = stored.getRefundsList().getLast();

@@ -82,6 +82,8 @@ public final class ModelBooking extends ModelPayer {
   /** By how much corrected kinds have changed its total. */
   long kindChange;
 
+  private long beforeSurcharges = Long.MAX_VALUE;
+
   private boolean hasCorrectedKind;
 
   /** It is a date of a subscription, or one has paid for it. */
@@ -196,6 +198,11 @@ public final class ModelBooking extends ModelPayer {
 
   public boolean isPart() {
     return isPart;
+  }
+
+  /** Returns what the order still pays for. A surcharge pays for the rest. */
+  long neededOfOrder() {
+    return Math.min(worth(), beforeSurcharges);
   }
 
   @Override
@@ -482,6 +489,7 @@ public final class ModelBooking extends ModelPayer {
         told);
     purchase.check(name, List.of(told));
     long more = Math.max(0, told.price() - ticket.price);
+    beforeSurcharges = neededOfOrder();
     kindChange += told.price() - ticket.price;
     hasCorrectedKind = true;
     ticket.kind = kind;

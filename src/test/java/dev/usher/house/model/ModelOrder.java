@@ -11,7 +11,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -380,23 +379,13 @@ public final class ModelOrder extends ModelPayer {
     }
   }
 
-  /**
-   * Money goes back first, so the spent vouchers get only what no ticket needs.
-   *
-   * @param isSurchargeExcused is asked if only a surcharge at the till has not gone back first
-   */
-  void checkRefundsToVouchers(BooleanSupplier isSurchargeExcused) {
+  /** Money goes back first, so the spent vouchers get only what no ticket needs. */
+  void checkRefundsToVouchers() {
     long back = spent.keySet().stream().mapToLong(each -> toVouchers.getOrDefault(each, 0L)).sum();
-    long needed = parts.stream().mapToLong(ModelBooking::worth).sum();
-    long neededWithoutSurcharges =
-        parts.stream()
-            .mapToLong(part -> Math.max(0, part.worth() - Math.max(0, part.kindChange)))
-            .sum();
+    long needed = parts.stream().mapToLong(ModelBooking::neededOfOrder).sum();
     long unneeded = Math.max(0, paidByVouchers() - needed);
     Expect.that(
-        back <= unneeded
-            || (back <= paidByVouchers() - neededWithoutSurcharges
-                && isSurchargeExcused.getAsBoolean()),
+        back <= unneeded,
         "G25: %s gives its vouchers %d back, though only %d are left over",
         name,
         back,

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /** G26: a voucher has what it was made with, less what paid orders have spent, plus its refunds. */
@@ -99,17 +98,15 @@ public final class ModelVouchers {
 
   /**
    * @param balances of all vouchers that Usher lists, by name
-   * @param isSurchargeExcused see {@link ModelOrder#checkRefundsToVouchers}
    */
-  public void compare(
-      Map<String, Long> balances, HouseModel house, BooleanSupplier isSurchargeExcused) {
+  public void compare(Map<String, Long> balances, HouseModel house) {
     var expected = new TreeMap<>(byStaff);
     BiConsumer<String, Long> add = (voucher, amount) -> expected.merge(voucher, amount, Long::sum);
     payouts.forEach((voucher, amount) -> add.accept(voucher, -amount));
     for (var order : house.orders()) {
       order.gifts.forEach(add);
       order.spent.forEach((voucher, amount) -> add.accept(voucher, -amount));
-      order.checkRefundsToVouchers(isSurchargeExcused);
+      order.checkRefundsToVouchers();
     }
     for (var payer : house.payers().toList()) {
       payer.toVouchers.forEach(add);

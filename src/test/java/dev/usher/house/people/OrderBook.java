@@ -31,7 +31,6 @@ import dev.usher.house.model.Expect;
 import dev.usher.house.model.ModelOrder;
 import dev.usher.house.model.ModelPayer;
 import dev.usher.house.model.ModelPurchase.Told;
-import dev.usher.house.world.Excuse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -239,10 +238,7 @@ final class OrderBook {
           "G26: what is reserved of %s",
           voucher.getName());
     }
-    house
-        .model
-        .vouchers()
-        .compare(balances, house.model, () -> house.story.excuses(Excuse.SURCHARGE_REFUNDED_LAST));
+    house.model.vouchers().compare(balances, house.model);
     house.circumstances.noteEmptyVouchers(
         balances.keySet().stream()
             .filter(name -> balances.get(name) == 0 || reserved.containsKey(name))

@@ -15,9 +15,6 @@ public enum Excuse {
   REFUSED_JOURNAL_WRITE(
       "Pekko logs an error when the journal refuses a write, and the saga recovers"),
   QUARANTINED_MAIL("a mail is quarantined after several nodes have crashed while they sent it"),
-  SURCHARGE_REFUNDED_LAST("an order refunds its vouchers before a surcharge that the till took"),
-  SURCHARGE_AFTER_THE_COUNT(
-      "a shift that is closed during a subscription's change lacks a part of the surcharge"),
   ONLY_A_CHANGED_NIGHT(
       "a subscription counts as ended when all its dates but a changed night are cancelled");
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.booking.exchange.TestExchanges;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.ReversalRecord.State;
 import dev.usher.seats.proto.SeatCommand;
@@ -65,22 +66,26 @@ class SettleHandlerTest {
   }
 
   @Test
-  void aVoucherForLessThanTheBalanceIsRefused() {
+  void aVoucherHasAllThatIsOwedAlsoAfterARefundByStaff() {
     assertThat(reasonFor(transfer("card", 500))).isEmpty();
     refundAtProvider(0, State.STATE_REFUND_SUCCEEDED, 200);
 
     assertThat(reasonFor(SetOffPlan.commandFor(group.booking("card")).setAsVoucher(true)))
-        .isEqualTo("NO_PAYOUT_DUE");
+        .isEmpty();
+    assertThat(group.booking("card").getRefundsList().getLast().getAmountMinor()).isEqualTo(500);
   }
 
   @Test
-  void aSurchargeThatNoInvoiceWouldAskForIsNotLeftOpen() {
+  void allOfASurchargeIsLeftOpenAlsoAfterARefundByStaff() {
     refundAtProvider(0, State.STATE_REFUND_SUCCEEDED, 200);
     group.done(TestCounter.correctKind("card", "down", 1, "reduced", "a-1"));
     var dearer = TestCounter.correctKind("card", "up", 1, "", "a-1");
     dearer.getCorrectKindBuilder().clearPayments().setPayLater(true);
 
-    assertThat(group.propose(dearer).getRefusal().getReason()).isEqualTo("CORRECTION_REFUSED");
+    long before = group.booking("card").getTotalMinor();
+    var after = group.done(dearer).getBooking();
+
+    assertThat(Invoices.open(after)).isEqualTo(after.getTotalMinor() - before);
   }
 
   @Test
