@@ -9,7 +9,7 @@ import { ownWords } from '../shared/own-words.js';
 import { Note, Title } from '../shared/parts.js';
 import { html, useLayoutEffect, useMemo, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
-import { dateAndTime, isFree } from '../shared/words.js';
+import { dateAndTime, describeSeats, isFree } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { CheckList } from '../staff/check-list.js';
 import { Confirm } from '../staff/dialog.js';
@@ -179,6 +179,7 @@ function Exchange({ old, events, category, parent }) {
     <${Card} title=${x.title(old.number)} text=${event && `${event.displayName} · ${dateAndTime(event.startTime ?? 0, event.timeZone)}`}
       actions=${html`<a href=${counterPath(old)}>${t.showBooking}</a>`}>
       <${CheckField} label=${x.only} name="add" value=${add} onChange=${setAdd} />
+      ${add && html`<p>${describeSeats(tickets.map(({ seat = {} }) => seat)).join('; ')}</p>`}
       ${!add && html`<${CheckList} label=${x.oldValue} options=${tickets.map((ticket) => [seatOf(ticket), nameOfSeat(ticket.seat ?? {}), kindOf(ticket)])} value=${seats} onChange=${setSeats} />`}
       ${!add && old.returnTerms?.freeChange && html`<p class="hint">${x.freeTerms}</p>`}
       ${old.promoCode && html`<${CheckField} label=${x.keep(old.promoCode)} name="keepTerms" value=${keepTerms} onChange=${setKeepTerms} />`}

@@ -113,16 +113,10 @@ public final class BookingMoney {
 
   /** Returns what the seller lacks of the booking's value once all that is owed has gone back. */
   static long shortfall(BookingRecordOrBuilder booking) {
-    long promised =
-        booking.getReversalsList().stream()
-            .filter(
-                each ->
-                    each.getState() == State.STATE_REFUND_PENDING
-                        || (each.getState() == State.STATE_REFUND_FAILED
-                            && needsReview(booking, each)))
-            .mapToLong(ReversalRecord::getAmountMinor)
-            .sum();
-    return value(booking) - kept(booking) + promised + outstandingMinor(booking);
+    return value(booking)
+        - kept(booking)
+        + sum(booking, State.STATE_REFUND_PENDING)
+        + outstandingMinor(booking);
   }
 
   /** What staff have refunded at the provider, and finance has yet to explain. */

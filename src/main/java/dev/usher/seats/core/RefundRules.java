@@ -272,7 +272,14 @@ public final class RefundRules {
                 booking.getReversalsList().stream().mapToInt(ReversalRecord::getNumber))
             .reduce(FIRST_NUMBER - 1, Math::max);
     booking.addRefunds(refund.setNumber(last + 1).setCreateTimeMillis(timeMs));
-    // It pays what staff had tried to refund at the provider.
+    coverFailedRefunds(booking, minor);
+  }
+
+  /**
+   * Notes that the buyer gets this amount in place of refunds by staff that have failed at the
+   * provider.
+   */
+  static void coverFailedRefunds(BookingRecord.Builder booking, long minor) {
     long covered = minor;
     for (var reversal : booking.getReversalsBuilderList()) {
       if (reversal.getState() == ReversalRecord.State.STATE_REFUND_FAILED

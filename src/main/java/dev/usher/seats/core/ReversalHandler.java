@@ -6,6 +6,7 @@ import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.FailedRefunds;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.proto.BookingRecord;
@@ -115,6 +116,10 @@ public final class ReversalHandler {
     }
     merged.setRefundedMinor(booking.getRefundedMinor() - known + refunded);
     var records = follow(booking, merged);
+    if (booking.getCounter().getInvoice().getAskedMinor() > 0) {
+      // Money that has come back after its credit pays the open surcharge.
+      RefundRules.coverFailedRefunds(merged, Invoices.open(booking) - Invoices.open(merged));
+    }
     RefundRules.releaseWithheld(merged, timeMs);
     RefundRules.balance(merged, timeMs, 0);
     return SeatResults.done(books.put(index, timeMs, booking, merged, records));

@@ -44,7 +44,7 @@ class SurchargeTest extends AtTheTill {
     "later pay refund, 0, 0, 10",
     "refund credit later pay, 0, 0, 0",
     "refund credit later pay unpaid, 15, 0, 0",
-    "refund credit later fail, 15, 10, 0",
+    "refund credit later fail, 5, 0, 0",
     "refund credit later return, 0, 0, 0",
     "later pay credit refund voucher, 0, 0, 10"
   })
