@@ -9,7 +9,6 @@ import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.BookingRecord;
-import dev.usher.seats.purchase.Purchase;
 import dev.usher.ticket.BookingNumber;
 import java.time.Instant;
 import java.time.ZonedDateTime;
@@ -89,10 +88,9 @@ public record InvoicePapers(
     if (first.hasOrder()) {
       return words().say("order.invoice", balance.reference());
     }
-    // After an exchange, the letter covers more than the receipt whose number is the reference.
-    return Purchase.isLinked(first) || first.getReceiptsCount() == 0
-        ? words().say("booking.invoice", BookingNumber.of(first.getEventId(), first.getBookingId()))
-        : words().say("invoice", balance.reference());
+    // A receipt keeps its amount and the letter does not, so they must not share a title.
+    return words()
+        .say("booking.invoice", BookingNumber.of(first.getEventId(), first.getBookingId()));
   }
 
   public String fileName() {

@@ -4,6 +4,7 @@ import static dev.usher.document.pdf.TextPages.PLAIN;
 
 import dev.usher.document.BillPapers;
 import dev.usher.document.InvoicePapers;
+import dev.usher.document.OrderPapers.Sum;
 import dev.usher.document.pdf.PdfSheet.Style;
 import java.io.IOException;
 import java.time.ZonedDateTime;
@@ -21,8 +22,18 @@ record BillPages(TextPages pages) {
 
   /**
    * @param columns 1 for lines that wrap
+   * @param sums the rows below the lines
    */
-  private record Paragraph(List<String> lines, int columns, Style style, float gap) {
+  private record Paragraph(
+      List<String> lines, int columns, List<Sum> sums, Style style, float gap) {
+    Paragraph(List<String> lines, int columns, Style style, float gap) {
+      this(lines, columns, List.of(), style, gap);
+    }
+
+    Paragraph(List<Sum> sums, Style style, float gap) {
+      this(List.of(), 1, sums, style, gap);
+    }
+
     Paragraph(String text, Style style, float gap) {
       this(text.lines().toList(), 1, style, text.isEmpty() ? 0 : gap);
     }
@@ -68,6 +79,7 @@ record BillPages(TextPages pages) {
           pages.write(line, each.style(), 0);
         }
       }
+      pages.writeSums(each.sums(), each.style());
       pages.skip(each.gap());
     }
   }
@@ -87,9 +99,7 @@ record BillPages(TextPages pages) {
       body.add(new Paragraph(entry.text(), plain, gap));
     }
     body.add(new Paragraph(invoice.earlierReceipts(), small, gap));
-    var sums =
-        invoice.balance().sums().stream().map(sum -> sum.label() + ": " + sum.amount()).toList();
-    body.add(new Paragraph(sums, 1, plain, 2 * gap));
+    body.add(new Paragraph(invoice.balance().sums(), plain, 2 * gap));
     body.add(new Paragraph(invoice.words().say("order.invoice.note"), small, gap));
     return body;
   }
@@ -115,8 +125,7 @@ record BillPages(TextPages pages) {
       }
       body.add(new Paragraph(lines, 1, plain, gap));
     }
-    var sums = papers.sums().stream().map(sum -> sum.label() + ": " + sum.amount()).toList();
-    body.add(new Paragraph(sums, 1, plain, gap));
+    body.add(new Paragraph(papers.sums(), plain, gap));
     body.add(new Paragraph(papers.transfer(), plain, gap));
     body.add(new Paragraph(papers.words().say("bill.note"), small, gap));
     return body;
@@ -127,6 +136,7 @@ record BillPages(TextPages pages) {
     for (var each : body) {
       height +=
           each.gap()
+              + each.sums().size() * each.style().lineHeight()
               + (each.columns() > 1
                   ? Math.ceilDiv(each.lines().size(), each.columns()) * each.style().lineHeight()
                   : pages.height(String.join("\n", each.lines()), each.style()));

@@ -56,6 +56,13 @@ final class PdfSheet implements AutoCloseable {
   private static final Pattern SPACES = Pattern.compile("\\p{Zs}+");
 
   /**
+   * Matches where a line should not end: inside a number such as A-000128 or 7KQ2-M9XD, between an
+   * amount and its currency sign, after the day of a German date, and before a separating dot.
+   */
+  private static final Pattern BAD_BREAK =
+      Pattern.compile("(?<=[A-Z\\d]-)[A-Z\\d]{4}|(?<=\\d )\\p{Sc}(?!\\d)|(?<= \\d\\d?\\. )|·");
+
+  /**
    * @param tag of the text in the {@link PdfTags}
    */
   record Style(float size, boolean isBold, int color, String tag) {
@@ -213,20 +220,25 @@ final class PdfSheet implements AutoCloseable {
     return lines;
   }
 
-  /** The last break up to which the text fits; 0 if there is none. */
+  /** Returns the last break up to which the text fits, or 0. A bad break is the last resort. */
   private static int longest(String text, BreakIterator breaks, Predicate<String> fits) {
     if (fits.test(text)) {
       return text.length();
     }
     breaks.setText(text);
+    var bad = BAD_BREAK.matcher(text).useTransparentBounds(true);
     int end = 0;
+    int goodEnd = 0;
     for (int next = breaks.next(); fits.test(text.substring(0, next)); next = breaks.next()) {
       end = next;
+      if (!bad.region(next, text.length()).lookingAt()) {
+        goodEnd = next;
+      }
     }
-    return end;
+    return goodEnd > 0 ? goodEnd : end;
   }
 
-  private float width(String line, Style style) {
+  float width(String line, Style style) {
     return (float) VisualOrder.of(line).codePoints().mapToDouble(this::advance).sum()
         * style.size();
   }

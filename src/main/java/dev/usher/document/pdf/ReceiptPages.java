@@ -84,7 +84,9 @@ final class ReceiptPages {
     for (var line : receipt.lines()) {
       var kind = papers.kind(line.getKindDisplayName());
       item(
-          papers.seatNameAt(receipt.record().getRevision(), line.getSeatId()) + " · " + kind,
+          papers.seatNameAt(receipt.record().getRevision(), line.getSeatId())
+              + (isOnRoll ? "\n" : " · ")
+              + kind,
           line.getTicket(),
           PLAIN);
       if (line.getDiscountMinor() > 0) {
@@ -125,7 +127,7 @@ final class ReceiptPages {
             seller.getVatId().isEmpty() ? "" : words.say("receipt.vat-id", seller.getVatId()),
             join(" · ", seller.getContactEmail(), seller.getTelephone()));
     y = sheet.text(details, SMALL, layout.across(y), 12) + 28;
-    y = sheet.text(title, new Style(22, true, INK, "H1"), layout.across(y), 1) + 12;
+    y = sheet.text(title, new Style(isOnRoll ? 14 : 22, true, INK, "H1"), layout.across(y), 1) + 12;
     fact(
         "receipt.buyer",
         join("\n", receipt.buyer().getDisplayName(), receipt.buyer().getPostalAddress()));

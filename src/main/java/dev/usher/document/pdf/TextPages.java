@@ -11,6 +11,7 @@ import static dev.usher.document.pdf.PdfSheet.TOP;
 
 import dev.usher.document.BookingPapers;
 import dev.usher.document.Letterhead;
+import dev.usher.document.OrderPapers.Sum;
 import dev.usher.document.pdf.PdfSheet.Box;
 import dev.usher.document.pdf.PdfSheet.Style;
 import java.io.IOException;
@@ -23,6 +24,7 @@ final class TextPages {
   static final Style STRONG = new Style(12, true, INK);
   private static final int MAX_LINES = 16;
   private static final float QR_SIZE = 160;
+  private static final float MAX_SUMS_WIDTH = 300;
 
   private static final float MM = 72 / 25.4f;
 
@@ -110,6 +112,17 @@ final class TextPages {
       sheet.text(cells.get(i), style, cell, 1);
     }
     y += rows * style.lineHeight();
+  }
+
+  /** Writes a row for each sum, with the amounts aligned on the right. */
+  void writeSums(List<Sum> sums, Style style) throws IOException {
+    float width = Math.min(box().width(), MAX_SUMS_WIDTH);
+    for (var sum : sums) {
+      makeRoom(2 * style.lineHeight());
+      float labelWidth = width - sheet.width(sum.amount(), style) - style.size();
+      y = sheet.text(sum.label() + ":", style, new Box(box().x(), y, labelWidth), MAX_LINES);
+      sheet.rightAligned(sum.amount(), style, box().x() + width, y - style.lineHeight());
+    }
   }
 
   void skip(float gap) {
