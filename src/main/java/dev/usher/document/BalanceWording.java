@@ -118,7 +118,7 @@ public record BalanceWording(
           .collect(Collectors.joining(" "));
     }
     return ofInvoice(words, balance(), zone)
-        + " "
+        + "\n"
         + words.say(
             bankAccount.isEmpty() ? "invoice.no-account" : "invoice.to", reference(), bankAccount);
   }
@@ -138,7 +138,10 @@ public record BalanceWording(
     return minor == 0 ? "" : words.say("refund.counter", words.money(minor, balance().currency()));
   }
 
-  /** Returns the value, and the other amounts of the balance that are not 0. */
+  /**
+   * Returns the value, and the other amounts of the balance that are not 0. What is owed has one
+   * amount for each place that it goes to.
+   */
   public List<Sum> sums() {
     if (!showsSums()) {
       return List.of();
@@ -153,7 +156,10 @@ public record BalanceWording(
             Map.entry("balance.charged-back", balance.get(Line.CHARGED_BACK)),
             Map.entry("balance.uncredited", balance.uncredited()),
             Map.entry("order.due", balance.toPay()),
-            Map.entry("balance.owed", balance.owed()))
+            Map.entry("balance.owed.provider", balance.get(Line.OWED_THROUGH_PROVIDER)),
+            Map.entry("balance.owed.voucher", balance.get(Line.OWED_TO_VOUCHER)),
+            Map.entry("balance.owed.counter", balance.get(Line.OWED_AT_COUNTER)),
+            Map.entry("balance.owed.failed", balance.get(Line.OWED_AFTER_FAILURE)))
         .filter(line -> line.getValue() != 0 || line.getKey().equals("balance.value"))
         .map(
             line ->
@@ -161,15 +167,20 @@ public record BalanceWording(
         .toList();
   }
 
+  /** Returns the words that introduce the {@link #sums}. */
+  public String heading() {
+    return words.count("balance", purchases.size());
+  }
+
   /** Returns the {@link #sums} on one line. It is empty for a purchase without any money. */
   public String summary() {
     var sums = sums();
     return sums.size() < 2
         ? ""
-        : words.say(
-            "balance",
-            sums.stream()
+        : heading()
+            + " "
+            + sums.stream()
                 .map(sum -> sum.label() + " " + sum.amount())
-                .collect(Collectors.joining(" · ")));
+                .collect(Collectors.joining(" · "));
   }
 }

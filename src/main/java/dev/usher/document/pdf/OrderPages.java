@@ -23,10 +23,13 @@ record OrderPages(TextPages pages) {
       pages.write(part.event().getDisplayName(), STRONG, 2);
       pages.write(BookingPapers.join("\n", papers.describe(part), papers.loss(part)), PLAIN, 14);
     }
-    for (var sum : papers.sums()) {
-      pages.write(sum.label() + ": " + sum.amount(), PLAIN, 2);
+    pages.writeSums(papers.sums(), PLAIN);
+    pages.skip(14);
+    if (!papers.summary().isEmpty()) {
+      pages.write(papers.balance().heading(), STRONG, 2);
+      pages.writeSums(papers.balance().sums(), PLAIN);
+      pages.skip(14);
     }
-    pages.write(papers.summary(), PLAIN, 14);
     pages.write(String.join(", ", papers.house().seller()), SMALL, 0);
     pages.endPage();
   }

@@ -22,6 +22,7 @@ import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.TicketHolders;
+import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.ExchangeRecord;
 import dev.usher.seats.proto.LedgerLine;
 import dev.usher.seats.proto.LedgerRecord;
@@ -89,6 +90,7 @@ final class BookingLetters {
       case KIND_TICKETS -> Optional.of(sold());
       case KIND_REFUND ->
           creditOf(record -> record.getRevision() == job.getRevision()).map(this::refund);
+      case KIND_CORRECTION -> corrected(job.getRevision());
       case KIND_MOVED -> moved(job.getPreviousStartTimeMillis());
       case KIND_CANCELLED -> papers.stored().isReceived() ? cancelledForFriend() : cancelled();
       case KIND_MESSAGE -> notice.map(this::message);
@@ -145,6 +147,13 @@ final class BookingLetters {
 
   private Letter tickets() {
     var letter = begin("tickets").paragraph(words.count("tickets.text", papers.tickets().size()));
+    if (papers.booking().getCounter().hasOrigin()) {
+      letter.paragraph(
+          join(
+              " ",
+              words.say("exchanged.replaces"),
+              aboutKeptSeats(Exchanges.payer(papers.booking()))));
+    }
     long taken = BookingPayments.taken(papers.booking());
     long paid = (isInOrderMail() ? balance.hasPaid(taken) : balance.isJustPaid(taken)) ? taken : 0;
     withBalance(letter)
@@ -169,7 +178,7 @@ final class BookingLetters {
     return isInOrderMail()
         ? letter
         : letter
-            .paragraph(balance.requestOrSurplus())
+            .paragraph(balance.request())
             .paragraph(
                 balance.isJustPaid(BookingPayments.taken(papers.booking()))
                     ? ""
@@ -294,6 +303,10 @@ final class BookingLetters {
                     ? exchanged(booking.getExchangesList())
                     : words.say(hasSentAll() ? "tickets.sent" : "tickets.gone"));
     withBalance(letter).facts(List.of(when(), number())).button(words.say("booking.button"), link);
+    return withReceipts(letter);
+  }
+
+  private Letter withReceipts(Letter letter) {
     return papers.receipts().isEmpty()
         ? letter
         : letter.attach(
@@ -320,6 +333,30 @@ final class BookingLetters {
         Exchanges.newNumbers(exchanges));
   }
 
+  /** An exchange within one event can issue new tickets for the old seats. */
+  private String aboutKeptSeats(BookingRef other) {
+    return other.getEventId().equals(papers.booking().getEventId())
+        ? words.say("exchanged.same-event")
+        : "";
+  }
+
+  private Optional<Letter> corrected(long revision) {
+    return papers.receipts().stream()
+        .filter(receipt -> receipt.record().getRevision() == revision)
+        .findFirst()
+        .map(
+            receipt -> {
+              var key = receipt.isCreditNote() ? "correction.less" : "correction.more";
+              var letter =
+                  begin("correction")
+                      .paragraph(words.say(key, papers.money(Math.abs(receipt.totalMinor()))))
+                      .paragraph(words.say("correction.note"));
+              return withReceipts(withBalance(letter))
+                  .facts(List.of(when(), validTickets(words.say("refund.valid")), number()))
+                  .button(words.say("booking.button"), link);
+            });
+  }
+
   private Letter refund(LedgerRecord credit) {
     long unpaid =
         refunds.trail().of(credit).stream()
@@ -333,7 +370,8 @@ final class BookingLetters {
             .map(LedgerLine::getSeatId)
             .map(papers::seatName)
             .collect(Collectors.joining("\n"));
-    var withoutRefund = credit.getExchangeBooking().isEmpty() ? "returned" : "exchanged";
+    boolean isExchange = !credit.getExchangeBooking().isEmpty();
+    var withoutRefund = isExchange ? "exchanged" : "returned";
     var withSeatsKept =
         refund == 0 && (unpaid > 0 || Invoices.has(papers.booking())) ? "lowered" : "refund";
     var letter = begin(refund == 0 && !returned.isEmpty() ? withoutRefund : withSeatsKept);
@@ -341,13 +379,22 @@ final class BookingLetters {
       withCalendar(letter);
       papers.booking().getExchangesList().stream()
           .filter(each -> Exchanges.name(each.getNewBooking()).equals(credit.getExchangeBooking()))
-          .forEach(each -> letter.paragraph(exchanged(List.of(each))));
+          .forEach(
+              each ->
+                  letter.paragraph(
+                      join(
+                          " ",
+                          exchanged(List.of(each)),
+                          balance.showsSums() && balance.isUnpaid()
+                              ? words.say("exchanged.unpaid")
+                              : "",
+                          aboutKeptSeats(each.getNewBooking()))));
     }
     return withCredit(letter.quote(credit.getReason()), credit)
         .facts(
             List.of(
                 when(),
-                new Fact(words.say("returned.seats"), returned),
+                new Fact(words.say(isExchange ? "exchanged.seats" : "returned.seats"), returned),
                 validTickets(words.say("refund.valid")),
                 number()))
         .button(words.say("booking.button"), link);
@@ -430,7 +477,11 @@ final class BookingLetters {
             .filter(receipt -> receipt.record().getNumber() == credit.getNumber())
             .toList();
     refunds.addTo(letter, words, credit).paragraph(notes.isEmpty() ? "" : words.say("refund.note"));
-    letter.paragraph(balance.request()).paragraph(balance.summary());
+    // After an exchange, the mail of the new tickets has the balance. A second one would read like
+    // a second debt.
+    if (credit.getExchangeBooking().isEmpty()) {
+      letter.paragraph(balance.request()).paragraph(balance.summary());
+    }
     return notes.isEmpty()
         ? letter
         : letter.attach(

@@ -82,7 +82,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
   boolean isEarly(long nowMs) {
     var sinceMs =
         switch (job.getKind()) {
-          case KIND_REFUND, KIND_CANCELLED -> refundUnderWaySinceMs();
+          case KIND_REFUND, KIND_CANCELLED, KIND_CORRECTION -> refundUnderWaySinceMs();
           case KIND_TICKETS -> exchangeUnderWaySinceMs();
           case KIND_PAYMENT -> setOffUnderWaySinceMs();
           case KIND_SUBSCRIPTION -> new SubscriptionMailer(this).refundUnderWaySinceMs();
@@ -278,25 +278,20 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     var words = house.wordsFor(to.language());
     var zone = settings().zone(mailer.papers().clusterZone());
     var purchase = purchaseOf(booking);
-    boolean isPayment = job.getKind() == MailJob.Kind.KIND_PAYMENT;
+    var records = recordsOfJob();
     var letters =
         new RefundLetters(
             house,
             words,
             refunds(purchase, booking, to),
-            balance(words, zone, isPayment ? paidWith(purchase, booking) : List.of(purchase), to));
-    if (isPayment) {
-      var received =
-          recordsOfJob().stream()
-              .filter(each -> each.getType() == LedgerRecord.Type.TYPE_INVOICE_PAYMENT)
-              .findFirst();
-      return () -> received.map(letters::payment);
+            balance(words, zone, withOthers(purchase, settledWith(booking, records)), to));
+    if (job.getKind() == MailJob.Kind.KIND_PAYMENT) {
+      return () -> letters.settled(records);
     }
     if (job.getKind() == MailJob.Kind.KIND_OWED) {
       return letters::owed;
     }
-    var record =
-        recordsOfJob().stream().filter(each -> MailRules.job(each).isPresent()).findFirst();
+    var record = records.stream().filter(each -> MailRules.job(each).isPresent()).findFirst();
     if (job.getKind() == MailJob.Kind.KIND_REFUND) {
       return () -> record.map(letters::ofOrder);
     }
@@ -310,13 +305,27 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     return () -> credit.map(voucher -> letters.credit(voucher, mailer.printer()));
   }
 
-  /** Returns a purchase, and the others to which this member has passed money on. */
-  private List<Purchase> paidWith(Purchase own, BookingRecord member) {
-    var others =
-        Exchanges.setOffs(member, RefundRecord.State.STATE_MADE).stream()
-            .map(AcceptSetOff::getBooking)
-            .filter(ref -> own.member(ref).isEmpty())
-            .toList();
+  /**
+   * Returns the bookings and orders to which a payment was passed on, or whose money a payout or a
+   * voucher includes.
+   */
+  private Stream<BookingRef> settledWith(BookingRecord member, List<LedgerRecord> ofJob) {
+    if (job.getKind() != MailJob.Kind.KIND_PAYMENT && job.getKind() != MailJob.Kind.KIND_CREDIT) {
+      return Stream.empty();
+    }
+    if (ofJob.stream().anyMatch(each -> each.getType() == LedgerRecord.Type.TYPE_INVOICE_PAYMENT)) {
+      return Exchanges.setOffs(member, RefundRecord.State.STATE_MADE).stream()
+          .map(AcceptSetOff::getBooking);
+    }
+    return records().stream()
+        .filter(each -> each.getType() == LedgerRecord.Type.TYPE_SET_OFF)
+        .flatMap(each -> BookingName.parse(each.getExchangeBooking()).stream())
+        .map(sender -> Exchanges.ref(sender.eventId(), sender.bookingId()));
+  }
+
+  /** Returns a purchase, followed by the other purchases that these members belong to. */
+  private List<Purchase> withOthers(Purchase own, Stream<BookingRef> members) {
+    var others = members.filter(ref -> own.member(ref).isEmpty()).distinct().toList();
     var found = mailer.await(PurchaseReader.readNamed(others, seats, TIMEOUT));
     return Stream.concat(Stream.of(own), others.stream().flatMap(ref -> found.find(ref).stream()))
         .distinct()
@@ -331,10 +340,11 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
   /** Reads the booking's purchase only for a mail that tells its buyer about money. */
   BookingLetters.Accounts accounts(BookingPapers papers, Addressee to) {
     var booking = papers.booking();
-    boolean isSale = job.getKind() == MailJob.Kind.KIND_TICKETS;
+    boolean hasReceipts =
+        job.getKind() == MailJob.Kind.KIND_TICKETS || job.getKind() == MailJob.Kind.KIND_CORRECTION;
     boolean isCredit =
         job.getKind() == MailJob.Kind.KIND_REFUND || job.getKind() == MailJob.Kind.KIND_CANCELLED;
-    if (papers.stored().isReceived() || !(isSale || isCredit)) {
+    if (papers.stored().isReceived() || !(hasReceipts || isCredit)) {
       return new BookingLetters.Accounts(
           new RefundParagraphs(RefundTrail.alone(booking), links(to)),
           BalanceWording.none(papers.words()),
@@ -345,7 +355,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     return new BookingLetters.Accounts(
         refunds(purchase, booking, to),
         balance,
-        isSale && papers.needsInvoice(balance)
+        hasReceipts && papers.needsInvoice(balance)
             ? List.of(invoice(papers.house(), balance))
             : List.of());
   }
@@ -408,10 +418,12 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
                     codes.of(found)));
   }
 
+  private List<LedgerRecord> records() {
+    return readOwn(view -> view.ledger().ofBooking(job.getEventId(), job.getBookingId()));
+  }
+
   private List<LedgerRecord> recordsOfJob() {
-    return readOwn(view -> view.ledger().ofBooking(job.getEventId(), job.getBookingId())).stream()
-        .filter(record -> record.getRevision() == job.getRevision())
-        .toList();
+    return records().stream().filter(record -> record.getRevision() == job.getRevision()).toList();
   }
 
   private Optional<BookingRecord> booking() {

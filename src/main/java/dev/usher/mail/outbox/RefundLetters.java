@@ -15,10 +15,12 @@ import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.booking.RefundTrail.Share;
 import dev.usher.seats.outbox.MailRules;
 import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.ticket.BookingNumber;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Writes the mails about money of a booking or order that name no tickets. */
 record RefundLetters(
@@ -58,14 +60,39 @@ record RefundLetters(
     return end(letter.paragraph(balance.request()).paragraph(balance.summary()));
   }
 
-  /** Confirms the money of a record, with the balance of today. */
-  Letter payment(LedgerRecord received) {
-    return end(
-        begin("payment", CounterMoney.sum(received.getMoneyList()))
-            .paragraph(
-                BookingPapers.join(
-                    " ", balance.request(), balance.isUnpaid() ? "" : balance.payout()))
-            .paragraph(balance.summary()));
+  /** Confirms the payment or payout that these records have, with the balance of today. */
+  Optional<Letter> settled(List<LedgerRecord> records) {
+    var moved = records.stream().flatMap(record -> record.getMoneyList().stream()).toList();
+    long minor = CounterMoney.sum(moved);
+    if (minor == 0) {
+      return Optional.empty();
+    }
+    var letter = minor > 0 ? begin("payment", minor) : headed("payout").paragraph(payouts(moved));
+    return Optional.of(
+        end(
+            letter
+                .paragraph(
+                    BookingPapers.join(
+                        " ", balance.request(), balance.isUnpaid() ? "" : balance.payout()))
+                .paragraph(balance.summary())));
+  }
+
+  /** Returns one sentence for each way by which money was paid out. */
+  private String payouts(List<MoneyMovement> moved) {
+    var sums = new LinkedHashMap<String, Long>();
+    for (var each : moved) {
+      var key =
+          switch (each.getMethod()) {
+            case METHOD_BANK_TRANSFER -> "payout.transfer";
+            case METHOD_CASH -> "payout.cash";
+            case METHOD_TERMINAL -> "payout.terminal";
+            default -> "payout.elsewhere";
+          };
+      sums.merge(key, -each.getAmountMinor(), Long::sum);
+    }
+    return sums.entrySet().stream()
+        .map(sum -> words.say(sum.getKey(), money(sum.getValue())))
+        .collect(Collectors.joining(" "));
   }
 
   private String kindOf(LedgerRecord record) {
@@ -84,7 +111,8 @@ record RefundLetters(
   Letter credit(VoucherPaper voucher, PdfPrinter printer) {
     return end(
         OrderLetter.addVoucher(begin("credit"), voucher, printer)
-            .paragraph(words.say("voucher.use", house.shopUrl())));
+            .paragraph(words.say("voucher.use", house.shopUrl()))
+            .paragraph(balance.summary()));
   }
 
   private Letter begin(String kind) {
@@ -95,6 +123,10 @@ record RefundLetters(
    * @param minor for a text that names an amount
    */
   private Letter begin(String kind, long minor) {
+    return headed(kind).paragraph(words.say(kind + ".text", money(minor)));
+  }
+
+  private Letter headed(String kind) {
     var booking = refunds.trail().booking();
     var known =
         Orders.solePart(booking.getOrder())
@@ -109,9 +141,7 @@ record RefundLetters(
                 heading,
                 words.say(Orders.isOrder(known.getEventId()) ? "receipt.order" : "booking"),
                 BookingNumber.of(known.getEventId(), known.getBookingId()));
-    return new Letter(house, words, subject)
-        .heading(heading)
-        .paragraph(words.say(kind + ".text", money(minor)));
+    return new Letter(house, words, subject).heading(heading);
   }
 
   private Letter end(Letter letter) {

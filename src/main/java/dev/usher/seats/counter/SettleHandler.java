@@ -109,7 +109,11 @@ record SettleHandler(Bookkeeper books, TillMoney till, PayoutHandler payouts, Ma
       }
       case PAYOUT -> {
         SetOffs.bringToCounter(withId(changed, command), timeMs);
-        return payouts.checkAndPayOut(index, timeMs, changed.build(), command.getPayout());
+        var paid = payouts.checkAndPayOut(index, timeMs, changed.build(), command.getPayout());
+        if (paid.hasDone()) {
+          confirm(timeMs, paid.getDone().getBooking());
+        }
+        return paid;
       }
       case AS_VOUCHER -> {
         RefundRules.takeCredit(
@@ -139,10 +143,15 @@ record SettleHandler(Bookkeeper books, TillMoney till, PayoutHandler payouts, Ma
     var paid = withId(SetOffs.receive(booking, timeMs, counted, record), command);
     command.getSetOffsList().forEach(setOff -> SetOffs.send(paid, timeMs, setOff));
     var after = books.put(index, timeMs, booking, paid, List.of(record));
-    if (!after.getCounter().getNoCustomer()) {
-      mail.queueAll(timeMs, List.of(MailRules.payment(after)));
-    }
+    confirm(timeMs, after);
     return after;
+  }
+
+  /** Queues the mail about a payment or a payout. A voucher is mailed once it is made. */
+  private void confirm(long timeMs, BookingRecord settled) {
+    if (!settled.getCounter().getNoCustomer()) {
+      mail.queueAll(timeMs, List.of(MailRules.payment(settled)));
+    }
   }
 
   private static BookingRecord.Builder withId(

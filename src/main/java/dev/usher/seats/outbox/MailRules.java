@@ -189,9 +189,14 @@ public final class MailRules {
     return confirmation(booking).toBuilder().setKind(Kind.KIND_TICKETS).build();
   }
 
-  /** Returns the mail that confirms a payment, and says what is left. */
+  /** Returns the mail that confirms a payment or a payout, and says what is left. */
   public static MailJob payment(BookingRecord booking) {
     return confirmation(booking).toBuilder().setKind(Kind.KIND_PAYMENT).build();
+  }
+
+  /** Returns the mail about a corrected kind that has changed what is to pay or owed. */
+  public static MailJob correction(BookingRecord booking) {
+    return confirmation(booking).toBuilder().setKind(Kind.KIND_CORRECTION).build();
   }
 
   public static boolean isForWish(MailJob job) {

@@ -44,7 +44,10 @@ class InvoiceLettersTest {
             letter ->
                 assertThat(letter)
                     .containsSubsequence(
-                        "Please transfer €40.00", "1 seat · €40.00", "To pay: €40.00"),
+                        "Invoice for booking",
+                        "Please transfer €40.00",
+                        "1 seat · €40.00",
+                        "To pay: €40.00"),
             receipt -> assertThat(receipt).contains("Total €80.00").doesNotContain("transfer"),
             note -> assertThat(note).contains("Total -€40.00").doesNotContain("transfer"));
   }
@@ -179,7 +182,143 @@ class InvoiceLettersTest {
         .satisfies(
             mail ->
                 assertThat(mail.text())
-                    .containsPattern("(Nothing is left to pay of the invoice \\S+ ?){2}"));
+                    .containsPattern("(Nothing is left to pay for purchase \\S+ ?){2}"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          cash      | FINANCE | bank_transfer {}                          | €80.00 by bank transfer
+          exchanged | FINANCE | bank_transfer {}                          | €80.00 by bank transfer
+          cash      | clerk   | $cash                                     | €80.00 in cash
+          cash      | clerk   | tender { $terminal }                      | €80.00 to your card
+          cash      | clerk   | tender { $terminal cash_part { $euros } } | €10.00 in cash.*€70.00 to your card
+          imported  | clerk   | tender { method: METHOD_ELSEWHERE }       | €80.00 outside
+          exchanged | clerk   | as_voucher: true                          | Voucher no.*€80.00
+          """)
+  void aPayoutIsConfirmedOnceWithItsWay(String shape, String staff, String way, String said) {
+    scene.things.put(
+        "$terminal", scene.things.fill("method: METHOD_TERMINAL shift: '$shift' slip_number: '7'"));
+    scene.buy(shape).undergo("part returned");
+    scene.undergo("returned");
+    scene.mails();
+    var request = "name: '$it' request_id: 'twice' expected_balance" + eur(-80) + way;
+
+    scene.things.call(staff, "Settle", request);
+    var mail = onlyMail();
+    scene.things.call(staff, "Settle", request);
+
+    assertThat(mail.text())
+        .containsPattern(said)
+        .contains("Value €0.00 · Paid €80.00 · Paid back €80.00\n");
+    assertThat(scene.mails()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"$cash", "as_voucher: true"})
+  void onePayoutForTwoPurchasesIsConfirmedWithTheBalanceOfBoth(String way) {
+    scene.buy("cash").undergo("returned");
+    scene.things.put("$earlier", scene.things.get("$it"));
+    scene.buy("cash").undergo("part returned");
+    scene.mails();
+
+    scene.act(
+        "clerk",
+        "Settle",
+        "name: '$it' other_names: '$earlier' expected_balance" + eur(-120) + way);
+
+    assertThat(onlyMail().text())
+        .contains("your 2 purchases: Value €40.00 · Paid €160.00 · Paid back €120.00\n");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          en | Being refunded to your payment method: €70.00  | Being refunded to a voucher: €10.00
+          de | Wird auf Ihr Zahlungsmittel erstattet: 70,00 € | Wird auf einen Gutschein erstattet: 10,00 €
+          """)
+  void refundsThatAreUnderWaySayWhereTheyGo(String language, String toCard, String toVoucher) {
+    scene.buy("order").cancelShow();
+
+    var pdf =
+        scene.things.call(
+            BookingPdf.class,
+            "owner",
+            "GetOrderPdf",
+            "name: '$first' language: '" + language + "'");
+
+    assertThat(TestPdfs.text(pdf.getContent())).contains(toCard, toVoucher);
+  }
+
+  @Test
+  void theOlderPayoutSendsNoMail() {
+    scene.buy("cash").undergo("returned");
+    scene.mails();
+
+    scene.act("clerk", "RecordPayout", "name: '$it' $cash");
+
+    assertThat(scene.mails()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "cash, 55, Please transfer €30.00",
+    "invoiced, 55, Please transfer €110.00",
+    "invoiced, 25, Please transfer €50.00",
+    "invoiced order, 55, Please transfer €170.00",
+    "invoiced order, 25, Please transfer €110.00"
+  })
+  void onlyTheMailOfTheNewTicketsAsksForMoney(String shape, int price, String request) {
+    scene.buy(shape).mails();
+
+    exchangeFor(scene.show(price), 2);
+
+    assertThat(scene.mails())
+        .map(Mail::text)
+        .satisfiesExactlyInAnyOrder(
+            next -> assertThat(next).contains("This booking replaces").containsOnlyOnce(request),
+            old ->
+                assertThat(old)
+                    .contains("That email says what is left to pay")
+                    .doesNotContain("Please transfer", "To pay", "stays the same"));
+  }
+
+  private void exchangeFor(String event, int seats) {
+    scene.act(
+        "clerk",
+        "ExchangeTickets",
+        "name: '$it' new_event: '%s' choice { best_available { count: %d } } pay_later: true"
+            .formatted(event, seats));
+  }
+
+  @Test
+  void onlyOneMailOfAnExchangePromisesItsRefund() {
+    scene.buy("invoiced").undergo("settled");
+    scene.mails();
+
+    exchangeFor(scene.show(25), 2);
+
+    assertThat(scene.mails())
+        .filteredOn(mail -> mail.text().contains("You can collect €30.00"))
+        .hasSize(1);
+  }
+
+  @Test
+  void anExchangeWithinOneEventEndsTicketsAndNotSeats() {
+    scene.buy("invoiced").mails();
+
+    exchangeFor("$event", 3);
+
+    assertThat(scene.mails())
+        .map(Mail::text)
+        .hasSize(2)
+        .allMatch(text -> text.contains("only its new ticket is valid"))
+        .anyMatch(text -> text.contains("Old tickets, no longer valid: Stalls"));
   }
 
   @Test
@@ -217,7 +356,7 @@ class InvoiceLettersTest {
     assertThat(onlyMail().text())
         .contains(
             "€15.00 has been taken off what is left to pay. You can collect €25.00",
-            "Value €55.00 · Paid €80.00 · Owed to you €25.00");
+            "Value €55.00 · Paid €80.00 · To collect at the box office €25.00");
   }
 
   @Test
@@ -242,7 +381,9 @@ class InvoiceLettersTest {
           mails.addAll(scene.mails());
           assertThat(mails)
               .hasSize(2)
-              .allSatisfy(mail -> assertThat(mail.text()).contains("Please transfer €110.00"));
+              .filteredOn(mail -> mail.text().contains("€"))
+              .singleElement()
+              .satisfies(mail -> assertThat(mail.text()).contains("Please transfer €110.00"));
         });
   }
 }

@@ -37,6 +37,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BinaryOperator;
 import java.util.regex.Pattern;
@@ -88,7 +89,7 @@ class PurchaseReadersTest {
           "to pay",
           "To pay",
           "owed",
-          "Owed to you");
+          "To collect at the box office");
 
   /**
    * A line of the table.
@@ -133,10 +134,16 @@ class PurchaseReadersTest {
       return isReserved() ? 0 : get("to pay");
     }
 
+    private String label(String line) {
+      return line.equals("owed") && events.contains("failed")
+          ? "Still to be refunded by the box office"
+          : Objects.requireNonNull(IN_LETTERS.get(line));
+    }
+
     String inLetters(String format, String separator) {
       return sums.keySet().stream()
           .filter(line -> get(line) != 0 || line.equals("value"))
-          .map(line -> format.formatted(IN_LETTERS.get(line), get(line)))
+          .map(line -> format.formatted(label(line), get(line)))
           .collect(Collectors.joining(separator));
     }
 
@@ -314,6 +321,9 @@ class PurchaseReadersTest {
 
     void mails() {
       var mails = new ArrayList<>(scene.mails());
+      if (String.join(",", row.events()).matches(".*(arrive|settled|transferred|voucher)")) {
+        assertThat(mails).as("the mails of Settle").hasSize(1);
+      }
       if (row.actions().contains("ACTION_RESEND")) {
         things.call("clerk", "ResendTickets", "name: '$it'");
         mails.add(Iterables.getOnlyElement(scene.mails()));
@@ -323,18 +333,19 @@ class PurchaseReadersTest {
           assertThat(mail.text()).contains("Please pay €" + row.get("to pay") + ".00");
         } else if (mail.id().startsWith("owed")) {
           assertThat(mail.text()).contains("We owe you €" + row.get("owed") + ".00");
+        } else if (mail.subject().startsWith("Tickets exchanged")) {
+          assertThat(mail.text()).doesNotContain("€");
         } else {
           checkRequest(mail.text());
-          checkSummary(mail.text());
+          checkSummary(mail.text(), row.inLetters("%s €%s.00", " · "));
         }
       }
     }
 
     /** A purchase that is simply paid, or has no money at all, needs no balance. */
-    private void checkSummary(String text) {
+    private void checkSummary(String text, String sums) {
       if (row.sums().size() > 2 || text.contains("Balance")) {
-        assertThat(text)
-            .containsOnlyOnce("Balance of your purchase: " + row.inLetters("%s €%s.00", " · "));
+        assertThat(text).containsOnlyOnce("Balance of your purchase: " + sums);
       }
       if (row.invoiced() > 0) {
         assertThat(text).doesNotContain("Paid: ");
@@ -379,7 +390,7 @@ class PurchaseReadersTest {
         var text = pdf("GetOrderPdf", "name: '" + booking.getOrder() + "'");
         checkInvoice(text);
         if (!text.contains("This invoice")) {
-          checkSummary(text);
+          checkSummary(text, row.inLetters("%s: €%s.00", " "));
         }
       }
     }

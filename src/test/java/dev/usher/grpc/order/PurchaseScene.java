@@ -169,6 +169,13 @@ final class PurchaseScene {
     return this;
   }
 
+  /** Cancels the booking's show, and leaves its refunds due. */
+  void cancelShow() {
+    act("ORGANIZER", "CancelEvent", "name: '$event' reason: 'Storm'");
+    // Any entry takes a step of the cancellation.
+    act("ORGANIZER", "CancelEvent", "name: '$event' reason: 'Storm'");
+  }
+
   void undergo(String event) {
     var first = things.get("$first");
     var booking = booking("clerk");
@@ -176,6 +183,8 @@ final class PurchaseScene {
     var seen = "name: '$it' expected_balance" + eur(booking.getBalance().getToSettle().getUnits());
     switch (event.replaceFirst("^\\d+ ", "")) {
       case "settled" -> act("clerk", "Settle", seen + "$cash");
+      case "transferred" -> act("FINANCE", "Settle", seen + "bank_transfer {}");
+      case "voucher" -> act("clerk", "Settle", seen + "as_voucher: true");
       case "arrive" ->
           act(
               "FINANCE",
@@ -192,11 +201,7 @@ final class PurchaseScene {
               "CorrectMethod",
               "name: '%s' not_paid: true reason: 'Slip'"
                   .formatted(booking.getOrder().isEmpty() ? "$it" : first));
-      case "cancelled" -> {
-        act("ORGANIZER", "CancelEvent", "name: '$event' reason: 'Storm'");
-        // Any entry takes a step of the cancellation.
-        act("ORGANIZER", "CancelEvent", "name: '$event' reason: 'Storm'");
-      }
+      case "cancelled" -> cancelShow();
       case "failed" -> TestReversals.failLastRefund(edge, first, "declined");
       case "written off" ->
           things.call("FINANCE", "WriteOffSettlement", "booking: '$first' reason: 'Gone'");

@@ -802,6 +802,6 @@ class WaysBackTest {
 
     var pdf = scene.call(BookingPdf.class, "owner", "GetOrderPdf", "name: '$it'").getContent();
 
-    assertThat(TestPdfs.text(pdf)).contains("Value €5.00 · Paid €83.29 · Paid back €78.29");
+    assertThat(TestPdfs.text(pdf)).contains("Value: €5.00 Paid: €83.29 Paid back: €78.29");
   }
 }

@@ -299,7 +299,8 @@ class OrderMailTest {
     settle();
 
     assertThat(mail("cancelled").text())
-        .contains("€15.00 will go back to the card", "€10.00 will go back to the voucher");
+        .contains("€15.00 will go back to the card", "€10.00 will go back to the voucher")
+        .contains("Paid back €10.00 · Being refunded to your payment method €15.00");
     assertThat(
             call(ListBookingsResponse.class, ALICE, "ListBookings", "parent: 'events/-'")
                 .getBookings(0))
