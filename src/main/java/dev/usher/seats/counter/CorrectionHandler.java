@@ -19,6 +19,8 @@ import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.core.SeatResults;
 import dev.usher.seats.core.SetOffs;
 import dev.usher.seats.ledger.TicketLines;
+import dev.usher.seats.outbox.MailRules;
+import dev.usher.seats.outbox.MailTables;
 import dev.usher.seats.promo.PromoCodeTable;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CorrectKind;
@@ -50,6 +52,7 @@ record CorrectionHandler(
     Bookkeeper books,
     ShiftTotalsTable shifts,
     PromoCodeTable codes,
+    MailTables mail,
     GroupVersion version) {
   SeatResult correctMethod(long index, long timeMs, CorrectMethod command) {
     return once(
@@ -371,7 +374,12 @@ record CorrectionHandler(
       InvoiceHandler.dropPayouts(corrected);
     }
     RefundRules.balance(corrected, timeMs, record);
-    return store(index, timeMs, booking, corrected, record, command.getCorrection());
+    var result = store(index, timeMs, booking, corrected, record, command.getCorrection());
+    boolean movesBalance = money.isEmpty() && corrected.getTotalMinor() != booking.getTotalMinor();
+    if (command.getPayLater() && movesBalance && !booking.getCounter().getNoCustomer()) {
+      mail.queueAll(timeMs, List.of(MailRules.correction(result.getDone().getBooking())));
+    }
+    return result;
   }
 
   private List<LedgerLine> outAndIn(BookingRecord booking, List<TicketLine> corrected) {

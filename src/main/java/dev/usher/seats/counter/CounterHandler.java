@@ -83,7 +83,8 @@ final class CounterHandler implements CounterView {
     this.shifts = new ShiftTotalsTable(core.tables());
     this.checks = new MoneyChecks(shifts);
     this.invoices = new InvoiceHandler(books, items, core.version());
-    this.corrections = new CorrectionHandler(events, books, shifts, holds.codes(), core.version());
+    this.corrections =
+        new CorrectionHandler(events, books, shifts, holds.codes(), mail, core.version());
     this.reservations = new ReservationHandler(core, seats, items, mail);
     books.afterChange(items::update);
   }

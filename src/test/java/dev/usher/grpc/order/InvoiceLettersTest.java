@@ -321,6 +321,42 @@ class InvoiceLettersTest {
         .anyMatch(text -> text.contains("Old tickets, no longer valid: Stalls"));
   }
 
+  private void correctKind(String how) {
+    scene.act(
+        "clerk",
+        "CorrectKind",
+        "name: '$it' reason: 'Slip' seats: '%s' %s"
+            .formatted(scene.booking("clerk").getSeats(0), how));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "card, Please transfer €10.00",
+    "invoiced, Please transfer €80.00",
+    "invoiced order, Please transfer €140.00"
+  })
+  void aDearerKindThatIsLeftOpenIsAskedForOnce(String shape, String request) {
+    scene.buy(shape).mails();
+    scene.undergo("child");
+    assertThat(scene.mails()).as("without pay_later").isEmpty();
+
+    correctKind("kind_id: 'full' pay_later: true");
+
+    var mail = onlyMail();
+    assertThat(mail.text()).contains("costs €10.00 more").containsOnlyOnce(request);
+    assertThat(TestPdfs.text(TestPdfs.attachment(mail, ".pdf"))).containsOnlyOnce(request);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"invoiced, Please transfer €70.00", "cash, To collect at the box office €10.00"})
+  void aCheaperKindIsMailedWithTheNewBalance(String shape, String balance) {
+    scene.buy(shape).mails();
+
+    correctKind("kind_id: 'child' pay_later: true");
+
+    assertThat(onlyMail().text()).contains("costs €10.00 less", balance);
+  }
+
   @Test
   void aChangedSubscriptionHasOneSumAndOneReference() {
     scene.buy("subscription").mails();
