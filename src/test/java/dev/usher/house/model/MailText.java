@@ -13,7 +13,7 @@ public record MailText(String text) {
   /** What an amount means, by how its line begins. The first that fits counts. */
   public enum Figure {
     PART("\\d+ \\S+ · |€[\\d.,]+$|[\\d.,]+\\h€$"),
-    BALANCE("Balance of|Saldo|Nothing is left to pay|Von der Rechnung"),
+    BALANCE("Balance of|Saldo|Nothing is left to pay|Für den Kauf"),
     TICKETS("Tickets:|Karten:|Subscription|Abonnement"),
     GIFT("Gift voucher|Geschenkgutschein"),
     DONATION("Donation|Spende"),

@@ -58,7 +58,7 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
   /** In an origin: such a call has left money open, or has taken some. */
   private boolean hasSharedDebt;
 
-  /** In an origin: how often Settle has taken money for issued tickets. */
+  /** In an origin: how often Settle has taken money for issued tickets, or paid some out. */
   int settledPayments;
 
   /** The balances that its gift vouchers had before staff lowered them. */
@@ -155,6 +155,12 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
   /** Settle has taken this amount for the whole purchase. */
   public void settled(long amount) {
     origin.paidLater(amount);
+    origin.settledPayments++;
+  }
+
+  /** Settle has paid this amount out for the whole purchase. */
+  public void settledByPayout(long amount) {
+    paidBackOtherwise(amount);
     origin.settledPayments++;
   }
 

@@ -149,7 +149,7 @@ record Settlers(SimulatedHouse house, Clerks clerks, OrderClerks counter) {
     if (amount > 0) {
       payer.settled(amount);
     } else {
-      payer.paidBackOtherwise(-amount);
+      payer.settledByPayout(-amount);
     }
     if (request.hasReceived()) {
       house.count(Reached.OTHER_AMOUNT_IS_SETTLED);

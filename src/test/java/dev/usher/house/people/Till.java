@@ -218,6 +218,7 @@ final class Till {
                   .setReason("wrong key");
           if (kind.equals("full") && house.chance(50)) {
             request.clearTender().setPayLater(true);
+            booking.mail().allow("correction", booking.mail().buyer());
             booking.mayShareDebt();
             booking.mayBeNotPaid();
             house.circumstances.noteNotPaid(booking);
@@ -235,6 +236,7 @@ final class Till {
             take(tender, more);
           } else {
             booking.notPaid(more);
+            booking.mail().requireAllowed("correction", () -> more > 0);
             house.count(Reached.DEARER_KIND_IS_LEFT_OPEN);
           }
           sales.remove(booking.name());
