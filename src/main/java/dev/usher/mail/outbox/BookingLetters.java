@@ -22,7 +22,6 @@ import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.TicketHolders;
-import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.ExchangeRecord;
 import dev.usher.seats.proto.LedgerLine;
 import dev.usher.seats.proto.LedgerRecord;
@@ -148,11 +147,7 @@ final class BookingLetters {
   private Letter tickets() {
     var letter = begin("tickets").paragraph(words.count("tickets.text", papers.tickets().size()));
     if (papers.booking().getCounter().hasOrigin()) {
-      letter.paragraph(
-          join(
-              " ",
-              words.say("exchanged.replaces"),
-              aboutKeptSeats(Exchanges.payer(papers.booking()))));
+      letter.paragraph(words.say("exchanged.replaces"));
     }
     long taken = BookingPayments.taken(papers.booking());
     long paid = (isInOrderMail() ? balance.hasPaid(taken) : balance.isJustPaid(taken)) ? taken : 0;
@@ -333,13 +328,6 @@ final class BookingLetters {
         Exchanges.newNumbers(exchanges));
   }
 
-  /** An exchange within one event can issue new tickets for the old seats. */
-  private String aboutKeptSeats(BookingRef other) {
-    return other.getEventId().equals(papers.booking().getEventId())
-        ? words.say("exchanged.same-event")
-        : "";
-  }
-
   private Optional<Letter> corrected(long revision) {
     return papers.receipts().stream()
         .filter(receipt -> receipt.record().getRevision() == revision)
@@ -387,8 +375,7 @@ final class BookingLetters {
                           exchanged(List.of(each)),
                           balance.showsSums() && balance.isUnpaid()
                               ? words.say("exchanged.unpaid")
-                              : "",
-                          aboutKeptSeats(each.getNewBooking()))));
+                              : "")));
     }
     return withCredit(letter.quote(credit.getReason()), credit)
         .facts(

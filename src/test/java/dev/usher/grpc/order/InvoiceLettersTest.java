@@ -285,7 +285,7 @@ class InvoiceLettersTest {
             old ->
                 assertThat(old)
                     .contains("That email says what is left to pay")
-                    .doesNotContain("Please transfer", "To pay", "stays the same"));
+                    .doesNotContain("Please transfer", "To pay"));
   }
 
   private void exchangeFor(String event, int seats) {
@@ -309,16 +309,14 @@ class InvoiceLettersTest {
   }
 
   @Test
-  void anExchangeWithinOneEventEndsTicketsAndNotSeats() {
+  void anAddedTicketComesInOneMailWithTheWholeSum() {
     scene.buy("invoiced").mails();
 
-    exchangeFor("$event", 3);
+    scene.undergo("added");
 
-    assertThat(scene.mails())
-        .map(Mail::text)
-        .hasSize(2)
-        .allMatch(text -> text.contains("only its new ticket is valid"))
-        .anyMatch(text -> text.contains("Old tickets, no longer valid: Stalls"));
+    assertThat(onlyMail().text())
+        .containsOnlyOnce("Please transfer €120.00")
+        .doesNotContain("replaces");
   }
 
   private void correctKind(String how) {

@@ -192,6 +192,11 @@ final class PurchaseScene {
               seen
                   + "bank_transfer {} received"
                   + eur(Long.parseLong(event.replaceAll("\\D", ""))));
+      case "added" ->
+          act(
+              "clerk",
+              "ExchangeTickets",
+              "name: '$it' new_event: '$event' add: true choice { best_available { count: 1 } }");
       case "part returned" -> act("clerk", "ReturnTickets", oneSeat);
       case "returned" -> act("clerk", "ReturnTickets", "name: '$it' reason: 'Ill'");
       case "child" -> act("clerk", "CorrectKind", oneSeat + " kind_id: 'child'");
