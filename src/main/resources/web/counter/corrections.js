@@ -7,7 +7,7 @@ import { t as invoiceWords } from '../office/invoice-words.js';
 import { methodName } from '../office/report-words.js';
 import { html, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
-import { difference, nanos, w } from '../shared/words.js';
+import { nanos, w } from '../shared/words.js';
 import { api, hasRole, useRequestId } from '../staff/api.js';
 import { Confirm, Dialog } from '../staff/dialog.js';
 import { AmountField, SelectField, TextField, useValues } from '../staff/fields.js';
@@ -122,7 +122,7 @@ export function KindDialog({ booking, event, onDone, onClose }) {
         : undefined,
     [values],
   );
-  const more = preview.value && difference(preview.value.total, booking.total);
+  const more = preview.value?.priceDifference;
   // A booking's own open invoice always takes the difference.
   const paying = useSurcharge(more, {
     ways: booking.counter?.paymentDue && ['later'],

@@ -5,7 +5,6 @@ import { useSettleColumn } from '../counter/settle.js';
 import { COUNTER } from '../counter/till.js';
 import { html, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
-import { sum } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { TextField } from '../staff/fields.js';
 import { Badge, Figures, PageHeader } from '../staff/layout.js';
@@ -21,6 +20,7 @@ import { usePageState } from './parts.js';
 import { byPurchase, foldSubscriptions, rowPath } from './subscription-rows.js';
 
 /** @import { CounterBookingJson } from '@api/counter/v1/counter_service_pb.js' */
+/** @import { Money } from '../shared/words.js' */
 /** @import { Column } from '../staff/table.js' */
 
 /** @typedef {CounterBookingJson & { numbers?: (string | undefined)[] }} Row `numbers` are those of all open invoices of its purchase */
@@ -36,31 +36,30 @@ const openOf = (/** @type {Row} */ { booking }) =>
 
 async function load() {
   const pages = await allPages((pageToken) =>
-    api(COUNTER, 'ListOpenInvoices', { parent: 'events/-', pageSize: PAGE_SIZE, pageToken }),
+    api(COUNTER, 'ListOpenInvoices', { parent: 'events/-', pageSize: PAGE_SIZE, pageToken, includeTotals: !pageToken }),
   );
   const invoices = pages.flatMap(({ bookings = [] }) => bookings).filter(openOf);
-  return byPurchase(invoices, (row) => row.booking)
+  const all = byPurchase(invoices, (row) => row.booking)
     .map((rows) => ({
       ...rows[0],
       overdue: rows.some(({ overdue }) => overdue),
       numbers: rows.flatMap((row) => [numberOf(row), row.booking?.number, row.purchaseNumber, referenceOf(row)]),
     }))
     .sort((one, other) => dueOf(one).localeCompare(dueOf(other)));
+  const figures = [
+    { label: t.open, value: totalText(pages[0].openTotals) },
+    { label: t.overdue, value: totalText(pages[0].overdueTotals) },
+  ];
+  return { all, figures };
 }
 
-/** @param {Row[]} rows */
-function totalOf(rows) {
-  const amounts = rows.flatMap((row) => openOf(row) ?? []);
-  const currencies = [...new Set(amounts.map(({ currencyCode }) => currencyCode))];
-  return (
-    currencies.map((code) => exactMoney(sum(amounts.filter((each) => each.currencyCode === code)))).join(', ') || '–'
-  );
-}
+/** @param {Money[]} [amounts] one for each currency */
+const totalText = (amounts = []) => amounts.map((each) => exactMoney(each)).join(', ') || '–';
 
 export const InvoicesPage = () => html`<${UnlessUnanswered}><${Invoices} /><//>`;
 
 function Invoices() {
-  const { value: all, error, reload } = useLoaded(load, []);
+  const { value: { all, figures } = {}, error, reload } = useLoaded(load, []);
   const [filter, setFilter] = usePageState('filter', '');
   const [count, setCount] = useState(ROWS_AT_ONCE);
   const settle = useSettleColumn(reload);
@@ -84,10 +83,6 @@ function Invoices() {
     { title: t.due, isMinor: true, cell: (row) => when(dueOf(row), houseZone()) },
     { title: t.open, kind: 'number', cell: (row) => moneyOrDash(openOf(row)) },
     settle.column,
-  ];
-  const figures = all && [
-    { label: t.open, value: totalOf(all) },
-    { label: t.overdue, value: totalOf(all.filter(({ overdue }) => overdue)) },
   ];
   return html`
     <${PageHeader} title=${t.title} text=${t.text} />

@@ -13,6 +13,7 @@ import dev.usher.environment.Environment;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
+import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.grpc.ledger.ShiftName;
@@ -29,6 +30,7 @@ import dev.usher.seats.proto.CorrectKind;
 import dev.usher.seats.proto.CorrectMethod;
 import dev.usher.seats.proto.Correction;
 import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.SeatResult;
 import java.util.Optional;
 
 /** Corrects a wrong method or a wrong kind of ticket. */
@@ -140,13 +142,24 @@ record CorrectionRpcHandler(CounterLog log, BookingCoordinator bookings, Environ
   }
 
   private static Booking preview(CorrectKind command, CallContext call) {
-    var result =
-        call.read(command.getCorrection().getEventId(), view -> view.counter().preview(command));
+    record Previewed(Optional<BookingRecord> before, SeatResult result) {}
+    var eventId = command.getCorrection().getEventId();
+    var read =
+        call.read(
+            eventId,
+            view ->
+                new Previewed(
+                    view.booking(eventId, command.getCorrection().getBookingId()),
+                    view.counter().preview(command)));
+    var result = read.result();
     if (result.hasRefusal()) {
       throw ApiErrors.refusal(result.getRefusal());
     }
+    var after = result.getDone().getBooking();
+    long moreMinor = after.getTotalMinor() - read.before().orElseThrow().getTotalMinor();
     // The preview has new prices and old payments, so it gets the present balance instead.
-    return BookingProtoMapper.booking(result.getDone().getBooking()).orElseThrow().toBuilder()
+    return BookingProtoMapper.booking(after).orElseThrow().toBuilder()
+        .setPriceDifference(MoneyCodec.toProto(moreMinor, after.getCurrency()))
         .clearBalance()
         .build();
   }

@@ -1,5 +1,8 @@
 package dev.usher.grpc.counter;
 
+import static dev.usher.environment.Waiting.await;
+
+import com.google.type.Money;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.counter.v1.CounterBooking;
 import dev.usher.api.counter.v1.ListOpenInvoicesRequest;
@@ -16,6 +19,7 @@ import dev.usher.directory.AccountDirectoryView;
 import dev.usher.document.receipt.ReceiptParties;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
+import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.Paginator;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
@@ -32,6 +36,9 @@ import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.PayBooking;
 import dev.usher.seats.proto.RecordPayout;
 import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.purchase.Balance;
+import dev.usher.seats.purchase.Purchase;
+import dev.usher.seats.purchase.PurchaseReader;
 import dev.usher.ticket.BookingName;
 import dev.usher.ticket.BookingNumber;
 import java.time.Clock;
@@ -39,6 +46,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Lists and settles the bookings that wait for the counter: reservations, invoices, payouts. */
 record OpenBookingRpcHandler(CounterLog log, Clock clock) {
@@ -135,11 +143,34 @@ record OpenBookingRpcHandler(CounterLog log, Clock clock) {
     var page = list(listing, CounterView::openInvoices, call);
     var listed = ListOpenInvoicesResponse.newBuilder().addAllBookings(page.items()).build();
     var withBalances = (ListOpenInvoicesResponse) BookingMessages.complete(listed, call);
-    return ListOpenInvoicesResponse.newBuilder()
+    return (in.getIncludeTotals()
+            ? totals(in.getParent(), call)
+            : ListOpenInvoicesResponse.newBuilder())
         .addAllBookings(
             withBalances.getBookingsList().stream().map(OpenBookingRpcHandler::asInvoice).toList())
         .setNextPageToken(page.nextToken())
         .build();
+  }
+
+  private ListOpenInvoicesResponse.Builder totals(String parent, CallContext call) {
+    var eventId = ResourceNames.parse(parent, "events", "parent", call.fields());
+    var invoices = read(eventId, "", Integer.MAX_VALUE, CounterView::openInvoices, call);
+    var purchases = await(PurchaseReader.read(invoices, call.seats(), call.timeout()));
+    var overdue = invoices.stream().filter(each -> Invoices.isOverdue(each, clock.millis()));
+    return ListOpenInvoicesResponse.newBuilder()
+        .addAllOpenTotals(toPay(invoices.stream().map(purchases::of), call))
+        .addAllOverdueTotals(toPay(overdue.map(purchases::of), call));
+  }
+
+  private static List<Money> toPay(Stream<Purchase> purchases, CallContext call) {
+    var inScope = call.eventsInScope();
+    var visible =
+        purchases
+            .distinct()
+            .filter(each -> each.isVisible(member -> inScope.test(member.getEventId())));
+    return Balance.sums(visible.map(Purchase::balance)).stream()
+        .map(sum -> MoneyCodec.toProto(sum.toPay(), sum.currency()))
+        .toList();
   }
 
   /**
@@ -178,15 +209,8 @@ record OpenBookingRpcHandler(CounterLog log, Clock clock) {
     var pages = new Paginator(in.method() + " " + eventId, DEFAULT_PAGE_SIZE, MAX_PAGE_SIZE);
     var window = pages.window(in.pageSize(), in.pageToken(), call.fields());
     call.check();
-    boolean isOfAll = eventId.equals(ResourceNames.ANY);
     // One more than the page shows whether another page follows.
-    var wanted = new CounterView.Page(isOfAll ? "" : eventId, window.after(), window.size() + 1);
-    Function<SeatGroupView, List<BookingRecord>> query =
-        view -> table.apply(view.counter(), wanted);
-    var next =
-        isOfAll
-            ? call.readAll(query, Comparator.comparing(OpenBookingRpcHandler::position))
-            : call.read(eventId, query);
+    var next = read(eventId, window.after(), window.size() + 1, table, call);
     var page = pages.pageOfNext(next, window, OpenBookingRpcHandler::position);
     var subscriptions = SubscriptionBalances.read(page.items(), call.seats(), call);
     return call.readDirectory(
@@ -194,6 +218,21 @@ record OpenBookingRpcHandler(CounterLog log, Clock clock) {
             new Paginator.Page<>(
                 page.items().stream().map(each -> withCustomer(each, subscriptions, view)).toList(),
                 page.nextToken()));
+  }
+
+  private static List<BookingRecord> read(
+      String eventId,
+      String after,
+      int size,
+      BiFunction<CounterView, CounterView.Page, List<BookingRecord>> table,
+      CallContext call) {
+    boolean isOfAll = eventId.equals(ResourceNames.ANY);
+    var wanted = new CounterView.Page(isOfAll ? "" : eventId, after, size);
+    Function<SeatGroupView, List<BookingRecord>> query =
+        view -> table.apply(view.counter(), wanted);
+    return isOfAll
+        ? call.readAll(query, Comparator.comparing(OpenBookingRpcHandler::position))
+        : call.read(eventId, query);
   }
 
   private static String position(BookingRecord booking) {

@@ -1,0 +1,89 @@
+package dev.usher.grpc.order;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.type.Money;
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.counter.v1.ListOpenInvoicesResponse;
+import dev.usher.auth.Role;
+import dev.usher.grpc.testing.ApiScene;
+import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.mail.outbox.TestOutbox;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** The server states the sums that pages show. The shapes are those of {@code purchases.txt}. */
+class StatedSumsTest {
+  @AutoClose private final StaffScene house = new StaffScene();
+  private final PurchaseScene scene = new PurchaseScene(house, new TestOutbox(house.edge));
+
+  @Test
+  void theTotalsOfOpenInvoicesCoverAllPagesAndCountEachPurchaseOnce() {
+    scene
+        .buy("invoiced")
+        .act(
+            "clerk",
+            "ExchangeTickets new_booking.name",
+            "name: '$it' seats: '%s' new_event: '%s' pay_later: true choice { best_available { count: 1 } }"
+                .formatted(
+                    scene.things.field("clerk", "GetBooking seats", "name: '$it'"),
+                    scene.show(55)));
+    scene.buy("part paid");
+
+    var page =
+        house.call(
+            ListOpenInvoicesResponse.class,
+            "FINANCE",
+            "ListOpenInvoices",
+            "parent: 'events/-' page_size: 1 include_totals: true");
+
+    assertThat(page.getOpenTotalsList()).extracting(Money::getUnits).containsExactly(40L + 55 + 5);
+    assertThat(page.getOverdueTotalsList()).isEmpty();
+  }
+
+  @Test
+  void anInvoiceThatWasDueMonthsAgoCountsAsOverdue() {
+    // Without ApiScene.prepare, the log's time is months behind the node's clock.
+    try (var edge = new EdgeFixture()) {
+      edge.accounts.add("clerk", Role.BOX_OFFICE);
+      edge.publishNextMonth("old", 4);
+      var things = new ApiScene(edge);
+      things.get("$bankAccount");
+      things.call(
+          "clerk",
+          "SellTickets",
+          "parent: 'events/old' choice { best_available { count: 2 } } customer { display_name:"
+              + " 'Ada' } $school request_id: 's'");
+
+      var page =
+          things.call(
+              ListOpenInvoicesResponse.class,
+              "clerk",
+              "ListOpenInvoices",
+              "parent: 'events/old' include_totals: true");
+
+      assertThat(page.getOverdueTotalsList()).extracting(Money::getUnits).containsExactly(25L);
+    }
+  }
+
+  @Test
+  void thePreviewOfACorrectedKindSaysTheDifferenceWithItsSign() {
+    scene.buy("cash");
+    var ticket =
+        "name: '$it' seats: '"
+            + scene.things.field("clerk", "GetBooking seats", "name: '$it'")
+            + "'";
+
+    assertThat(difference(ticket + " kind_id: 'child'")).isEqualTo(-10);
+    scene.act("clerk", "CorrectKind name", ticket + " kind_id: 'child' reason: 'Mistake'");
+    assertThat(difference(ticket + " kind_id: 'full'")).isEqualTo(10);
+  }
+
+  private long difference(String request) {
+    return scene
+        .things
+        .call(Booking.class, "clerk", "CorrectKind", request + " validate_only: true")
+        .getPriceDifference()
+        .getUnits();
+  }
+}
