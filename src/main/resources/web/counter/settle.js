@@ -19,6 +19,7 @@ import { Loaded } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
 import { OwedElsewhere, useEntry, useMoney, useWayFocus, waysOfRoles, withChange } from './money-form.js';
 import { Settle } from './settle-dialog.js';
+import { SettleLapsed } from './settle-lapsed.js';
 import { COUNTER, COUNTER_ORDERS, send } from './till.js';
 import { t } from './words.js';
 
@@ -41,7 +42,8 @@ const MAX_PURCHASES = 32;
 
 /** @param {Props} props */
 export function SettleDialog(props) {
-  const { name, state } = props.booking;
+  const { name, state, status } = props.booking;
+  if (status === 'STATUS_LAPSED' && !props.isSubscription) return html`<${SettleLapsed} ...${props} />`;
   return state === 'STATE_RESERVED' && !isOrder(name)
     ? html`<${Settle} ...${props} bill="${name}/bill" about=${name} />`
     : html`<${SettleBalance} ...${props} />`;

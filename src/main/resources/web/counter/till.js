@@ -167,7 +167,7 @@ async function make({ method, request }) {
   if (method === 'Settle') {
     const { order, voucher } = await api(COUNTER_ORDERS, method, request);
     if (order) lastOrder.set({ gifts: order.gifts });
-    return { name: voucher?.name ?? request.name };
+    return { name: voucher?.name ?? order?.name ?? request.name };
   }
   // A tab may have kept an unanswered PayOrder from the pages of an older release.
   if (method !== 'SellOrder' && method !== 'PayOrder') return api(COUNTER, method, request);

@@ -33,9 +33,9 @@ export const unusedSeats = (booking) => (booking.seats ?? []).filter((seat) => !
 
 /**
  * @param {{ booking: BookingJson, seats: string[], value: string[], onChange: (seats: string[]) => void,
- *   hint?: (seat: string) => Content }} props
+ *   hint?: (seat: string) => Content, mayBeEmpty?: boolean }} props
  */
-export function TicketChoice({ booking, seats, value, onChange, hint }) {
+export function TicketChoice({ booking, seats, value, onChange, hint, mayBeEmpty }) {
   /** @param {string} seat */
   const textOf = (seat) => {
     const kind = booking.lines?.findLast(({ sold }) => sold?.seat === seat)?.sold?.kindDisplayName;
@@ -43,7 +43,7 @@ export function TicketChoice({ booking, seats, value, onChange, hint }) {
   };
   return html`
     <${CheckList} label=${b.tickets} options=${seats.map((seat) => [seat, textOf(seat), hint?.(seat)])} value=${value} onChange=${onChange} />
-    ${value.length === 0 && html`<small>${b.chooseTicket}</small>`}`;
+    ${value.length === 0 && !mayBeEmpty && html`<small>${b.chooseTicket}</small>`}`;
 }
 
 /** @param {{ value: string }} props */

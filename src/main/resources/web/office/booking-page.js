@@ -40,7 +40,7 @@ import { PaymentLink, ReservationDialog, ReserveAgainDialog, RestOfBill } from '
 import { t as reservationWords } from './reservation-words.js';
 import { search } from './search.js';
 import { MoveDialog } from './seat-move.js';
-import { MainVerb, Verbs } from './verbs.js';
+import { Verbs } from './verbs.js';
 
 /** @import { BookingLineJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { BookingHistoryJson } from '@api/report/v1/report_service_pb.js' */
@@ -101,13 +101,13 @@ function Booking({ shown, reload }) {
     booking.receipts && [buyerWords.title, open(ReceiptBuyerDialog)],
     can(booking, 'ACTION_CREDIT') && [b.credit, open(CreditDialog)],
   ];
-  const { payingOrder } = booking.counter ?? {};
+  const { payingOrder, takenAgainBy } = booking.counter ?? {};
   const start = event.startTime && dateAndTime(event.startTime, event.timeZone);
   return html`
     <${PageHeader} title=${b.title(booking.number ?? '')} badge=${html`<${BookingBadge} booking=${booking} />`}
       back=${{ href: isAtCounter() ? `/counter/${event.name}` : `/office/${event.name}/bookings`, text: event.displayName }}
       text=${[start, event.venueDisplayName].filter(Boolean).join(' · ')}>
-      ${offers(booking, 'ACTION_RESERVE_AGAIN') && html`<${MainVerb} label=${reservationWords.again} name="again" onClick=${open(ReserveAgainDialog)} />`}
+      ${offers(booking, 'ACTION_RESERVE_AGAIN') && html`<button class="quiet" onClick=${open(ReserveAgainDialog)}>${reservationWords.again}</button>`}
       <${Verbs} of=${booking} ...${{ open, change, more }} giveBack=${canReturn && open(ReturnDialog)}
         print=${(can(booking, 'ACTION_PRINT') || isReserved) && html`<${PrintButton} booking=${booking} />`} />
     <//>
@@ -117,7 +117,7 @@ function Booking({ shown, reload }) {
     ${booking.series && html`<${SeriesOfPart} name=${booking.series} booking=${booking.name} />`}
     ${booking.refundFailed && html`<${FailedRefund} payer=${booking} onWriteOff=${!booking.order && open(WriteOffDialog)} onDone=${onDone} />`}
     ${booking.counter?.successor && html`<p>${reservationWords.replaced}. <a href=${inArea(booking.counter.successor)}>${reservationWords.openNew}</a></p>`}
-    ${booking.status === 'STATUS_LAPSED' && !hasRole('BOX_OFFICE') && html`<p class="hint">${b.paidTooLate}</p>`}
+    ${takenAgainBy && html`<p>${reservationWords.takenAgain} <a href=${inArea(takenAgainBy)}>${reservationWords.openNew}</a></p>`}
     ${payingOrder && html`<${Note} title=${counterWords.beingPaid}><a href=${inArea(payingOrder)}>${o.show}</a><//>`}
     <${VoucherRefunds} refunds=${booking.orderRefunds ?? booking.refunds} />
     <div class="columns booking">
@@ -145,9 +145,9 @@ function kindsOf({ lines = [] }) {
 /** @param {Shown} props */
 function Tickets({ booking, event }) {
   /** @param {BookingLineJson} line */
-  const stateOf = ({ sold, returned }) => {
+  const stateOf = ({ sold, returned, released }) => {
     const ticket = ticketOf(booking, sold?.seat);
-    if (returned) return html`<${Badge}>${b.returned}<//>`;
+    if (returned) return html`<${Badge}>${released ? b.released : b.returned}<//>`;
     if (ticket?.redeemTime)
       return html`<${Badge} tone="accent">${b.letInAt(when(ticket.redeemTime, event?.timeZone))}<//>`;
     const admits = ticket && isValid(booking);
@@ -166,8 +166,8 @@ function Tickets({ booking, event }) {
     {
       title: b.price,
       kind: 'number',
-      cell: ({ sold, credited }) =>
-        html`${sold?.price && exactMoney(sold.price)}${!isFree(credited) && html`<small>${b.credited(exactMoney(credited))}</small>`}`,
+      cell: ({ sold, credited, released }) =>
+        html`${sold?.price && exactMoney(sold.price)}${!released && !isFree(credited) && html`<small>${b.credited(exactMoney(credited))}</small>`}`,
     },
   ];
   // A booking from before the ledger may have no lines.

@@ -61,6 +61,7 @@ export const b = ownWords({
     valid: 'Valid',
     notValid: 'Does not admit',
     returned: 'Returned',
+    released: 'Released',
     letInAt: (/** @type {string} */ time) => `Let in ${time}`,
     credited: (/** @type {string} */ amount) => `${amount} credited`,
     email: 'E-mail address',
@@ -87,8 +88,6 @@ export const b = ownWords({
     noAddress: 'There is no address to send to.',
     history: 'History',
     noHistory: 'No payment, return or scan is on record.',
-    paidTooLate:
-      'If money arrives now, ask the box office to reserve the seats again. Then settle the new reservation.',
     onlyReserved: 'Reserved, and not paid yet.',
     returnsUsed: (/** @type {number} */ count) => `Already let in: ${count} of the chosen tickets`,
     types: {
@@ -256,6 +255,7 @@ export const b = ownWords({
     valid: 'Gültig',
     notValid: 'Kein Einlass',
     returned: 'Zurückgegeben',
+    released: 'Freigegeben',
     letInAt: (time) => `Eingelassen ${time}`,
     credited: (amount) => `${amount} gutgeschrieben`,
     email: 'E-Mail-Adresse',
@@ -282,8 +282,6 @@ export const b = ownWords({
     noAddress: 'Es gibt keine Adresse.',
     history: 'Verlauf',
     noHistory: 'Keine Zahlung, keine Rückgabe und kein Einlass ist vermerkt.',
-    paidTooLate:
-      'Kommt jetzt noch Geld an, bitten Sie die Kasse, die Plätze erneut zu reservieren. Buchen Sie es dann dort.',
     onlyReserved: 'Reserviert und noch nicht bezahlt.',
     returnsUsed: (count) => `Schon eingelassen: ${count} der gewählten Karten`,
     types: {

@@ -10,13 +10,23 @@ export const t = ownWords({
     edit: 'Deadline and contact',
     again: 'Reserve again',
     againText:
-      'The same customer gets these seats again, with their kinds and code, at today’s prices. Settle then records the money.',
+      'The same customer gets these seats again, with their kinds and code, at today’s prices, and is asked to pay. If the money has arrived, use Settle instead.',
     reservedAgain: 'The seats are reserved again.',
     gone: [
       'A seat is no longer free',
       'Nothing was reserved. Leave that seat out, or choose other seats in a new sale.',
     ],
     codeGone: ['The promo code no longer applies', 'Nothing was reserved. Reserve the seats without it in a new sale.'],
+    lateText: 'The reservation has lapsed. The ticked seats are sold now, at the agreed prices.',
+    tooLate: [
+      'No longer available',
+      'No money was recorded. Untick what is gone, have other seats reserved and settle those, or send the money back.',
+    ],
+    settledAlready: [
+      'Somebody has dealt with this reservation',
+      'No money was recorded. Look at the new booking first.',
+    ],
+    takenAgain: 'The customer got seats again after the deadline.',
     save: 'Save',
     saved: 'The reservation is changed.',
     emailHint: 'Gets the confirmation, with a link to pay online.',
@@ -46,7 +56,7 @@ export const t = ownWords({
     edit: 'Frist und Kontakt',
     again: 'Erneut reservieren',
     againText:
-      'Dieselbe Person erhält diese Plätze erneut, mit Kartenarten und Code, zu den heutigen Preisen. Das Geld buchen Sie danach mit Abrechnen.',
+      'Dieselbe Person erhält diese Plätze erneut, mit Kartenarten und Code, zu den heutigen Preisen, und wird um Zahlung gebeten. Ist das Geld schon da, wählen Sie stattdessen Abrechnen.',
     reservedAgain: 'Die Plätze sind wieder reserviert.',
     gone: [
       'Ein Platz ist nicht mehr frei',
@@ -56,6 +66,16 @@ export const t = ownWords({
       'Der Aktionscode gilt nicht mehr',
       'Nichts wurde reserviert. Reservieren Sie die Plätze in einem neuen Verkauf ohne ihn.',
     ],
+    lateText: 'Die Reservierung ist verfallen. Die gewählten Plätze werden jetzt zu den vereinbarten Preisen verkauft.',
+    tooLate: [
+      'Nicht mehr verfügbar',
+      'Es wurde kein Geld gebucht. Wählen Sie ab, was vergeben ist, lassen Sie andere Plätze reservieren, oder zahlen Sie das Geld zurück.',
+    ],
+    settledAlready: [
+      'Jemand hat diese Reservierung schon bearbeitet',
+      'Es wurde kein Geld gebucht. Sehen Sie zuerst die neue Buchung an.',
+    ],
+    takenAgain: 'Die Person hat nach der Frist erneut Plätze erhalten.',
     save: 'Speichern',
     saved: 'Die Reservierung ist geändert.',
     emailHint: 'Erhält die Bestätigung, mit einem Link zum Bezahlen.',

@@ -24,7 +24,7 @@ function Verb({ label, to }) {
 }
 
 /** Gets the keyboard, so that Enter presses it. @param {{ label: string, name: string, onClick: () => void }} props */
-export function MainVerb({ label, ...button }) {
+function MainVerb({ label, ...button }) {
   const { ref } = useFirstControl('button');
   return html`<span ref=${ref}><button class="primary" ...${button}>${label}</button></span>`;
 }

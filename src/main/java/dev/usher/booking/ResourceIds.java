@@ -70,6 +70,16 @@ public final class ResourceIds {
     return "b" + digest("part", orderId, eventId);
   }
 
+  /** Returns the id of the booking that sells the places of a lapsed reservation. */
+  public static String lateSaleId(String reservationId) {
+    return "b" + digest("late sale", reservationId);
+  }
+
+  /** Returns the id of the hold from which the places of a lapsed reservation are sold. */
+  public static String lateHoldId(String reservationId) {
+    return "h" + digest("late hold", reservationId);
+  }
+
   /** Returns the id of a voucher: {@code v} and 32 hex digits. */
   public static String voucherId(String maker, String name) {
     return "v" + digest("voucher", maker, name);

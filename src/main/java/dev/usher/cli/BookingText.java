@@ -27,8 +27,8 @@ final class BookingText {
           sold.getKindId(),
           Amounts.text(sold.getPrice()),
           Amounts.text(sold.getFee()),
-          Amounts.text(line.getCredited()),
-          line.getReturned() ? "yes" : "no");
+          line.getReleased() ? "" : Amounts.text(line.getCredited()),
+          line.getReleased() ? "released" : line.getReturned() ? "yes" : "no");
     }
     var lines = new ArrayList<>(List.of(table.render().stripTrailing()));
     for (var receipt : booking.getReceiptsList()) {

@@ -435,7 +435,7 @@ class CounterIT {
     office.confirm("Correct");
     counter.page.reload();
     settleAStaleBalanceAndMoneyOfAClosedShift(counter, office);
-    reserveAgainForALateTransfer(fixture, clerk, counter, office);
+    reserveAgainAndSettleALateTransfer(fixture, clerk, counter, office);
 
     var buyer = fixture.buyers(1).getFirst();
     var order =
@@ -540,7 +540,7 @@ class CounterIT {
     finance.page().getByText("Balance: €8.00").waitFor();
   }
 
-  private void reserveAgainForALateTransfer(
+  private void reserveAgainAndSettleALateTransfer(
       EndToEndFixture fixture, TextClient clerk, BrowserCounter counter, BrowserOffice finance) {
     var lapsed =
         clerk.make(
@@ -555,12 +555,19 @@ class CounterIT {
     counter.page.locator("[name=settle]:focus").waitFor();
     counter.page.locator(".verb-menu summary").click();
     findBarriers(counter.page);
+    clerk.call(
+        "ReturnTickets",
+        "name: '%s' reason: 'Not wanted'",
+        counter.page.url().replaceFirst(".*/counter/", ""));
 
     var page = finance.page();
-    page.navigate(counter.page.url().replace("/counter/", "/office/"));
+    page.navigate(fixture.site() + "/office/" + lapsed);
+    assertThat(page.locator("tbody .badge")).hasText(new String[] {"Released", "Released"});
+    assertThat(page.locator("main")).not().containsText("credited");
     finance.button("Settle").click();
     finance.field("Amount to record").fill("35");
     page.getByText("The tickets will be issued now").waitFor();
+    findBarriers(page);
     finance.confirm("Take payment");
     assertThat(page.locator(".balance")).containsText("Value€36.00Paid€35.00To pay€1.00");
     finance.more("Correct a payment");

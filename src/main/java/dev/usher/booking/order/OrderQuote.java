@@ -121,7 +121,8 @@ public final class OrderQuote {
       return takeCurrency(reservation.getCurrency());
     }
     var hold = found.getDone().getHold();
-    part.setAmountMinor(hold.getTotalMinor()).setSeatCount(hold.getSeatIdsCount());
+    part.setAmountMinor(TicketLines.left(Subscriptions.linesOf(part.build(), hold)))
+        .setSeatCount(hold.getSeatIdsCount());
     if (!hold.getSeriesId().isEmpty()) {
       bySeries
           .computeIfAbsent(hold.getSeriesId(), id -> new ArrayList<>())

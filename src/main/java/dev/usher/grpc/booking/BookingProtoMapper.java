@@ -30,6 +30,7 @@ import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.PaymentStandings;
 import dev.usher.seats.booking.RefundTrail;
+import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.ledger.ReceiptNumbers;
@@ -302,7 +303,7 @@ public final class BookingProtoMapper {
           .findFirst()
           .ifPresent(action -> message.setCancelReason(action.getReason()));
     }
-    record.getLinesList().forEach(line -> message.addLines(line(eventId, currency, line)));
+    record.getLinesList().forEach(line -> message.addLines(line(record, line)));
     for (var row : BookingPayments.rows(record)) {
       message
           .addPaymentsBuilder()
@@ -420,11 +421,13 @@ public final class BookingProtoMapper {
     return message;
   }
 
-  private static BookingLine line(String eventId, String currency, TicketLine line) {
+  private static BookingLine line(BookingRecord record, TicketLine line) {
+    var currency = record.getCurrency();
     return BookingLine.newBuilder()
-        .setSold(TicketKinds.toProto(eventId, currency, line))
+        .setSold(TicketKinds.toProto(record.getEventId(), currency, line))
         .setCredited(MoneyCodec.toProto(line.getCreditedMinor(), currency))
         .setReturned(line.getReturned())
+        .setReleased(Reservations.isReleased(record, line))
         .build();
   }
 

@@ -349,6 +349,7 @@ public final class BookingRpcHandler {
           booking.toBuilder()
               .addAllActions(OfferedActions.ofPurchase(found.record().get(), call))
               .build();
+      booking = LateSales.addTo(booking, found.record().get(), call);
     }
     boolean hasAccount = booking.getUser().equals(caller) && !call.isGuest();
     booking = booking.toBuilder().setBuyerHasAccount(hasAccount).build();

@@ -6,23 +6,31 @@ import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.booking.LateSales;
 import dev.usher.raft.Bytes;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.price.TicketPrice;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SellTickets;
-import java.util.LinkedHashMap;
+import dev.usher.seats.proto.TicketLine;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Makes the command that reserves a lapsed reservation's places again. The old one stays lapsed.
+ * The places of a lapsed reservation that are reserved again or sold. The old one stays lapsed.
+ *
+ * @param byArea the wanted tickets by their standing area. Numbered seats have no area, so they
+ *     come first, as the order of a choice's kinds requires.
  */
-record LapsedReservation(BookingRecord old, ReserveTicketsRequest in, CallContext call) {
+public record LapsedReservation(
+    BookingRecord old, SortedMap<String, List<TicketLine>> byArea, CallContext call) {
   private static final String FIELD = "lapsed_reservation";
 
   static LapsedReservation read(ReserveTicketsRequest in, CallContext call) {
@@ -48,54 +56,86 @@ record LapsedReservation(BookingRecord old, ReserveTicketsRequest in, CallContex
       fields.add(FIELD, "has not lapsed");
     } else if (!old.getSeriesId().isEmpty()) {
       fields.add(FIELD, "is a date of a subscription; reserve the whole subscription again");
+    } else if (LateSales.isSold(old, call)) {
+      fields.add(FIELD, "has been settled, so its places are sold already");
     }
     call.check();
-    return new LapsedReservation(old, in, call);
+    return of(List.of(old), in.getChoice().getSeatsList(), "choice.seats", call).getFirst();
+  }
+
+  /**
+   * Picks the wanted places of lapsed reservations.
+   *
+   * @param seats the names of some seats of each reservation; empty for all seats
+   */
+  public static List<LapsedReservation> of(
+      List<BookingRecord> lapsed, List<String> seats, String field, CallContext call) {
+    var wanted = Set.copyOf(seats);
+    var all =
+        lapsed.stream()
+            .map(old -> new LapsedReservation(old, byArea(old, wanted, call), call))
+            .toList();
+    if (all.stream().mapToInt(each -> each.lines().size()).sum() < seats.size()) {
+      call.fields().add(field, "must be seats of the lapsed reservation, each named once");
+    } else if (all.stream().anyMatch(each -> each.lines().isEmpty())) {
+      call.fields().add(field, "must have a seat of each reservation");
+    }
+    call.check();
+    return all;
+  }
+
+  private static SortedMap<String, List<TicketLine>> byArea(
+      BookingRecord old, Set<String> wanted, CallContext call) {
+    var eventId = old.getEventId();
+    return call.readStale(
+        eventId,
+        view ->
+            old.getLinesList().stream()
+                .filter(
+                    line ->
+                        wanted.isEmpty()
+                            || wanted.contains(ResourceNames.seat(eventId, line.getSeatId())))
+                .map(line -> line.toBuilder().clearReturned().clearCreditedMinor().build())
+                .collect(
+                    Collectors.groupingBy(
+                        line ->
+                            view.seat(eventId, line.getSeatId())
+                                .map(SeatGroupView.Seat::standingAreaId)
+                                .orElse(""),
+                        TreeMap::new,
+                        Collectors.toList())));
+  }
+
+  /** Returns the wanted tickets at their agreed prices, in the order of {@link #choice}. */
+  public List<TicketLine> lines() {
+    return byArea.values().stream().flatMap(List::stream).toList();
+  }
+
+  /** Returns the reservation as if it were open, with only the wanted tickets. */
+  public BookingRecord asReserved() {
+    return old.toBuilder()
+        .setState(BookingRecord.State.STATE_RESERVED)
+        .clearLines()
+        .addAllLines(lines())
+        .setTotalMinor(TicketLines.left(lines()))
+        .build();
   }
 
   /** Returns the old seats with their kinds and code. Any place of a standing area will do. */
-  SeatChoice choice() {
-    var eventId = old.getEventId();
-    var kinds = new LinkedHashMap<String, String>();
-    old.getLinesList()
-        .forEach(
-            line ->
-                kinds.put(
-                    line.getSeatId(),
-                    line.getKindId().isEmpty() ? TicketPrice.FULL : line.getKindId()));
-    if (in.getChoice().getSeatsCount() > 0) {
-      var named =
-          ResourceNames.parseSeats(
-              in.getChoice().getSeatsList(), eventId, "choice.seats", call.fields());
-      if (!kinds.keySet().containsAll(named)) {
-        call.fields().add("choice.seats", "must be seats of the lapsed reservation");
-      }
-      call.check();
-      kinds.keySet().retainAll(named);
-    }
-    // Numbered seats have no area, so they come first, as the order of the kinds requires.
-    Map<String, List<String>> byArea =
-        call.readStale(
-            eventId,
-            view ->
-                kinds.keySet().stream()
-                    .collect(
-                        Collectors.groupingBy(
-                            id ->
-                                view.seat(eventId, id)
-                                    .map(SeatGroupView.Seat::standingAreaId)
-                                    .orElse(""),
-                            TreeMap::new,
-                            Collectors.toList())));
+  public SeatChoice choice() {
     var choice = SeatChoice.newBuilder().setPromoCode(old.getPromoSpelling());
     byArea.forEach(
-        (area, ids) -> {
+        (area, lines) -> {
           if (area.isEmpty()) {
-            ids.forEach(id -> choice.addSeats(ResourceNames.seat(eventId, id)));
+            lines.forEach(
+                line -> choice.addSeats(ResourceNames.seat(old.getEventId(), line.getSeatId())));
           } else {
-            choice.addStandingBuilder().setAreaId(area).setCount(ids.size());
+            choice.addStandingBuilder().setAreaId(area).setCount(lines.size());
           }
-          ids.stream().map(kinds::get).forEach(choice::addKindIds);
+          lines.forEach(
+              line ->
+                  choice.addKindIds(
+                      line.getKindId().isEmpty() ? TicketPrice.FULL : line.getKindId()));
         });
     return choice.build();
   }
@@ -103,23 +143,31 @@ record LapsedReservation(BookingRecord old, ReserveTicketsRequest in, CallContex
   /** Gives the sale the old buyer, and stores the contact and the address for its booking. */
   SeatCommand.Builder complete(SellTickets.Builder sale) {
     call.check();
+    CounterSaleRpcHandler.withDigest(sale.setUserId(old.getUserId()))
+        .setNoCustomer(call.readDirectory(view -> view.user(old.getUserId())).isEmpty());
+    passContactOn(Exchanges.ref(old.getEventId(), sale.getBookingId()));
+    return SeatCommand.newBuilder().setSellTickets(sale);
+  }
+
+  /** Stores the telephone number, the note and the address for a booking that is yet to be made. */
+  public void passContactOn(BookingRef next) {
     var eventId = old.getEventId();
     var buyer = call.readDirectory(view -> view.user(old.getUserId()));
-    CounterSaleRpcHandler.withDigest(sale.setUserId(old.getUserId()))
-        .setNoCustomer(buyer.isEmpty());
-    if (buyer.isPresent()
-        && call.readBooking(Exchanges.ref(eventId, sale.getBookingId())).isEmpty()) {
-      ReservationFields.store(
-          call.readDirectory(view -> view.reservationContact(eventId, old.getBookingId())),
-          sale.build(),
-          call);
-      buyer
-          .get()
-          .passAddressOn(
-              User.bookingKey(eventId, old.getBookingId()),
-              List.of(User.bookingKey(eventId, sale.getBookingId())))
-          .ifPresent(command -> call.propose("", Bytes.EMPTY, command));
+    if (buyer.isEmpty() || call.readBooking(next).isPresent()) {
+      return;
     }
-    return SeatCommand.newBuilder().setSellTickets(sale);
+    var sale =
+        SellTickets.newBuilder().setUserId(old.getUserId()).setBookingId(next.getBookingId());
+    sale.getSeatsBuilder().setEventId(eventId);
+    ReservationFields.store(
+        call.readDirectory(view -> view.reservationContact(eventId, old.getBookingId())),
+        sale.build(),
+        call);
+    buyer
+        .get()
+        .passAddressOn(
+            User.bookingKey(eventId, old.getBookingId()),
+            List.of(User.bookingKey(eventId, next.getBookingId())))
+        .ifPresent(command -> call.propose("", Bytes.EMPTY, command));
   }
 }

@@ -358,14 +358,14 @@ public final class CounterOrderRpcHandler {
         ErrorReason.NOT_RESERVED, name + " " + why + "; take no money.", Map.of("name", name));
   }
 
-  private static PayOrderAtCounter.Builder newPayment(String requestId, CallContext call) {
+  static PayOrderAtCounter.Builder newPayment(String requestId, CallContext call) {
     call.fields().required("request_id", requestId, RequestIds.MAX_ID_LENGTH);
     return PayOrderAtCounter.newBuilder()
         .setStaffUserId(call.userId())
         .setRequestId(ResourceIds.counterRequestId(call.userId(), requestId));
   }
 
-  private static void addMoney(
+  static void addMoney(
       @Nullable Tender tender,
       @Nullable BankTransfer transfer,
       PayOrderAtCounter.Builder payment,

@@ -100,7 +100,8 @@ public record OrderProtoMapper(
           .setHold(part.getReservation() ? "" : ResourceNames.hold(eventId, part.getHoldId()))
           .setReservation(part.getReservation() ? Exchanges.name(part.getBooking()) : "")
           .setTicketCount(part.getSeatCount())
-          .setFreeChangeCount(part.getSeriesId().isEmpty() ? part.getSharesCount() : 0)
+          .setFreeChangeCount(
+              terms.hasOldTickets() && part.getSeriesId().isEmpty() ? part.getSharesCount() : 0)
           .setSeries(Subscriptions.name(part.getSeriesId()))
           .setSeriesDisplayName(
               Subscriptions.of(terms, part).map(SubscriptionRecord::getDisplayName).orElse(""))

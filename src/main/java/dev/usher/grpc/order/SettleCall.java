@@ -55,8 +55,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * One call of Settle. Reservations and an open order are paid by the order's saga. For tickets that
- * are issued, {@link SettleSteps} prepares the purchases, and then one entry moves the money.
+ * One call of Settle. Reservations and an open order are paid by the order's saga, and lapsed
+ * reservations by {@link LateSettlement}. For tickets that are issued, {@link SettleSteps} prepares
+ * the purchases, and then one entry moves the money.
  */
 final class SettleCall {
   /** Each round finishes a level of refunds or of set-offs, or has lost a race with a colleague. */
@@ -85,12 +86,17 @@ final class SettleCall {
     parse();
     var open = openOrder();
     if (open.isPresent()) {
+      refuseSeats();
       return in.getValidateOnly()
           ? preview(Balance.shareOf(open.get()), open.get().record())
           : payOrder(open.get().isOpen() ? in.getExpectedBalance() : moneyOf(open.get().record()));
     }
     read();
     requireOneCustomer();
+    if (members().stream().anyMatch(member -> member.getCounter().getLapsed())) {
+      return settleLapsed();
+    }
+    refuseSeats();
     if (in.getValidateOnly()) {
       return preview(balance(), members().getFirst());
     }
@@ -111,6 +117,24 @@ final class SettleCall {
     } catch (SeatSteps.StepException | GroupUnavailableException leftToRecovery) {
       throw ApiErrors.outcomeUnknown();
     }
+  }
+
+  private SettleResponse settleLapsed() {
+    var late = new LateSettlement(in, members(), reads, call);
+    if (in.getValidateOnly()) {
+      return preview(late.preview(), members().getFirst());
+    }
+    var order = late.sell();
+    named.clear();
+    addName(order.getName(), "name");
+    return sold(order);
+  }
+
+  private void refuseSeats() {
+    if (in.getSeatsCount() > 0) {
+      call.fields().add("seats", "is only for lapsed reservations");
+    }
+    call.check();
   }
 
   private void parse() {
@@ -315,7 +339,7 @@ final class SettleCall {
               .equals(in.getExpectedBalance());
       // A read can fall between the two entries of a set-off, so only a second one is believed.
       if (isStale && wasStale) {
-        throw balanceChanged();
+        throw balanceChanged(in.getName(), balance());
       }
       wasStale = isStale;
       if (isStale) {
@@ -350,9 +374,9 @@ final class SettleCall {
         || OlderSettling.hasRequest(member, requestId);
   }
 
-  private ApiErrors.CallException balanceChanged() {
-    long minor = balance().toSettle();
-    var currency = balance().currency();
+  static ApiErrors.CallException balanceChanged(String name, Balance balance) {
+    long minor = balance.toSettle();
+    var currency = balance.currency();
     var now =
         minor == 0
             ? "nothing is open"
@@ -361,7 +385,7 @@ final class SettleCall {
     return ApiErrors.of(
         ErrorReason.PRICE_CHANGED,
         "The balance has changed: " + now + ". No money was recorded.",
-        Map.of("name", in.getName(), "total", Long.toString(minor), "currency", currency));
+        Map.of("name", name, "total", Long.toString(minor), "currency", currency));
   }
 
   /** Refuses before the first set-off what the last entry would refuse. */

@@ -197,7 +197,7 @@ class TelephoneOrderTest {
         "CreatePromoCode",
         "parent: '$event' promo_code { code: 'LATER' discount { percent: '5' } }");
     assertThat(scene.call(Booking.class, "clerk", "GetBooking", "name: '$r'").getActionsList())
-        .containsExactly(Booking.Action.ACTION_RESERVE_AGAIN);
+        .containsExactly(Booking.Action.ACTION_RESERVE_AGAIN, Booking.Action.ACTION_SETTLE);
     assertThat(reason(() -> reserveAgain("other", "customer { display_name: 'Eve' }")))
         .isEqualTo("FIELD_INVALID");
 

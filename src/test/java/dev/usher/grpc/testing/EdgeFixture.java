@@ -548,7 +548,7 @@ public final class EdgeFixture implements AutoCloseable {
     publish(eventId, plan(1, seats), first.time() + Duration.ofDays(30).toMillis());
   }
 
-  private void publish(String eventId, Plan plan, long startMs) {
+  public void publish(String eventId, Plan plan, long startMs) {
     draft(eventId, plan, startMs);
     propose(
         SeatCommand.newBuilder()

@@ -1,0 +1,118 @@
+package dev.usher.grpc.booking;
+
+import static dev.usher.environment.Waiting.await;
+
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.auth.Role;
+import dev.usher.booking.ResourceIds;
+import dev.usher.grpc.CallContext;
+import dev.usher.replica.ClusterFeature;
+import dev.usher.seats.CustomerBill;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Reservations;
+import dev.usher.seats.booking.Subscriptions;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds out what has become of a lapsed reservation's places, and whether Settle can sell them. */
+public final class LateSales {
+  /** Of a customer's bookings in one group, only the newest are searched for the same places. */
+  private static final int BOOKINGS_READ = 200;
+
+  private LateSales() {}
+
+  /** Names the only booking that Settle can make of this lapsed reservation. */
+  public static BookingRef bookingFor(BookingRecord lapsed) {
+    return Exchanges.ref(lapsed.getEventId(), ResourceIds.lateSaleId(lapsed.getBookingId()));
+  }
+
+  /** Whether Settle has sold the places, and the customer still has some of them. */
+  public static boolean isSold(BookingRecord lapsed, CallContext call) {
+    return call.readBooking(bookingFor(lapsed)).filter(BookingStatus::hasSeats).isPresent();
+  }
+
+  /** Names the late sale, or else the customer's later reservation of any of the same places. */
+  public static Optional<String> takenAgainBy(BookingRecord lapsed, CallContext call) {
+    return call.readBooking(bookingFor(lapsed))
+        .or(() -> call.read(lapsed.getEventId(), view -> reservedAgain(lapsed, view)))
+        .map(Exchanges::refOf)
+        .map(Exchanges::name);
+  }
+
+  private static Optional<BookingRecord> reservedAgain(BookingRecord lapsed, SeatGroupView view) {
+    return view.bookingsOf(UserBookingsQuery.newest(lapsed.getUserId(), BOOKINGS_READ)).stream()
+        .filter(
+            each ->
+                each.getEventId().equals(lapsed.getEventId())
+                    && BookingStatus.hasSeats(each)
+                    && each.getCounter().getPayByMillis() != 0
+                    && each.getCreateTimeMillis() >= Reservations.closeTimeMs(lapsed)
+                    && !Collections.disjoint(places(each, view), places(lapsed, view)))
+        .findFirst();
+  }
+
+  /** Returns the ids of a booking's numbered seats and standing areas. */
+  private static List<String> places(BookingRecord booking, SeatGroupView view) {
+    return booking.getSeatIdsList().stream()
+        .map(
+            id ->
+                view.seat(booking.getEventId(), id)
+                    .map(SeatGroupView.Seat::standingAreaId)
+                    .filter(area -> !area.isEmpty())
+                    .orElse(id))
+        .toList();
+  }
+
+  /** Tells staff where a lapsed reservation's places are now, or offers to settle it. */
+  static Booking addTo(Booking booking, BookingRecord record, CallContext call) {
+    if (booking.getStatus() != Booking.Status.STATUS_LAPSED
+        || !(call.has(Role.BOX_OFFICE) || call.has(Role.FINANCE))) {
+      return booking;
+    }
+    var shown = booking.toBuilder();
+    takenAgainBy(record, call).ifPresent(name -> shown.getCounterBuilder().setTakenAgainBy(name));
+    if (isSold(record, call)) {
+      shown.clearActions();
+    } else if (canSettle(record, call)) {
+      shown
+          .addActions(Booking.Action.ACTION_SETTLE)
+          .getCounterBuilder()
+          .addAllLapsedWith(restOfBasket(record, call));
+    }
+    return shown.build();
+  }
+
+  private static boolean canSettle(BookingRecord booking, CallContext call) {
+    return ClusterFeature.SETTLING.isOn(call.seats().all())
+        && !Subscriptions.isDate(booking)
+        && call.readStale(
+            booking.getEventId(),
+            view -> view.status(booking).allows(Booking.Action.ACTION_RESERVE_AGAIN, view.timeMs()))
+        && takenAgainBy(booking, call).isEmpty();
+  }
+
+  private static List<String> restOfBasket(BookingRecord lapsed, CallContext call) {
+    var keepingId = lapsed.getCounter().getKeeping().getId();
+    if (keepingId.isEmpty()) {
+      return List.of();
+    }
+    var inScope = call.eventsInScope();
+    return await(CustomerBill.reservationsOf(call.seats(), lapsed.getUserId(), call.timeout()))
+        .stream()
+        .map(BookingStatus::booking)
+        .filter(
+            each ->
+                each.getCounter().getKeeping().getId().equals(keepingId)
+                    && !each.getEventId().equals(lapsed.getEventId())
+                    && inScope.test(each.getEventId())
+                    && canSettle(each, call))
+        .map(each -> Exchanges.name(Exchanges.refOf(each)))
+        .toList();
+  }
+}

@@ -1,0 +1,270 @@
+package dev.usher.grpc.order;
+
+import static dev.usher.environment.Waiting.await;
+
+import dev.usher.api.order.v1.Order;
+import dev.usher.api.order.v1.SettleRequest;
+import dev.usher.booking.ResourceIds;
+import dev.usher.booking.order.OrderSaga;
+import dev.usher.error.ErrorReason;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.MoneyCodec;
+import dev.usher.grpc.booking.LateSales;
+import dev.usher.grpc.booking.SeatRequests;
+import dev.usher.grpc.counter.LapsedReservation;
+import dev.usher.grpc.counter.TillPayment;
+import dev.usher.replica.ClusterFeature;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Subscriptions;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.CreateHold;
+import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.OrderPart;
+import dev.usher.seats.proto.OrderTerms;
+import dev.usher.seats.proto.PayOrderAtCounter;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.TicketLine;
+import dev.usher.seats.purchase.Balance;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Settles lapsed reservations: holds their places again, and sells the holds as one order at the
+ * agreed prices. The reservations stay lapsed.
+ *
+ * <p>The ids of each hold and each new booking follow from the reservation, and not from the
+ * request. Only one order can lock that hold, and the log refuses the lock once that booking
+ * exists. So two calls cannot both sell, even in a standing area that has room for both.
+ */
+final class LateSettlement {
+  private final SettleRequest in;
+  private final OrderReads reads;
+  private final CallContext call;
+  private final List<LapsedReservation> reservations;
+  private final BookingRecord first;
+
+  LateSettlement(SettleRequest in, List<BookingRecord> named, OrderReads reads, CallContext call) {
+    this.in = in;
+    this.reads = reads;
+    this.call = call;
+    this.first = named.getFirst();
+    ApiErrors.requireSupported(ClusterFeature.SETTLING.isOn(call.seats().all()));
+    if (!named.stream()
+            .allMatch(
+                each -> each.getCounter().getLapsed() && each.getUserId().equals(first.getUserId()))
+        || named.stream().map(BookingRecord::getEventId).distinct().count() < named.size()) {
+      call.fields()
+          .add(
+              "other_names",
+              "must be lapsed reservations of one user at different events, if any has lapsed");
+    }
+    call.check();
+    for (var each : named) {
+      if (Subscriptions.isDate(each)) {
+        throw notReserved(
+            each,
+            "is a date of a lapsed subscription. Reserve the whole subscription again, and settle"
+                + " that.");
+      }
+    }
+    this.reservations = LapsedReservation.of(named, in.getSeatsList(), "seats", call);
+  }
+
+  /** Returns what the places would cost, or fails as the sale would if they cannot be had. */
+  Balance preview() {
+    requireUnsold();
+    reservations.forEach(this::findPlaces);
+    return agreed();
+  }
+
+  Order sell() {
+    var payment = payment();
+    var saga = OrderReads.saga(call);
+    var id = ResourceIds.orderId(call.userId(), in.getRequestId());
+    var terms = OrderTerms.newBuilder().setStaffUserId(call.userId());
+    var items = new BasketRequest(id, terms, first.getCurrency(), List.of(), false);
+    // A repeated call needs no parts, since the log goes on with the terms of the first.
+    if (await(saga.read(id)).isEmpty()) {
+      var due = preview();
+      if (!MoneyCodec.toProto(due.toSettle(), due.currency()).equals(in.getExpectedBalance())) {
+        throw SettleCall.balanceChanged(in.getName(), due);
+      }
+      addParts(items);
+    }
+    var expected = TillPayment.expected(in.getExpectedBalance(), "expected_balance", call.fields());
+    var basket =
+        items.resolve(
+            first.getUserId(), in, expected, CounterOrderRpcHandler.TTL, reads.vouchers(), call);
+    var order = await(saga.payOrEnd(await(saga.begin(id, reads.price(basket, call))), payment));
+    if (order.refusal().isPresent()) {
+      await(saga.finish(order));
+      releaseHolds();
+      requireUnsold();
+    }
+    return reads.outcome(order, call);
+  }
+
+  private Balance agreed() {
+    return Balance.sums(reservations.stream().map(each -> Balance.ofReserved(each.asReserved())))
+        .getFirst();
+  }
+
+  private PayOrderAtCounter payment() {
+    var payment = CounterOrderRpcHandler.newPayment(in.getRequestId(), call);
+    CounterOrderRpcHandler.addMoney(
+        in.hasTender() ? in.getTender() : null,
+        in.hasBankTransfer() ? in.getBankTransfer() : null,
+        payment,
+        call);
+    if (in.hasReceived()) {
+      long minor =
+          TillOrTransfer.received(
+              in.getReceived(), first.getCurrency(), payment.getPaymentsList(), call);
+      if (minor != agreed().toSettle()) {
+        payment.getReceivedBuilder().setMinor(minor).setCurrency(first.getCurrency());
+      }
+    }
+    return payment.build();
+  }
+
+  private void requireUnsold() {
+    for (var each : reservations) {
+      var next = LateSales.takenAgainBy(each.old(), call);
+      if (next.isPresent()) {
+        throw notReserved(
+            each.old(),
+            "has lapsed, and " + next.get() + " has taken its places. Settle that booking.");
+      }
+    }
+  }
+
+  private static ApiErrors.CallException notReserved(BookingRecord lapsed, String why) {
+    var name = Exchanges.name(Exchanges.refOf(lapsed));
+    return ApiErrors.of(
+        ErrorReason.NOT_RESERVED,
+        name + " " + why + " No money was recorded.",
+        Map.of("name", name));
+  }
+
+  /**
+   * Returns the command that holds a reservation's places, or fails if they are gone. The promo
+   * code is left out if it no longer gives the agreed prices, unless only the code opens the
+   * places.
+   */
+  private CreateHold findPlaces(LapsedReservation reservation) {
+    var withCode =
+        SeatRequests.ofSale(reservation.old().getEventId(), reservation.choice(), "", call)
+            .setHoldId(holdId(reservation))
+            .build();
+    var coded = quote(withCode, reservation);
+    if (!coded.hasRefusal()
+        && coded.getDone().getHold().getTotalMinor() == reservation.asReserved().getTotalMinor()) {
+      return withCode;
+    }
+    var withoutCode = withCode.toBuilder().clearPromoKey().build();
+    var plain = quote(withoutCode, reservation);
+    if (plain.hasRefusal() && coded.hasRefusal()) {
+      var refusal = OrderSaga.naming(partOf(reservation).build(), plain.getRefusal());
+      throw ApiErrors.refusal(
+          refusal.toBuilder()
+              .setMessage(
+                  refusal.getMessage()
+                      + " No money was recorded. Settle only the seats that can be had, have other"
+                      + " seats reserved, or send the money back.")
+              .build());
+    }
+    return plain.hasRefusal() ? withCode : withoutCode;
+  }
+
+  private SeatResult quote(CreateHold places, LapsedReservation reservation) {
+    var own = findHold(reservation).orElse(HoldRecord.getDefaultInstance()).getSeatIdsList();
+    return call.read(
+        places.getEventId(),
+        view -> view.counter().quote(places, own, view.revision(), view.timeMs()));
+  }
+
+  /** Holds the places of all reservations or of none, and adds them to the order. */
+  private void addParts(BasketRequest items) {
+    try {
+      reservations.forEach(each -> items.wanted().addParts(atAgreedPrices(each, hold(each))));
+      reservations.forEach(each -> each.passContactOn(LateSales.bookingFor(each.old())));
+      var buyer = call.readDirectory(view -> view.user(first.getUserId()));
+      buyer.ifPresent(user -> Bills.passAddressOn(user, items, call));
+      items.wanted().setNoCustomer(buyer.isEmpty());
+    } catch (ApiErrors.CallException refused) {
+      releaseHolds();
+      requireUnsold();
+      throw refused;
+    }
+  }
+
+  /** A call that broke off may have left the hold. It is replaced unless it suits this call. */
+  private HoldRecord hold(LapsedReservation reservation) {
+    var places = findPlaces(reservation);
+    findHold(reservation)
+        .filter(left -> !suits(left, places, reservation))
+        .ifPresent(this::release);
+    var hold =
+        call.propose("", SeatCommand.newBuilder().setHoldAtCounter(places).build()).getHold();
+    if (!suits(hold, places, reservation)) {
+      throw notReserved(reservation.old(), "is being settled by another call.");
+    }
+    return hold;
+  }
+
+  private static boolean suits(HoldRecord hold, CreateHold places, LapsedReservation reservation) {
+    return hold.getUserId().equals(places.getUserId())
+        && hold.getSeatIdsList().containsAll(places.getSeatIdsList())
+        && hold.getLinesList().stream()
+            .map(TicketLine::getKindId)
+            .toList()
+            .equals(reservation.lines().stream().map(TicketLine::getKindId).toList());
+  }
+
+  private static OrderPart atAgreedPrices(LapsedReservation reservation, HoldRecord hold) {
+    var part = partOf(reservation);
+    var agreed = reservation.lines().iterator();
+    for (var today : hold.getLinesList()) {
+      part.addSharesBuilder()
+          .setSeatId(today.getSeatId())
+          .setListedMinor(today.getPriceMinor())
+          .setAmountMinor(agreed.next().getPriceMinor());
+    }
+    return part.build();
+  }
+
+  private static OrderPart.Builder partOf(LapsedReservation reservation) {
+    return OrderPart.newBuilder()
+        .setBooking(LateSales.bookingFor(reservation.old()))
+        .setHoldId(holdId(reservation));
+  }
+
+  private static String holdId(LapsedReservation reservation) {
+    return ResourceIds.lateHoldId(reservation.old().getBookingId());
+  }
+
+  private Optional<HoldRecord> findHold(LapsedReservation reservation) {
+    var eventId = reservation.old().getEventId();
+    return call.read(eventId, view -> view.hold(eventId, holdId(reservation)));
+  }
+
+  private void releaseHolds() {
+    reservations.stream()
+        .flatMap(each -> findHold(each).stream())
+        .filter(hold -> !hold.hasLock() && hold.getUserId().equals(call.userId()))
+        .forEach(this::release);
+  }
+
+  private void release(HoldRecord hold) {
+    var command = SeatCommand.newBuilder();
+    command
+        .getDeleteHoldBuilder()
+        .setEventId(hold.getEventId())
+        .setHoldId(hold.getHoldId())
+        .setUserId(hold.getUserId());
+    call.propose("", command.build());
+  }
+}
