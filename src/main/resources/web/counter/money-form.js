@@ -151,4 +151,4 @@ export const withChange = (text, change) => (change ? `${text} ${t.change}: ${ex
 /** @param {SettleResponseJson} preview */
 export const OwedElsewhere = ({ owedElsewhere, owingPurchases = [] }) =>
   owedElsewhere &&
-  html`<p class="cluster"><b>${t.owedElsewhere(exactMoney(owedElsewhere))}</b>${owingPurchases.map((name, i) => html`<a href=${inArea(name)}>${t.show}${owingPurchases.length > 1 && ` ${i + 1}`}</a>`)}</p>`;
+  html`<p><b>${t.owedElsewhere(exactMoney(owedElsewhere))}</b>${owingPurchases.map((name, i) => html` <a href=${inArea(name)}>${t.show}${owingPurchases.length > 1 && ` ${i + 1}`}</a>`)}</p>`;

@@ -163,7 +163,7 @@ function Settling({ bill: name, about, way: firstWay, loaded: bill, state, onDon
       return finish(reservations, isNow ? withChange(t.paymentTaken, money.change) : invoiceWords.issued);
     }
     const order = await send('SellOrder', { ...payment, items: request, customer: user, expectedMoney: quote?.money });
-    if (leavesGifts && hasKeptGifts) basket.set([...(basket.value ?? []), ...extras]);
+    if (leavesGifts && hasKeptGifts && hasRole('BOX_OFFICE')) basket.set([...(basket.value ?? []), ...extras]);
     if (!isNow) notify(invoiceWords.issued);
     lastOrder.set({ ...lastOrder.value, change: money.change });
     navigate(inArea(order.name), { replace: !name });
@@ -189,13 +189,13 @@ function Settling({ bill: name, about, way: firstWay, loaded: bill, state, onDon
   const sums = quote && [
     [t.total, isNow && quote.spentVouchers?.length ? exactMoney(quote.total) : ''],
     ...(quote.spentVouchers ?? []).map(({ voucher, amount }) => [v.title(voucher?.number), `−${exactMoney(amount)}`]),
-    [o.toPay, exactMoney(quote.money)],
+    [leavesGifts ? t.withoutGifts : o.toPay, exactMoney(quote.money)],
   ];
   const label = { later: items.length > 0 ? t.reserve : t.saveAndSend, invoice: invoiceWords.sell };
   const texts = { ...t.problems, ...o.problems, PRICE_CHANGED: t.stale };
   return html`
     <${Confirm} title=${t.settle} label=${Reflect.get(label, way) ?? t.takePayment} ...${{ action, onClose, texts }} labels=${{ items: o.items, reservations: t.reservations }}
-      disabled=${isEmpty || !quote || money.isWrong}>
+      head=${name && bill.displayName && html`<p><b><bdi>${bill.displayName}</bdi></b></p>`} disabled=${isEmpty || !quote || money.isWrong}>
       ${eventsOf(items.filter(({ hold }) => hold)).map((event) => html`<${Performance} event=${event} isSale />`)}
       ${items.map(({ subscription }) => subscription && html`<p><strong>${o.subscription(subscription.quote.parts?.[0].seriesDisplayName)}</strong></p>`)}
       <${Lines} lines=${bill.lines} picked=${picked} onChange=${setPicked} isSole=${Boolean(name) && bill.lines.length === 1} />
@@ -210,7 +210,7 @@ function Settling({ bill: name, about, way: firstWay, loaded: bill, state, onDon
         ${Reflect.get(fields, way) ?? money.fields}
       </div>
       ${money.isShort && html`<p><b>${t.issues}</b></p>`}
-      ${leavesGifts && html`<p><b>${t.extrasStay}</b></p>`}
+      ${leavesGifts && html`<p><b>${isNow ? t.giftsNeed(exactMoney(whole.value?.money)) : t.giftsNotInvoiced} ${hasRole('BOX_OFFICE') ? t.giftsWait : t.giftsEnd}</b></p>`}
       <${OwedElsewhere} ...${preview.value} />
       ${isNow && hasSeats && html`<${Vouchers} vouchers=${vouchers} onChange=${setVouchers} />`}
       ${!asksFirst && customerField && html`<details open=${Boolean(customer) || needsCustomer}><summary>${t.customer}</summary>${customerField}</details>`}

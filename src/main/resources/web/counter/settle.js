@@ -169,6 +169,7 @@ export function useSettleColumn(reload) {
     column: {
       title: t.settle,
       kind: 'actions',
+      isMinor: true,
       cell: ({ booking, dateCount }) =>
         booking?.balance?.toSettle &&
         html`<button class="quiet" onClick=${open(SettleDialog, { booking, isSubscription: Boolean(dateCount) })}>${t.settle}</button>`,

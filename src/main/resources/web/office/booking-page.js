@@ -113,7 +113,7 @@ function Booking({ shown, reload }) {
     <//>
     <${Problem} error=${pdf.error ?? invoice.error} />
     <p><b><bdi>${nameOf(shown.buyer)}</bdi></b>${kindsOf(booking).map((text) => ` · ${text}`)}</p>
-    <${BalanceBar} balance=${booking.balance} shown=${[booking.name]} />
+    ${!booking.lines?.every(({ released }) => released) && html`<${BalanceBar} balance=${booking.balance} shown=${[booking.name]} />`}
     ${booking.series && html`<${SeriesOfPart} name=${booking.series} booking=${booking.name} />`}
     ${booking.refundFailed && html`<${FailedRefund} payer=${booking} onWriteOff=${!booking.order && open(WriteOffDialog)} onDone=${onDone} />`}
     ${booking.counter?.successor && html`<p>${reservationWords.replaced}. <a href=${inArea(booking.counter.successor)}>${reservationWords.openNew}</a></p>`}
@@ -162,13 +162,12 @@ function Tickets({ booking, event }) {
       cell: ({ sold = {} }) =>
         html`${seatText(booking, sold.seat)}<small>${sold.kindDisplayName ?? t.fullPrice}${sold.needsProof && `, ${b.needsProof}`}</small>`,
     },
-    { title: b.state, cell: stateOf },
     {
-      title: b.price,
-      kind: 'number',
-      cell: ({ sold, credited, released }) =>
-        html`${sold?.price && exactMoney(sold.price)}${!released && !isFree(credited) && html`<small>${b.credited(exactMoney(credited))}</small>`}`,
+      title: b.state,
+      cell: (line) =>
+        html`${stateOf(line)}${!line.released && !isFree(line.credited) && html`<small>${b.credited(exactMoney(line.credited))}</small>`}`,
     },
+    { title: b.price, kind: 'number', cell: ({ sold }) => sold?.price && exactMoney(sold.price) },
   ];
   // A booking from before the ledger may have no lines.
   const rows = booking.lines ?? (booking.seats ?? []).map((seat) => ({ sold: { seat } }));

@@ -17,7 +17,7 @@ import { exactMoney } from './amounts.js';
 import { BalanceBar } from './balance-parts.js';
 import { ResendDialog, WriteOffDialog } from './booking-dialogs.js';
 import { History } from './booking-history.js';
-import { BookingBadge, PersonName } from './booking-parts.js';
+import { BookingBadge, nameOf } from './booking-parts.js';
 import { b } from './booking-words.js';
 import { CustomerLink } from './customer-field.js';
 import { FailedRefund } from './failed-refunds.js';
@@ -100,7 +100,7 @@ function Order({ shown, reload }) {
       <div class="stack">
         <${Card} title=${b.buyer}>
           <div class="stack">
-            <${PersonName} person=${buyer} />
+            <div><strong><bdi>${nameOf(buyer)}</bdi></strong>${buyer?.displayName && html`<p>${buyer.email}</p>`}</div>
             <${CustomerLink} person=${buyer} />
           </div>
         <//>
