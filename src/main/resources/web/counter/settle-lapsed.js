@@ -1,7 +1,7 @@
 /** Settle's form for money that arrives after a reservation has lapsed. It sells the same seats, with the rest of their basket. */
 
 import { exactMoney } from '../office/amounts.js';
-import { TicketChoice } from '../office/booking-dialogs.js';
+import { lapsedSeats, TicketChoice } from '../office/booking-dialogs.js';
 import { nameOf, seatsText } from '../office/booking-parts.js';
 import { loadHall } from '../office/hall-places.js';
 import { o } from '../office/order-words.js';
@@ -30,7 +30,7 @@ async function loadReservation(name = '') {
     booking: { ...booking, places },
     event: { ...event, ...durations },
     buyer,
-    seats: [...new Set(booking.seats)],
+    seats: lapsedSeats(booking),
   };
 }
 

@@ -31,6 +31,9 @@ const BOOKINGS = 'booking.BookingService';
 /** The tickets that have not been let in. @param {BookingJson} booking */
 export const unusedSeats = (booking) => (booking.seats ?? []).filter((seat) => !ticketOf(booking, seat)?.redeemTime);
 
+/** Returns the seats that a lapsed reservation had at its deadline. @param {BookingJson} booking */
+export const lapsedSeats = ({ lines = [] }) => lines.flatMap(({ sold, lapsed }) => (lapsed && sold?.seat) || []);
+
 /**
  * @param {{ booking: BookingJson, seats: string[], value: string[], onChange: (seats: string[]) => void,
  *   hint?: (seat: string) => Content, mayBeEmpty?: boolean }} props

@@ -15,7 +15,7 @@ import { TextField, TimeField, useValues } from '../staff/fields.js';
 import { Card } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
 import { houseZone } from '../staff/words.js';
-import { TicketChoice } from './booking-dialogs.js';
+import { lapsedSeats, TicketChoice } from './booking-dialogs.js';
 import { seatsText } from './booking-parts.js';
 import { TelephoneField } from './customer-field.js';
 import { t } from './reservation-words.js';
@@ -109,7 +109,7 @@ export function PaymentLink({ booking: { name, counter = {} }, buyer = {}, onDon
 
 /** @param {DialogProps} props of a lapsed reservation */
 export function ReserveAgainDialog({ booking, event, onClose }) {
-  const all = [...new Set(booking.seats)];
+  const all = lapsedSeats(booking);
   const { values, field } = useValues({ seats: all, payByTime: /** @type {string | undefined} */ (undefined) });
   const { seats, payByTime } = values;
   const action = async () => {

@@ -428,6 +428,7 @@ public final class BookingProtoMapper {
         .setCredited(MoneyCodec.toProto(line.getCreditedMinor(), currency))
         .setReturned(line.getReturned())
         .setReleased(Reservations.isReleased(record, line))
+        .setLapsed(Reservations.hasLapsed(record, line))
         .build();
   }
 

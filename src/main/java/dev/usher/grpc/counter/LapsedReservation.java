@@ -10,6 +10,7 @@ import dev.usher.grpc.booking.LateSales;
 import dev.usher.raft.Bytes;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.price.TicketPrice;
 import dev.usher.seats.proto.BookingRecord;
@@ -91,6 +92,7 @@ public record LapsedReservation(
         eventId,
         view ->
             old.getLinesList().stream()
+                .filter(line -> Reservations.hasLapsed(old, line))
                 .filter(
                     line ->
                         wanted.isEmpty()

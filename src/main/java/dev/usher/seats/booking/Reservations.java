@@ -70,18 +70,17 @@ public final class Reservations {
     return reservation.getLinesList().stream().filter(line -> !line.getReturned()).toList();
   }
 
-  /**
-   * Whether a seat is known to have left a reservation before any sale. A line does not store that,
-   * so after a credit note or an exchange it counts as returned.
-   */
+  /** Whether a seat has left a reservation before any sale. */
   public static boolean isReleased(BookingRecord booking, TicketLine line) {
-    return line.getReturned()
-        && booking.getCounter().getPayByMillis() != 0
-        && (!booking.getInLedger()
-            || (line.getPriceMinor() > 0
-                && booking.getExchangesCount() == 0
-                && booking.getReceiptsList().stream()
-                    .noneMatch(each -> each.getAmountMinor() < 0)));
+    return line.getGivenUp()
+        || (line.getReturned()
+            && booking.getCounter().getPayByMillis() != 0
+            && !booking.getInLedger());
+  }
+
+  /** Whether a seat was still reserved when its reservation lapsed. */
+  public static boolean hasLapsed(BookingRecord booking, TicketLine line) {
+    return booking.getCounter().getLapsed() && !line.getGivenUp();
   }
 
   /** Cancelled, with nothing to pay. The caller frees its seats or passes them on. */

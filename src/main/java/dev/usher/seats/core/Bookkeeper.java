@@ -219,6 +219,11 @@ public final class Bookkeeper {
     return version.has(ClusterFeature.EXCHANGE_MARKS);
   }
 
+  /** Whether a line notes that its seat was given up while it was only reserved. */
+  public boolean marksGivenUp() {
+    return version.has(ClusterFeature.SETTLING);
+  }
+
   /** Whether an exchange notes that it has taken a booking's last tickets. */
   public boolean marksLastExchange() {
     return version.has(ClusterFeature.SETTLING);

@@ -486,6 +486,9 @@ public final class CreditHandler {
       summary.addSeatIds(line.getSeatId());
       if (changed.getReturned() && !line.getReturned()) {
         freed.add(line.getSeatId());
+        if (Reservations.isOpen(before) && books.marksGivenUp()) {
+          after.setLines(i, changed.toBuilder().setGivenUp(true));
+        }
         summary.setKeptFeeMinor(summary.getKeptFeeMinor() + TicketLines.left(changed));
       }
       if (!BookingStatus.isUnpaid(before)) {

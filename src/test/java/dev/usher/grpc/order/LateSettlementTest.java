@@ -327,6 +327,22 @@ class LateSettlementTest {
         .extracting(BookingLine::getReleased)
         .containsExactly(true, false);
     scene.act("clerk", "ReturnTickets", "name: '$it' reason: 'Ill'");
-    assertThat(booking("$it").getLines(1).getReleased()).isFalse();
+    assertThat(booking("$it").getLinesList())
+        .extracting(BookingLine::getReleased)
+        .containsExactly(true, false);
+  }
+
+  @Test
+  void aSeatThatWasGivenUpBeforeTheDeadlineIsNotSold() {
+    reserve(TWO);
+    scene.act("clerk", "ReturnTickets", "name: '$it' seats: '$event/seats/A-1' reason: 'Ill'");
+    lapse("$event");
+    assertThat(booking("$it").getLinesList())
+        .extracting(BookingLine::getLapsed)
+        .containsExactly(false, true);
+
+    settle(transfer(40));
+
+    assertThat(sold().getSeatsList()).containsExactly(things.fill("$event/seats/A-2"));
   }
 }
