@@ -424,7 +424,10 @@ record BillPayers(
   }
 
   private void sell(Kept kept, boolean hasRivals) {
-    if (!hasRivals && house.chance(50)) {
+    // Settle would sell lapsed reservations as new bookings, which the model does not follow.
+    long soonMs = house.loop.millis() + Duration.ofHours(1).toMillis();
+    boolean mayLapse = kept.reservations().stream().anyMatch(each -> each.payByMs() < soonMs);
+    if (!hasRivals && house.chance(50) && !mayLapse) {
       transferAnotherAmount(kept);
       return;
     }
