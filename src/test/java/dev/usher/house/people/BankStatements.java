@@ -47,13 +47,17 @@ record BankStatements(SimulatedHouse house, ApiCaller finance) {
   }
 
   private void record(Booking invoice, Kind kind, long amount) {
-    finance.call(
+    var payer = house.model.payer(invoice.getName()).orElseThrow();
+    finance.callExpecting(
         RecordBankTransferRequest.newBuilder()
             .setName(invoice.getName())
             .setKind(kind)
-            .setAmount(euros(amount)));
+            .setAmount(euros(amount)),
+        refused ->
+            kind == Kind.KIND_PAID_BACK
+                && payer.setsOff()
+                && new OpenItems(finance).hasOtherPayout(refused, payer.name(), amount));
     long received = kind == Kind.KIND_RECEIVED ? amount : -amount;
-    var payer = house.model.payer(invoice.getName()).orElseThrow();
     if (kind == Kind.KIND_PAID_BACK) {
       payer.surplusPaidBack(amount);
     } else {

@@ -20,8 +20,6 @@ import dev.usher.api.counter.v1.HoldSeatsRequest;
 import dev.usher.api.counter.v1.InvoiceTerms;
 import dev.usher.api.counter.v1.ListOpenInvoicesRequest;
 import dev.usher.api.counter.v1.ListOpenInvoicesResponse;
-import dev.usher.api.counter.v1.ListPayoutsDueRequest;
-import dev.usher.api.counter.v1.ListPayoutsDueResponse;
 import dev.usher.api.counter.v1.PayBookingRequest;
 import dev.usher.api.counter.v1.QuoteSeatsRequest;
 import dev.usher.api.counter.v1.RecordPayoutRequest;
@@ -56,9 +54,7 @@ import dev.usher.house.model.ModelShow;
 import dev.usher.house.model.ModelTicket;
 import dev.usher.house.people.Patrons.Visitor;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.SequencedMap;
 import java.util.stream.Stream;
 
 /** The box office. */
@@ -184,11 +180,15 @@ final class Clerks {
           .payer(invoice.getBooking().getName())
           .ifPresent(
               booking -> {
-                clerk.call(
+                clerk.callExpecting(
                     PayBookingRequest.newBuilder()
                         .setName(booking.name())
                         .setTender(tender)
-                        .setExpectedTotal(due));
+                        .setExpectedTotal(due),
+                    refused ->
+                        booking.setsOff()
+                            && new OpenItems(clerk)
+                                .hasOtherInvoice(refused, booking.name(), cents(due)));
                 booking.paidLater(till.take(tender, cents(due)));
               });
     }
@@ -273,7 +273,7 @@ final class Clerks {
 
   /** Pays all that is owed at the counter. Returns whether there was anything. */
   boolean payOut() {
-    var due = payoutsDue();
+    var due = new OpenItems(clerk).payouts();
     due.forEach(
         (name, amount) ->
             house
@@ -283,23 +283,6 @@ final class Clerks {
     return !due.isEmpty();
   }
 
-  private SequencedMap<String, Long> payoutsDue() {
-    ListPayoutsDueResponse listed =
-        clerk.call(ListPayoutsDueRequest.newBuilder().setParent("events/-").setPageSize(100));
-    var due = new LinkedHashMap<String, Long>();
-    listed
-        .getBookingsList()
-        .forEach(
-            each ->
-                due.put(
-                    each.getBooking().getName(),
-                    cents(each.getBooking().getCounter().getPayoutDue())));
-    return due;
-  }
-
-  /**
-   * Refunds arrive in the background, so a refusal is right if the list then has another amount.
-   */
   private void payOut(ModelPayer payer, long amount) {
     var imported =
         house.model.booking(payer.name()).filter(each -> each.isImported() && house.chance(50));
@@ -312,9 +295,7 @@ final class Clerks {
             .setName(payer.name())
             .setTender(tender)
             .setExpectedTotal(euros(amount)),
-        refused ->
-            refused.reason.matches("PRICE_CHANGED|NO_PAYOUT_DUE")
-                && payoutsDue().getOrDefault(payer.name(), 0L) != amount);
+        refused -> new OpenItems(clerk).hasOtherPayout(refused, payer.name(), amount));
     imported.ifPresentOrElse(
         booking -> booking.paidBackElsewhere(amount),
         () -> payer.paidBackOtherwise(-till.take(tender, -amount)));

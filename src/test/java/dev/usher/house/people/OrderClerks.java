@@ -350,7 +350,13 @@ record OrderClerks(
         .ifPresent(
             payer -> {
               payer.askForCredit();
-              book.keep(clerk.call(TakeCreditRequest.newBuilder().setName(payer.name())));
+              book.keep(
+                  clerk.callExpecting(
+                      TakeCreditRequest.newBuilder().setName(payer.name()),
+                      refused ->
+                          refused.reason.equals("NO_PAYOUT_DUE")
+                              && payer.setsOff()
+                              && !new OpenItems(clerk).payouts().containsKey(payer.name())));
             });
   }
 }

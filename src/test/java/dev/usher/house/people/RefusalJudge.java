@@ -397,7 +397,7 @@ final class RefusalJudge {
         call ->
             known.mayBePast(
                 Timestamps.toMillis(((ReserveTicketsRequest) call.request).getPayByTime())));
-    // A scan, money, a dispute or a renewal's extension gives a date another revision.
+    // A scan, a refund, a dispute or a renewal's extension gives a date another revision.
     allow(
         "ETAG_MISMATCH",
         Call.REBOOKINGS,
@@ -408,7 +408,6 @@ final class RefusalJudge {
                     each ->
                         each.wasVisitedSince(call.begunAt)
                             || each.hasChanged()
-                            || each.setsOff()
                             || !each.hasPlainMoney()
                             || (each.isReserved()
                                 && known.today(call, "RenewSeries").findAny().isPresent())));
@@ -421,11 +420,7 @@ final class RefusalJudge {
         "INVOICE_OPEN",
         EXCHANGES,
         call -> !call.has("pay_later") && known.booking(call).anyMatch(known::mayOweItsInvoice));
-    // Settle and set-offs change what a single member has open.
-    allow(
-        "NOT_RESERVED|PRICE_CHANGED|BANK_TRANSFER_REFUSED|NO_PAYOUT_DUE",
-        "PayBooking RecordBankTransfer RecordPayout TakeCredit",
-        call -> model.payer(call.text("name")).filter(ModelPayer::setsOff).isPresent());
+
     allow(
         "CORRECTION_REFUSED|NO_PAYOUT_DUE",
         "CorrectKind Settle",

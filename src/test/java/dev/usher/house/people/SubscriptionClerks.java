@@ -185,8 +185,19 @@ record SubscriptionClerks(
     }
   }
 
+  /** Money that moves at a date during the call gives it another revision, but keeps the etag. */
   private boolean isOutdated(CallRefused refused, String name, Subscription shown) {
-    return refused.reason.equals("ETAG_MISMATCH") && !read(name).getEtag().equals(shown.getEtag());
+    if (!refused.reason.equals("ETAG_MISMATCH")) {
+      return false;
+    }
+    var now = read(name);
+    return !now.getEtag().equals(shown.getEtag()) || !moneyOf(now).equals(moneyOf(shown));
+  }
+
+  private static List<?> moneyOf(Subscription subscription) {
+    return subscription.getBookingsList().stream()
+        .map(date -> List.of(date.getPaymentsList(), date.getRefundsList()))
+        .toList();
   }
 
   /** Another seat, one more, one fewer, or another kind. */
