@@ -71,6 +71,8 @@ public final class HouseModel {
   /** Their buyers do not know the outcome. */
   private final List<ModelPurchase> open = new ArrayList<>();
 
+  final MoneyHistory history = new MoneyHistory();
+
   private long moment;
 
   /**
@@ -84,6 +86,13 @@ public final class HouseModel {
   /** Orders what people ask for and are told. */
   public long nextMoment() {
     return ++moment;
+  }
+
+  /**
+   * Call it whenever somebody gets an answer. What they then enter has happened since this time.
+   */
+  public void learnsOfTimeSince(long sinceMs) {
+    history.beginStep(payers(), sinceMs, clock.getAsLong());
   }
 
   public ModelShow addShow(

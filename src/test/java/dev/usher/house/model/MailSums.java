@@ -24,7 +24,6 @@ final class MailSums {
   /** What the changes of a whole subscription, whose mails this booking has, give back. */
   final List<ModelSubscription.Refund> subscriptionRefunds = new ArrayList<>();
 
-  private long paidTotal;
   private long paidMs = Long.MAX_VALUE;
 
   private boolean areCreditsKnown = true;
@@ -39,7 +38,7 @@ final class MailSums {
   }
 
   void paid() {
-    paidTotal = booking.total();
+
     paidMs = booking.purchase.clock.getAsLong();
   }
 
@@ -82,10 +81,7 @@ final class MailSums {
       }
       return;
     }
-    if (booking.hasSharedDebt()) {
-      // The model does not know which member had the debt when the mail was written.
-      return;
-    }
+    new MailBalance(house, booking, mail).check();
     if (mail.kind().equals("subscription")
         && !subscriptionRefunds.isEmpty()
         && subscriptionRefunds.stream().allMatch(ModelSubscription.Refund::isPlain)) {
@@ -93,37 +89,21 @@ final class MailSums {
           Figure.REFUND,
           subscriptionRefunds.stream().map(ModelSubscription.Refund::amount).toList());
     }
-    if (text.sum(Figure.PAID) != 0) {
-      var first = new TreeSet<>(Set.of(booking.isOnInvoice ? 0 : paidTotal));
-      if (booking.wasTakenAsPaid) {
-        first.add(paidTotal);
-      }
-      mail.expectOneOf(Figure.PAID, withAnyOf(first, booking.laterPayments, 1));
-    }
-    if (text.sum(Figure.TO_PAY) != 0) {
-      mail.expectOneOf(Figure.TO_PAY, Set.of(text.toPayOfBalance()));
-    }
-    // A mail asks for the debt of its whole purchase. These sums are those of one booking.
-    if (text.sum(Figure.TO_PAY) != 0 && areCreditsKnown && house.chainOf(booking).count() == 1) {
-      var owed = withAnyOf(Set.of(paidTotal), credits, -1);
-      if (mail.kind().equals("cancelled")) {
-        // All is credited, so only what was paid out of a payment that never came is owed.
-        owed = withAnyOf(Set.of(0L), credits, 1);
-      }
-      mail.expectOneOf(
-          Figure.TO_PAY,
-          booking.isOnInvoice ? withAnyOf(owed, booking.laterPayments, -1) : Set.of());
-    }
-    // Otherwise the refund is less than the credit by what was unpaid or gone at that instant.
-    if (areCreditsKnown && booking.hasPlainMoney() && !booking.isOnInvoice) {
+    // Otherwise the refund is less than the credit by what was gone at that instant.
+    if (areCreditsKnown && booking.hasPlainMoney()) {
       if (mail.kind().equals("refund")) {
-        mail.expectOneOf(Figure.REFUND, credits);
+        checkRefund(mail, credits);
       } else if (mail.kind().equals("cancelled")) {
-        mail.expectOneOf(
-            Figure.REFUND,
-            Set.of(
-                booking.isPaid ? booking.tickets.stream().mapToLong(ModelTicket::value).sum() : 0));
+        checkRefund(mail, List.of(booking.worthUnlessCancelled()));
       }
+    }
+  }
+
+  /** A credit first lowers the booking's own invoice, and the mail's balance shows the result. */
+  private void checkRefund(ModelMail.Delivered mail, List<Long> amounts) {
+    if (!booking.isOnInvoice
+        || amounts.stream().allMatch(each -> each < mail.text().sum(Figure.REFUND))) {
+      mail.expectOneOf(Figure.REFUND, amounts);
     }
   }
 

@@ -13,7 +13,14 @@ public record MailText(String text) {
   /** What an amount means, by how its line begins. The first that fits counts. */
   public enum Figure {
     PART("\\d+ \\S+ · |€[\\d.,]+$|[\\d.,]+\\h€$"),
-    BALANCE("Balance of|Saldo|Nothing is left to pay|Für den Kauf"),
+    BALANCE("Balance of|Saldo"),
+    SURPLUS("Nothing is left to pay|Für den Kauf"),
+    RECEIVED("We have received|Wir haben .* erhalten"),
+    PAID_OUT("We have refunded|Wir haben Ihnen"),
+    VALUE("Value|Gesamtwert"),
+    SET_OFF("Set off|Mit anderen"),
+    BACK("Paid back|Zurückgezahlt|Written off|Ausgebucht|Taken back by|Von Ihrer Bank"),
+    UNCREDITED("Without a credit note|Bisher ohne"),
     TICKETS("Tickets:|Karten:|Subscription|Abonnement"),
     GIFT("Gift voucher|Geschenkgutschein"),
     DONATION("Donation|Spende"),
@@ -59,14 +66,14 @@ public record MailText(String text) {
         .toList();
   }
 
-  /** Returns what the line with the purchase's balance has to pay, in cents. */
-  long toPayOfBalance() {
+  /** Returns the purchase's balance, with each amount on a line. What is owed is its refund. */
+  MailText balance() {
     return new MailText(
-            text.lines()
-                .filter(line -> Figure.of(line) == Figure.BALANCE)
-                .collect(Collectors.joining("\n"))
-                .replace(" · ", "\n"))
-        .sum(Figure.TO_PAY);
+        text.lines()
+            .filter(line -> Figure.of(line) == Figure.BALANCE)
+            .map(line -> line.substring(line.indexOf(": ") + 2))
+            .collect(Collectors.joining("\n"))
+            .replace(" · ", "\n"));
   }
 
   boolean isGerman() {

@@ -76,9 +76,6 @@ public final class ModelBooking extends ModelPayer {
 
   boolean isOnInvoice;
 
-  /** Its invoice comes from a payment that was recorded by mistake. */
-  boolean wasTakenAsPaid;
-
   /** By how much corrected kinds have changed its total. */
   long kindChange;
 
@@ -213,12 +210,20 @@ public final class ModelBooking extends ModelPayer {
   /** A booking that ends during its capture is voided, or refunded if that is too late. */
   @Override
   void checkCharge(long captured) {
-    boolean isCharged =
-        !isPart
-            && (isOnline() || purchase.channel == ModelPurchase.Channel.LINK)
-            && (isPaid || captured > 0);
     Expect.equal(
-        captured, isCharged ? total() - kindChange : 0, "what the card was charged for %s", name);
+        captured, isPaid || captured > 0 ? charge() : 0, "what the card was charged for %s", name);
+  }
+
+  @Override
+  long charge() {
+    return !isPart && (isOnline() || purchase.channel == ModelPurchase.Channel.LINK)
+        ? total() - kindChange
+        : 0;
+  }
+
+  @Override
+  long worthUnlessCancelled() {
+    return isPaid ? valueOf(tickets) : 0;
   }
 
   @Override
@@ -318,7 +323,6 @@ public final class ModelBooking extends ModelPayer {
   /** Call it before the request that takes its payment back. */
   public void mayBeNotPaid() {
     isOnInvoice = true;
-    wasTakenAsPaid = true;
   }
 
   /** A change with {@code pay_later} has made this booking, so it may have an invoice. */

@@ -20,8 +20,12 @@ import java.util.stream.Stream;
  * left to say by then may be missing.
  */
 public final class ModelMail {
-  /** A mail in somebody's mailbox. Its repetitions have the same id. */
-  public record Delivered(String id, String kind, String to, MailText text) {
+  /**
+   * A mail in somebody's mailbox. Its repetitions have the same id. It was written between the two
+   * times.
+   */
+  public record Delivered(
+      String id, String kind, String to, MailText text, long causeMs, long deliveryMs) {
     boolean isOfPayment() {
       return kind.equals("payment");
     }
@@ -43,11 +47,11 @@ public final class ModelMail {
 
     /** Equal for its repetitions, which are written anew. */
     Delivered withoutText() {
-      return with("");
+      return new Delivered(id, kind, to, new MailText(""), 0, 0);
     }
 
     Delivered with(String otherText) {
-      return new Delivered(id, kind, to, new MailText(otherText));
+      return new Delivered(id, kind, to, new MailText(otherText), causeMs, deliveryMs);
     }
   }
 

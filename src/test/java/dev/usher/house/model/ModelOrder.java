@@ -172,6 +172,7 @@ public final class ModelOrder extends ModelPayer {
     return isPaidLate;
   }
 
+  @Override
   public long charge() {
     return user.isEmpty() && !choice.isByLink ? 0 : money;
   }
@@ -401,10 +402,12 @@ public final class ModelOrder extends ModelPayer {
   }
 
   /** One mail has all tickets, and another tells of a late payment. */
-  public void checkMail(List<ModelMail.Delivered> mailed, Predicate<String> isReachable) {
+  public void checkMail(
+      List<ModelMail.Delivered> mailed, Predicate<String> isReachable, HouseModel house) {
+    mailed.forEach(this::checkAmounts);
     mailed.stream()
-        .filter(mail -> !hasSharedDebt() || mail.kind().equals("reservation"))
-        .forEach(this::checkAmounts);
+        .filter(mail -> !mail.kind().equals("reservation"))
+        .forEach(mail -> new MailBalance(house, this, mail).check());
     Expect.that(
         !getsMail(any -> true)
             || mailed.stream()
@@ -473,7 +476,7 @@ public final class ModelOrder extends ModelPayer {
             isOnInvoice && tickets != 0 ? Set.of(tickets, 0L) : Set.of(tickets),
             List.of(parts.getFirst().kindChange),
             1);
-    if (mail.text().toPayOfBalance() > 0) {
+    if (mail.text().balance().sum(Figure.TO_PAY) > 0) {
       paid = Set.of(0L);
     }
     mail.with(halves[0]).expectOneOf(Figure.PAID, hasTickets ? paid : Set.of(0L));

@@ -26,6 +26,9 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
   /** The amounts of the refunds that Usher lists for it. */
   List<Long> refunds = List.of();
 
+  /** The amounts of its refunds to a card or a voucher. No person knows when they are made. */
+  List<Long> automaticRefunds = List.of();
+
   /** Staff have asked the provider for a refund, past Usher. */
   private boolean isRefundedByStaff;
 
@@ -55,9 +58,6 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
    */
   private boolean setsOff;
 
-  /** In an origin: such a call has left money open, or has taken some. */
-  private boolean hasSharedDebt;
-
   /** In an origin: how often Settle has taken money for issued tickets, or paid some out. */
   int settledPayments;
 
@@ -79,6 +79,14 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
 
   /** What the house may keep. */
   abstract long worth();
+
+  /** Returns its worth as if no show were cancelled. */
+  long worthUnlessCancelled() {
+    return worth();
+  }
+
+  /** Returns what the provider takes when it is paid. */
+  abstract long charge();
 
   abstract void checkCharge(long captured);
 
@@ -141,15 +149,10 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
   /** Call it before a request that may leave money open, or that takes any amount. */
   public void mayShareDebt() {
     origin.setsOff = true;
-    origin.hasSharedDebt = true;
   }
 
   public boolean setsOff() {
     return origin.setsOff;
-  }
-
-  public boolean hasSharedDebt() {
-    return origin.hasSharedDebt;
   }
 
   /** Settle has taken this amount for the whole purchase. */
@@ -200,7 +203,8 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
     hasReplacedRefund = true;
   }
 
-  public void listsRefunds(List<Long> amounts, Map<String, Long> byVoucher) {
+  public void listsRefunds(List<Long> amounts, List<Long> automatic, Map<String, Long> byVoucher) {
+    automaticRefunds = automatic;
     refunds = amounts;
     toVouchers = byVoucher;
   }

@@ -106,10 +106,10 @@ final class ApiCaller {
     var call = begin(builder, sent);
     try {
       R answer = repeat(call, sent);
-      call.answer = Optional.of(answer);
+      house.circumstances.end(call, answer);
       return answer;
     } catch (CallRefused refused) {
-      call.answer = Optional.of(refused);
+      house.circumstances.end(call, refused);
       Expect.that(
           isExpected.test(refused) || house.judge.allows(call, refused.reason),
           "%s is wrongly refused %s with %s (%s)",

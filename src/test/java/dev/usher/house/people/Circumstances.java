@@ -65,6 +65,8 @@ final class Circumstances {
   private Set<String> emptyVouchers = Set.of();
   private long morning;
 
+  private long morningMs;
+
   Circumstances(SimulatedHouse house) {
     this.house = house;
     this.model = house.model;
@@ -84,6 +86,13 @@ final class Circumstances {
       }
     }
     return call;
+  }
+
+  /** A change with an id tells of its own effect. Any other answer may tell of anything today. */
+  void end(Call call, Object answer) {
+    call.answer = Optional.of(answer);
+    boolean isChange = answer instanceof Message && byRequest.containsKey(call.request);
+    model.learnsOfTimeSince(isChange ? call.begunMs : morningMs);
   }
 
   void watch(ModelShow show) {
@@ -122,6 +131,7 @@ final class Circumstances {
   /** All earlier calls have had their effect, and the model has it. */
   void beginDay() {
     morning = model.nextMoment();
+    morningMs = house.loop.millis();
     linksAreNewMs.replaceAll((name, timeMs) -> Math.min(timeMs, house.loop.millis()));
     model.bookings().stream().filter(ModelBooking::isPaid).forEach(settled::add);
     notPaidToday.clear();

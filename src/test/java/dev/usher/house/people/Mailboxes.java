@@ -4,6 +4,7 @@ import dev.usher.house.model.MailText;
 import dev.usher.house.model.MailText.Figure;
 import dev.usher.house.model.ModelBooking;
 import dev.usher.house.model.ModelMail;
+import dev.usher.house.world.LedgerTimes;
 import dev.usher.house.world.SimulatedProcess;
 import dev.usher.house.world.SimulatedRelay;
 import java.time.Duration;
@@ -22,12 +23,14 @@ final class Mailboxes {
 
   /** The kind, the series of receipts, the revision, and the booking, order or wish. */
   private static final Pattern BOOKING_MAIL =
-      Pattern.compile("(\\w+)\\.\\w*\\.\\d+\\.([bow][0-9a-f]+).*");
+      Pattern.compile("(\\w+)\\.\\w*\\.(\\d+)\\.([bow][0-9a-f]+).*");
 
   private final SimulatedRelay relay;
+  private final LedgerTimes ledger;
   private final SimulatedProcess process;
 
-  Mailboxes(SimulatedRelay relay, SimulatedProcess process) {
+  Mailboxes(SimulatedRelay relay, LedgerTimes ledger, SimulatedProcess process) {
+    this.ledger = ledger;
     this.relay = relay;
     this.process = process;
   }
@@ -101,11 +104,16 @@ final class Mailboxes {
     var all = new HashMap<String, List<ModelMail.Delivered>>();
     for (var mail : relay.accepted()) {
       var id = BOOKING_MAIL.matcher(mail.id());
-      if (id.matches() && id.group(2).startsWith(prefix)) {
-        all.computeIfAbsent(id.group(2), any -> new ArrayList<>())
+      if (id.matches() && id.group(3).startsWith(prefix)) {
+        all.computeIfAbsent(id.group(3), any -> new ArrayList<>())
             .add(
                 new ModelMail.Delivered(
-                    withoutSeries(mail.id()), id.group(1), mail.to(), new MailText(mail.text())));
+                    withoutSeries(mail.id()),
+                    id.group(1),
+                    mail.to(),
+                    new MailText(mail.text()),
+                    ledger.lastMs(id.group(3), Long.parseLong(id.group(2))),
+                    relay.deliveryMs(mail)));
       }
     }
     return all;

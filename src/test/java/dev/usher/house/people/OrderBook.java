@@ -189,7 +189,12 @@ final class OrderBook {
       payer.listsAReplacedRefund();
     }
     payer.listsRefunds(
-        refunds.stream().map(each -> cents(each.getAmount())).toList(), toVouchers(refunds));
+        refunds.stream().map(each -> cents(each.getAmount())).toList(),
+        refunds.stream()
+            .filter(each -> each.getMethod().matches("card|voucher"))
+            .map(each -> cents(each.getAmount()))
+            .toList(),
+        toVouchers(refunds));
   }
 
   private static Map<String, Long> toVouchers(List<Refund> refunds) {
@@ -269,7 +274,7 @@ final class OrderBook {
       var buyer = house.customers.get(order.user());
       if (buyer == null || !buyer.isErased) {
         var mailed = mails.getOrDefault(idOf(order.name()), List.of());
-        order.checkMail(mailed, Mailboxes::isReachable);
+        order.checkMail(mailed, Mailboxes::isReachable, house.model);
         house.model.compareDebts(order, mailed);
       }
     }

@@ -110,9 +110,7 @@ record Settlers(SimulatedHouse house, Clerks clerks, OrderClerks counter) {
     long seen = cents(balance.getToSettle());
     request.setExpectedBalance(balance.getToSettle());
     all.forEach(each -> each.mayBeSettledWith(payer));
-    if (balance.hasToPay()) {
-      all.forEach(ModelPayer::mayShareDebt);
-    }
+
     if (seen > 0 && house.chance(50)) {
       request.setReceived(euros(house.upTo(2 * (int) seen)));
     }

@@ -7,9 +7,9 @@ import dev.usher.mail.transport.MailTransport.RelayException;
 import dev.usher.mail.transport.MailTransport.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.IntStream;
 
 /** A mail relay that keeps what it accepts, and fails on demand. */
 public final class SimulatedRelay {
@@ -28,7 +28,10 @@ public final class SimulatedRelay {
   private final SimulatedProcess process;
   private final Story story;
   private final List<Mail> accepted = new ArrayList<>();
-  private final List<Long> acceptedMs = new ArrayList<>();
+
+  /** A repeated mail may equal the first, and people delete the mails of lost sales. */
+  private final IdentityHashMap<Mail, Long> acceptedMs = new IdentityHashMap<>();
+
   private Trouble trouble = Trouble.DOWN;
   private long troubleEndsMs;
 
@@ -42,11 +45,16 @@ public final class SimulatedRelay {
     return accepted;
   }
 
+  /** Returns when one of the {@link #accepted} mails arrived. */
+  public long deliveryMs(Mail mail) {
+    return acceptedMs.get(mail);
+  }
+
   /** When the first mail with this text arrived. */
   public Optional<Long> firstDeliveryMs(String text) {
-    return IntStream.range(0, accepted.size())
-        .filter(i -> accepted.get(i).text().contains(text))
-        .mapToObj(acceptedMs::get)
+    return accepted.stream()
+        .filter(mail -> mail.text().contains(text))
+        .map(this::deliveryMs)
         .findFirst();
   }
 
@@ -83,7 +91,7 @@ public final class SimulatedRelay {
       return new Delivery(Verdict.REFUSED, "550 5.1.1");
     }
     accepted.add(mail);
-    acceptedMs.add(process.millis());
+    acceptedMs.putIfAbsent(mail, process.millis());
     story.tell(
         "relay", () -> "delivers to " + mail.to() + ": " + mail.subject() + " (" + mail.id() + ")");
     return Delivery.ACCEPTED;

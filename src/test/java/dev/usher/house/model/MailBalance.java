@@ -1,0 +1,184 @@
+package dev.usher.house.model;
+
+import com.google.common.collect.Sets;
+import dev.usher.house.model.MailText.Figure;
+import dev.usher.house.model.MoneyHistory.Step;
+import dev.usher.house.model.MoneyHistory.Sums;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Compares what a mail asks for, owes or calls paid with the balances that the model has had
+ * between the mail's cause and its delivery.
+ */
+record MailBalance(HouseModel house, ModelPayer subject, ModelMail.Delivered mail) {
+  void check() {
+    if (!subject.isPaid()) {
+      mail.expectOneOf(Figure.TO_PAY, Set.of(0L));
+      return;
+    }
+    var shown = mail.text().balance();
+    // The mail with a voucher asks for nothing.
+    mail.expectOneOf(
+        Figure.TO_PAY, Set.of(mail.kind().equals("credit") ? 0 : shown.sum(Figure.TO_PAY)));
+    Expect.that(
+        !mail.isOfPayment()
+            || house.history.stepsOf(settledWith(List.of(subject))).stream()
+                .anyMatch(this::mayBeTheCause),
+        "the mail %s confirms money that nobody has moved",
+        mail.id());
+    if (!shown.text().isEmpty()) {
+      compare(shown);
+    }
+    // A purchase that is simply paid shows only that amount.
+    long paid = mail.text().sum(Figure.PAID);
+    if (subject instanceof ModelBooking && paid != 0) {
+      var had = states(house.chainOf(subject).toList());
+      Expect.that(
+          had.contains(new Sums(paid, paid, 0)),
+          "the mail %s calls %d paid, but the model had %s",
+          mail.id(),
+          paid,
+          had);
+    }
+  }
+
+  private void compare(MailText shown) {
+    Expect.equal(
+        shown.sum(Figure.TO_PAY) - shown.sum(Figure.REFUND),
+        shown.sum(Figure.VALUE)
+            - shown.sum(Figure.PAID)
+            - shown.sum(Figure.SET_OFF)
+            + shown.sum(Figure.BACK)
+            - shown.sum(Figure.UNCREDITED),
+        "what is open in the mail %s",
+        mail.id());
+    var own = house.chainOf(subject).toList();
+    Expect.that(
+        Sets.powerSet(otherPurchases()).stream()
+            .map(
+                others ->
+                    Stream.concat(own.stream(), others.stream().flatMap(house::chainOf)).toList())
+            .anyMatch(members -> fits(shown, members)),
+        "the mail %s has the balance %s, but %s had %s",
+        mail.id(),
+        shown.text().lines().toList(),
+        own.stream().map(ModelPayer::name).toList(),
+        states(own));
+  }
+
+  /** Returns the origins of the purchases whose balances the mail may add to its own. */
+  private Set<ModelPayer> otherPurchases() {
+    Stream<? extends ModelPayer> others = Stream.empty();
+    if (mail.kind().matches("payment|credit")) {
+      others = settledWith(List.of(subject)).stream();
+    } else if (mail.kind().equals("subscription") && subject instanceof ModelBooking date) {
+      others = date.mail.sums.subscriptionRefunds.stream().flatMap(each -> each.dates().stream());
+    }
+    return others
+        .map(each -> each.origin)
+        .filter(origin -> !origin.equals(subject.origin))
+        .collect(Collectors.toSet());
+  }
+
+  private List<ModelPayer> settledWith(List<ModelPayer> members) {
+    var accounts = members.stream().map(ModelPayer::account).toList();
+    return house.payers().filter(each -> accounts.contains(each.account())).toList();
+  }
+
+  private boolean fits(MailText shown, List<ModelPayer> members) {
+    var all = settledWith(members);
+    boolean isWhole = all.size() == members.size();
+    boolean isPlain = members.stream().allMatch(ModelPayer::hasPlainMoney);
+    var untimed = new ArrayList<Long>();
+    members.forEach(each -> untimed.addAll(each.automaticRefunds));
+    if ((isWhole && shown.sum(Figure.SET_OFF) != 0)
+        || (isPlain && (shown.sum(Figure.UNCREDITED) != 0 || !fitsPayout(shown, untimed)))) {
+      return false;
+    }
+    if (!isWhole) {
+      // Any of the purchases that were settled together may have their payout.
+      house
+          .history
+          .stepsOf(all)
+          .forEach(step -> all.forEach(each -> untimed.add(step.of(each).back())));
+    }
+    var further = MailSums.withAnyOf(Set.of(0L), untimed, 1);
+    var told = new Sums(shown.sum(Figure.VALUE), shown.sum(Figure.PAID), shown.sum(Figure.BACK));
+    return states(members).stream()
+        .filter(had -> had.value() == told.value() && had.paid() == told.paid())
+        .anyMatch(had -> !isPlain || further.contains(told.back() - (isWhole ? had.back() : 0)));
+  }
+
+  /** The buyer can collect all that is owed, apart from refunds to cards and vouchers. */
+  private boolean fitsPayout(MailText shown, List<Long> automaticRefunds) {
+    long payout =
+        mail.text().sum(Figure.SURPLUS) + (mail.isOfPayment() ? mail.text().sum(Figure.REFUND) : 0);
+    return payout == 0
+        || MailSums.withAnyOf(Set.of(payout), automaticRefunds, 1)
+            .contains(shown.sum(Figure.REFUND));
+  }
+
+  /**
+   * Returns the sums with the mail's cause and all before it, and with any steps until its
+   * delivery.
+   */
+  private Set<Sums> states(List<ModelPayer> members) {
+    var earlier = new ArrayList<Step>();
+    var meanwhile = new LinkedHashSet<Step>();
+    for (var step : house.history.stepsOf(members)) {
+      if (step.untilMs() < mail.causeMs()) {
+        earlier.add(step);
+      } else if (step.fromMs() <= mail.deliveryMs()) {
+        meanwhile.add(step);
+      }
+    }
+    var causes = meanwhile.stream().filter(this::mayBeTheCause).toList();
+    var states = new LinkedHashSet<Sums>();
+    for (var some : Sets.powerSet(meanwhile)) {
+      if (causes.isEmpty() || !Collections.disjoint(some, causes)) {
+        states.addAll(after(Stream.concat(earlier.stream(), some.stream()).toList(), members));
+      }
+    }
+    return states;
+  }
+
+  private boolean mayBeTheCause(Step step) {
+    // Cheaper tickets are issued, and so mailed, an entry before the old ones are credited.
+    if (mail.kind().equals("tickets")
+        && step.changes().values().stream().mapToLong(Sums::value).sum() < 0) {
+      return false;
+    }
+    var moved = new Sums(0, mail.text().sum(Figure.RECEIVED), mail.text().sum(Figure.PAID_OUT));
+    return step.fromMs() <= mail.causeMs()
+        && (mail.isOfPayment()
+            ? step.changes().containsValue(moved)
+            : mail.kind().matches("tickets|refund|correction|subscription")
+                && step.changes().containsKey(subject));
+  }
+
+  /** The cancellation of a show reaches its bookings one by one. */
+  private List<Sums> after(List<Step> steps, List<ModelPayer> members) {
+    var total = Sums.NONE;
+    var cancellable = new ArrayList<Long>();
+    for (var member : members) {
+      var own = steps.stream().map(step -> step.of(member)).reduce(Sums.NONE, Sums::plus);
+      total = total.plus(own);
+      if (member.equals(subject) && mail.kind().equals("cancelled")) {
+        total = total.minus(new Sums(own.value(), 0, 0));
+      } else if (member instanceof ModelBooking booking
+          && booking.show.wasAsked(ModelShow.Kind.CANCEL)) {
+        cancellable.add(own.value());
+      }
+    }
+    return MailSums.withAnyOf(Set.of(0L), cancellable, 1).stream()
+        .map(lost -> new Sums(lost, 0, 0))
+        .map(total::minus)
+        .toList();
+  }
+}
