@@ -13,6 +13,7 @@ import static dev.usher.house.people.SimulatedHouse.seatNames;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.Hold;
+import dev.usher.api.counter.v1.RecordBankTransferRequest;
 import dev.usher.api.exchange.v1.ExchangeTicketsRequest;
 import dev.usher.api.exchange.v1.MoveTicketRequest;
 import dev.usher.api.order.v1.ChangeSubscriptionRequest;
@@ -174,6 +175,21 @@ final class Circumstances {
             other ->
                 other.text("name").equals(call.text("name"))
                     && (other.is(PAYMENTS) || !other.hasFailed()));
+  }
+
+  /**
+   * Whether a booking's show is cancelled, or a call other than this one has moved money for it
+   * today.
+   */
+  boolean mayHaveOtherMoney(ModelBooking booking, Message own) {
+    return booking.show().wasAsked(Kind.CANCEL)
+        || today(byRequest.get(own), "Settle PayBooking RecordBankTransfer RecordPayout TakeCredit")
+            .filter(other -> other.names().contains(booking.name()) && !other.hasFailed())
+            // A correction follows a payment, which counts unless it is this call.
+            .anyMatch(
+                other ->
+                    !(other.request instanceof RecordBankTransferRequest transfer
+                        && transfer.getKind() == RecordBankTransferRequest.Kind.KIND_CORRECTION));
   }
 
   /** All, if it names none. */

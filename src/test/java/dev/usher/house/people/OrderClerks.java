@@ -104,7 +104,7 @@ record OrderClerks(
           && !sale.getTender().hasCashPart()
           && house.chance(25)) {
         order.invoiced();
-        till.takeBack(order, sale.getTender(), cents(quote.getMoney()));
+        till.takeBack(order, 0, sale.getTender(), cents(quote.getMoney()));
       }
     } else if (sale.hasInvoice()) {
       order.invoiced();

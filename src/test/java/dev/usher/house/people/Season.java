@@ -174,6 +174,7 @@ public final class Season {
         new Errand(statements::recordOne, 2, 2, 2),
         new Errand(settlers::serveASchool, 4, 3, 2),
         new Errand(settlers::serveACaller, 2, 5, 3),
+        new Errand(settlers::takeAJointPaymentBack, 5, 3, 2),
         new Errand(settlers::payWhatIsOwed, 1, 2, 2),
         new Errand(settlers::findATransfer, 1, 1, 1),
         new Errand(clerks::reserve, 4, 3, 2),

@@ -4,7 +4,11 @@ import static dev.usher.house.people.SimulatedHouse.cents;
 import static dev.usher.house.people.SimulatedHouse.euros;
 import static dev.usher.house.people.SimulatedHouse.untilRefused;
 
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.GetBookingRequest;
 import dev.usher.api.booking.v1.PurchaseBalance;
+import dev.usher.api.counter.v1.CorrectMethodRequest;
+import dev.usher.api.counter.v1.RecordBankTransferRequest;
 import dev.usher.api.order.v1.PayOrderRequest;
 import dev.usher.api.order.v1.SettleRequest;
 import dev.usher.api.order.v1.SettleResponse;
@@ -13,12 +17,15 @@ import dev.usher.api.report.v1.OwedReport;
 import dev.usher.house.model.Expect;
 import dev.usher.house.model.ModelBooking;
 import dev.usher.house.model.ModelPayer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
 /** Clerks and finance clear the balances of purchases with Settle. */
 record Settlers(SimulatedHouse house, Clerks clerks, OrderClerks counter) {
+  private static final int MAX_RECALL_SECONDS = 180;
+
   /** A school changes some of its tickets before it pays, and may return one afterwards. */
   void serveASchool() {
     var sold = new ArrayList<ModelBooking>();
@@ -41,6 +48,101 @@ record Settlers(SimulatedHouse house, Clerks clerks, OrderClerks counter) {
     if (house.chance(50)) {
       settle(old);
     }
+  }
+
+  /** One payment settles two invoices of a school, and turns out to be somebody else's. */
+  void takeAJointPaymentBack() {
+    counter
+        .patrons()
+        .atTheCounter(
+            0,
+            visitor -> {
+              var first = clerks.sellOnInvoice(visitor);
+              try (var errand = first.take()) {
+                if (!visitor.user().isEmpty()) {
+                  payAndTakeBack(first, clerks.sellOnInvoice(visitor));
+                } else if (first.tickets().size() > 1) {
+                  payAndTakeBack(
+                      first, clerks.exchange(first, first.tickets().subList(0, 1), true));
+                }
+              }
+            });
+  }
+
+  private void payAndTakeBack(ModelBooking first, ModelBooking second) {
+    try (var errand = second.take()) {
+      var both = List.of(first, second);
+      var before = unpaid(both);
+      if (before.contains(0L)) {
+        return;
+      }
+      long amount = before.getFirst() + before.getLast();
+      var request =
+          SettleRequest.newBuilder()
+              .setName(first.name())
+              .addOtherNames(second.name())
+              .setExpectedBalance(euros(amount));
+      both.forEach(each -> each.mayBeSettledWith(first));
+      move(first, request, house.chance(50));
+      house.hesitate();
+      if (request.getTender().hasCashPart()) {
+        return;
+      }
+      takeBack(first, request, amount);
+      // Recovery goes on with a recall that a fault has broken off.
+      for (int seconds = 0; !unpaid(both).equals(before); seconds++) {
+        if (both.stream()
+            .anyMatch(each -> house.circumstances.mayHaveOtherMoney(each, request.build()))) {
+          return;
+        }
+        Expect.that(
+            seconds < MAX_RECALL_SECONDS,
+            "%s and %s do not have %s open again",
+            first.name(),
+            second.name(),
+            before);
+        house.sleep(Duration.ofSeconds(1));
+      }
+      house.count(
+          first.hasExchanged()
+              ? Reached.PAYMENT_FOR_TWO_MEMBERS_IS_TAKEN_BACK
+              : Reached.PAYMENT_FOR_TWO_PURCHASES_IS_TAKEN_BACK);
+    }
+  }
+
+  private List<Long> unpaid(List<ModelBooking> bookings) {
+    var open = new OpenItems(counter.clerk()).invoices();
+    return bookings.stream().map(each -> open.getOrDefault(each.name(), 0L)).toList();
+  }
+
+  private void takeBack(ModelBooking payer, SettleRequest.Builder wrong, long amount) {
+    Booking paid = counter.clerk().call(GetBookingRequest.newBuilder().setName(payer.name()));
+    int number =
+        1
+            + paid.getCounter().getPaymentsList().stream()
+                .map(each -> cents(each.getAmount()))
+                .toList()
+                .indexOf(amount);
+    Expect.that(number > 0, "%s lacks the joint payment of %d", payer.name(), amount);
+    if (wrong.hasTender()) {
+      counter.till().takeBack(payer, number, wrong.getTender(), amount);
+      return;
+    }
+    counter
+        .finance()
+        .call(
+            house.chance(50)
+                ? CorrectMethodRequest.newBuilder()
+                    .setName(payer.name())
+                    .setNumber(number)
+                    .setNotPaid(true)
+                    .setReason("wrong buyer")
+                : RecordBankTransferRequest.newBuilder()
+                    .setName(payer.name())
+                    .setKind(RecordBankTransferRequest.Kind.KIND_CORRECTION)
+                    .setAmount(euros(amount)));
+    payer.notPaid(amount);
+    house.model.took("bank_transfer", -amount);
   }
 
   void payWhatIsOwed() {

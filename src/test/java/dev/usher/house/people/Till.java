@@ -167,15 +167,17 @@ final class Till {
         (booking, errand) -> {
           booking.mayBeNotPaid();
           house.circumstances.noteNotPaid(booking);
-          takeBack(booking, sales.remove(booking.name()), booking.total());
+          takeBack(booking, 0, sales.remove(booking.name()), booking.total());
         });
   }
 
-  void takeBack(ModelPayer payer, Tender wrong, long amount) {
+  /** Takes back the payment with this number, or for 0 the only one. */
+  void takeBack(ModelPayer payer, int number, Tender wrong, long amount) {
     boolean wasClosed = !wrong.getShift().equals(shift);
     clerk.call(
         CorrectMethodRequest.newBuilder()
             .setName(payer.name())
+            .setNumber(number)
             .setNotPaid(true)
             .setExpectedTotal(euros(amount))
             .setReason("wrong buyer"));
