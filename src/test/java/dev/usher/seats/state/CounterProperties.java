@@ -102,19 +102,34 @@ class CounterProperties {
             booking -> booking.hasLock() || booking.getCounter().getPayByMillis() > group.timeMs());
     assertThat(group.view().counter().payoutsDue(ALL))
         .isEqualTo(all.stream().filter(b -> CounterMoney.payoutDue(b) > 0).toList());
-    // A refund on its way to a voucher cannot be set against a payment that is taken back.
+
     assertThat(group.view().counter().openInvoices(ALL))
         .isEqualTo(all.stream().filter(b -> Invoices.open(b) > 0).toList())
-        // With set-offs, recovery makes up for what a booking both owes and has open.
-        .allMatch(
-            booking ->
-                booking.getCounter().getSetsOff()
-                    || BookingMoney.due(booking) <= dueToVouchers(booking));
+        .allSatisfy(booking -> checkOwedBesideInvoice(group, booking));
     assertThat(group.view().pendingSettlements(100))
         .noneMatch(booking -> isPaidAtCounter(booking) && handBacksDue(booking) == 0);
     all.stream()
         .filter(CounterProperties::isPaidAtCounter)
         .forEach(each -> checkMoney(group, each));
+  }
+
+  /**
+   * A refund that is on its way cannot be set against a payment that is taken back. A payout can,
+   * and so it only waits beside a dearer kind that was left open, until recovery sets it off.
+   */
+  private static void checkOwedBesideInvoice(SeatGroupStateFixture group, BookingRecord booking) {
+    if (!booking.getCounter().getSetsOff()) {
+      assertThat(BookingMoney.due(booking))
+          .as(booking::toString)
+          .isLessThanOrEqualTo(dueToVouchers(booking));
+    } else if (CounterMoney.payoutDue(booking) > 0) {
+      long leftOpen =
+          group.view().ledger().ofBooking(booking.getEventId(), booking.getBookingId()).stream()
+              .filter(record -> record.getType() == LedgerRecord.Type.TYPE_KIND_CORRECTION)
+              .mapToLong(record -> Math.max(0, record.getUnpaidChangeMinor()))
+              .sum();
+      assertThat(Invoices.open(booking)).as(booking::toString).isLessThanOrEqualTo(leftOpen);
+    }
   }
 
   private static boolean isPaidAtCounter(BookingRecord booking) {
@@ -124,15 +139,15 @@ class CounterProperties {
 
   private static void checkMoney(SeatGroupStateFixture group, BookingRecord booking) {
     long value = booking.getState() == State.STATE_RESERVED ? 0 : BookingMoney.value(booking);
-    boolean replacesRefunds =
-        Invoices.has(booking)
-            || booking.getCounter().getSetsOff()
-            || booking.getCounter().getCorrectionIdsCount() > 0
-            || booking.getRefundsList().stream().anyMatch(each -> !each.getVoucherId().isEmpty());
+    // A set-off or a voucher names the refund that takes the place of one that it replaces.
+    boolean dropsPayouts =
+        Invoices.has(booking) || booking.getCounter().getCorrectionIdsCount() > 0;
     long refunds =
         booking.getRefundsList().stream()
             .filter(
-                each -> !replacesRefunds || each.getState() != RefundRecord.State.STATE_REPLACED)
+                each ->
+                    !(dropsPayouts || each.hasSuccessor())
+                        || each.getState() != RefundRecord.State.STATE_REPLACED)
             .mapToLong(RefundRecord::getAmountMinor)
             .sum();
     assertThat(CounterMoney.sum(BookingPayments.of(booking)))

@@ -356,6 +356,28 @@ class SeatGroupStateProperties {
     assertThat(claims.put(seatId, state)).as("claims on %s (G1)", seatId).isNull();
   }
 
+  /**
+   * Money and invoice cover the value exactly, apart from what has left without a refund of Usher.
+   */
+  private static void assertIsCovered(BookingRecord booking) {
+    long pending = BookingMoney.sum(booking, ReversalRecord.State.STATE_REFUND_PENDING);
+    long outstanding =
+        BookingMoney.outstanding(booking).stream().mapToLong(each -> each.getAmountMinor()).sum();
+    long gone =
+        booking.getRefundedMinor()
+            + pending
+            + booking.getWrittenOffMinor()
+            + BookingMoney.sum(booking, ReversalRecord.State.STATE_DISPUTE_LOST);
+    long pastUsher = gone + outstanding - Invoices.paidBack(booking);
+    long covered = BookingMoney.kept(booking) + Invoices.open(booking) - pending - outstanding;
+    assertThat(BookingMoney.value(booking) - covered)
+        .as(booking::toString)
+        .isBetween(0L, Math.max(0, pastUsher));
+    if (BookingPayments.takenAtProvider(booking) == 0) {
+      assertThat(pastUsher).as(booking::toString).isZero();
+    }
+  }
+
   private static void assertMoneyAddsUp(BookingRecord booking) {
     long captured = booking.getCapturedMinor();
     long refunded = booking.getRefundedMinor();
@@ -366,17 +388,7 @@ class SeatGroupStateProperties {
     // A reservation costs only the tickets that it still has when it is paid.
     boolean hasFullPrice = booking.getCounter().getPayByMillis() == 0 && !paysLater;
     if (paysLater) {
-      long covered =
-          BookingMoney.kept(booking) + Invoices.open(booking) - BookingMoney.due(booking);
-      // More can go back at the provider than was credited.
-      if (booking.getReversalsCount() > 0 || BookingMoney.refundedAtProvider(booking) > 0) {
-        assertThat(covered)
-            .isLessThanOrEqualTo(
-                BookingMoney.value(booking)
-                    + BookingMoney.sum(booking, ReversalRecord.State.STATE_REFUND_PENDING));
-      } else {
-        assertThat(covered).isEqualTo(BookingMoney.value(booking));
-      }
+      assertIsCovered(booking);
     }
     if (hasFullPrice) {
       assertThat(captured)
