@@ -421,14 +421,16 @@ final class RefusalJudge {
         EXCHANGES,
         call -> !call.has("pay_later") && known.booking(call).anyMatch(known::mayOweItsInvoice));
 
+    // The bank may still take disputed money back, so it cannot become a voucher.
     allow(
-        "CORRECTION_REFUSED|NO_PAYOUT_DUE",
-        "CorrectKind Settle",
+        "NO_PAYOUT_DUE",
+        "Settle",
         call ->
-            (call.has("pay_later") || call.has("as_voucher"))
+            call.has("as_voucher")
                 && call.names().stream()
                     .flatMap(name -> model.payer(name).stream())
-                    .anyMatch(payer -> !payer.hasPlainMoney()));
+                    .flatMap(model::chainOf)
+                    .anyMatch(ModelPayer::mayBeDisputed));
     allow(
         "NOT_RESERVED|PRICE_CHANGED|BANK_TRANSFER_REFUSED|NO_PAYOUT_DUE",
         "PayBooking RecordBankTransfer",
