@@ -123,8 +123,15 @@ record RegularCustomers(
   private void erase(String name, ModelBooking invoice) {
     Erasure preview = operator.call(PreviewErasureRequest.newBuilder().setName(name));
     Expect.equal(preview.getUsersList(), List.of(name), "those erased with %s", name);
+    // An exchange passes the invoice's buyer on to the new booking.
+    var kept = preview.getKeptList().stream().map(each -> each.getBooking()).toList();
     Expect.equal(
-        preview.getKeptCount(), invoice.total() == 0 ? 0 : 1, "the receipts that keep %s", name);
+        kept.contains(invoice.name()), invoice.total() > 0, "whether its invoice keeps %s", name);
+    for (var each : kept) {
+      Booking told = clerk.call(GetBookingRequest.newBuilder().setName(each));
+      Expect.equal(
+          told.getBalance().getPurchase(), invoice.name(), "the purchase that keeps %s", name);
+    }
     patrons.noteErasure(name);
     operator.find(EraseCustomerRequest.newBuilder().setName(name));
     ListReceiptsResponse receipts =
