@@ -315,6 +315,11 @@ public final class ModelBooking extends ModelPayer {
     return purchase.promoCode();
   }
 
+  /** It joins the other's purchase, and neither pays for the other. */
+  public void addedTo(ModelBooking old) {
+    origin = old.origin;
+  }
+
   public void invoiced() {
     isOnInvoice = true;
     paid();

@@ -415,6 +415,35 @@ final class Clerks {
     return next;
   }
 
+  /** The old tickets stay as they are, and one more joins their purchase. */
+  ModelBooking addATicket(ModelBooking old) {
+    var purchase = house.model.begin(old.show(), Channel.COUNTER, old.user(), old.mail().buyer());
+    var request =
+        ExchangeTicketsRequest.newBuilder()
+            .setName(old.name())
+            .setNewEvent(old.show().name())
+            .setChoice(choose(old.show(), 1))
+            .setAdd(true);
+    if (house.chance(30)) {
+      request.setTender(till.anyTender());
+    }
+    old.mayShareDebt();
+    var done =
+        Preview.<ExchangeTicketsResponse>of(clerk, request)
+            .act(ExchangeTicketsResponse::getSums, purchase::hadOneTariff);
+    var added = house.sold(purchase, done.getNewBooking());
+    Expect.equal(
+        cents(done.getSums().getPayment()), added.total(), "the price of %s", added.name());
+    added.addedTo(old);
+    if (request.hasTender() && added.total() > 0) {
+      added.paidAtCounter(till.take(request.getTender(), added.total()));
+    } else {
+      added.invoiced();
+    }
+    house.count(Reached.TICKET_IS_ADDED_TO_A_PURCHASE);
+    return added;
+  }
+
   private static long lowering(ExchangeSums sums) {
     return cents(sums.getRefund()) + cents(sums.getOffInvoice());
   }

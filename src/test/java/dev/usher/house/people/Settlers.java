@@ -30,15 +30,18 @@ record Settlers(SimulatedHouse house, Clerks clerks, OrderClerks counter) {
   void serveASchool() {
     var sold = new ArrayList<ModelBooking>();
     counter.patrons().atTheCounter(0, visitor -> sold.add(clerks.sellOnInvoice(visitor)));
-    house.withBooking(sold::contains, (old, errand) -> exchangeAndSettle(old));
+    house.withBooking(sold::contains, (old, errand) -> changeAndSettle(old, house.chance(35)));
   }
 
   void serveACaller() {
-    house.withBooking(SimulatedHouse::hasTickets, (old, errand) -> exchangeAndSettle(old));
+    house.withBooking(
+        SimulatedHouse::hasTickets,
+        (old, errand) -> changeAndSettle(old, old.isOnline() && house.chance(35)));
   }
 
-  private void exchangeAndSettle(ModelBooking old) {
-    var next = clerks.exchange(old, house.someOf(old.ticketsLeft()), true);
+  private void changeAndSettle(ModelBooking old, boolean adds) {
+    var next =
+        adds ? clerks.addATicket(old) : clerks.exchange(old, house.someOf(old.ticketsLeft()), true);
     if (house.chance(60)) {
       house.together(Collections.nCopies(house.upTo(2), () -> settle(next)));
     }
@@ -64,6 +67,8 @@ record Settlers(SimulatedHouse house, Clerks clerks, OrderClerks counter) {
                 } else if (first.tickets().size() > 1) {
                   payAndTakeBack(
                       first, clerks.exchange(first, first.tickets().subList(0, 1), true));
+                } else {
+                  payAndTakeBack(first, clerks.addATicket(first));
                 }
               }
             });
@@ -104,7 +109,7 @@ record Settlers(SimulatedHouse house, Clerks clerks, OrderClerks counter) {
         house.sleep(Duration.ofSeconds(1));
       }
       house.count(
-          first.hasExchanged()
+          house.model.chainOf(first).anyMatch(second::equals)
               ? Reached.PAYMENT_FOR_TWO_MEMBERS_IS_TAKEN_BACK
               : Reached.PAYMENT_FOR_TWO_PURCHASES_IS_TAKEN_BACK);
     }
