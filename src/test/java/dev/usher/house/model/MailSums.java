@@ -38,7 +38,6 @@ final class MailSums {
   }
 
   void paid() {
-
     paidMs = booking.purchase.clock.getAsLong();
   }
 

@@ -185,6 +185,11 @@ public final class ModelBooking extends ModelPayer {
         || (!isPaid && purchase.channel == ModelPurchase.Channel.COUNTER);
   }
 
+  /** Whether it has the prices of a lapsed reservation, which may no longer be listed. */
+  public boolean isSoldLate() {
+    return purchase.isLate;
+  }
+
   public boolean isOnline() {
     return purchase.isOnline();
   }

@@ -42,6 +42,7 @@ public final class ModelPurchase {
   private List<Tariff> tariffs = List.of();
   private boolean isPresale;
   private boolean isMove;
+  boolean isLate;
   private boolean isBlockReleased;
   Optional<Promo> promo = Optional.empty();
 
@@ -74,6 +75,13 @@ public final class ModelPurchase {
 
   public ModelPurchase inSeries(String name) {
     series = name;
+    return this;
+  }
+
+  /** It sells the places of a lapsed reservation at the prices that were agreed. */
+  public ModelPurchase atPricesOf(ModelBooking lapsed) {
+    tariffs = lapsed.purchase.tariffs;
+    isLate = true;
     return this;
   }
 

@@ -120,7 +120,7 @@ final class RefusalJudge {
                             show.mayHaveBeenSince(Kind.OPEN_ROOM, Kind.END_ROOM, call.begunAt)));
     allow(
         "SEAT_UNAVAILABLE",
-        ONLINE + COUNTER + "MoveTicket ChangeSubscription",
+        ONLINE + COUNTER + "MoveTicket ChangeSubscription Settle",
         known::wasASeatTaken);
     allow(
         "SOLD_OUT|NOT_ENOUGH_ADJACENT_SEATS",
@@ -387,7 +387,8 @@ final class RefusalJudge {
         "NOT_RESERVED|ETAG_MISMATCH",
         ANY,
         call ->
-            known.booking(call).anyMatch(each -> known.mayBePast(each.payByMs()))
+            (!call.is("Settle")
+                    && known.booking(call).anyMatch(each -> known.mayBePast(each.payByMs())))
                 || known.hasRival(call, "PayBooking PayReservation PayOrder CancelOrder")
                 || (call.is("PayReservation")
                     && known.hasRival(call, "UpdateReservation CancelBooking")));
@@ -420,7 +421,6 @@ final class RefusalJudge {
         "INVOICE_OPEN",
         EXCHANGES,
         call -> !call.has("pay_later") && known.booking(call).anyMatch(known::mayOweItsInvoice));
-
     // The bank may still take disputed money back, so it cannot become a voucher.
     allow(
         "NO_PAYOUT_DUE",

@@ -4,11 +4,13 @@ import static dev.usher.house.people.SimulatedHouse.cents;
 import static dev.usher.house.people.SimulatedHouse.euros;
 import static dev.usher.house.people.SimulatedHouse.untilRefused;
 
+import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.GetBookingRequest;
 import dev.usher.api.booking.v1.PurchaseBalance;
 import dev.usher.api.counter.v1.CorrectMethodRequest;
 import dev.usher.api.counter.v1.RecordBankTransferRequest;
+import dev.usher.api.counter.v1.ReserveTicketsRequest;
 import dev.usher.api.order.v1.PayOrderRequest;
 import dev.usher.api.order.v1.SettleRequest;
 import dev.usher.api.order.v1.SettleResponse;
@@ -16,7 +18,9 @@ import dev.usher.api.report.v1.GetOwedReportRequest;
 import dev.usher.api.report.v1.OwedReport;
 import dev.usher.house.model.Expect;
 import dev.usher.house.model.ModelBooking;
+import dev.usher.house.model.ModelOrder;
 import dev.usher.house.model.ModelPayer;
+import dev.usher.house.model.ModelPurchase.Channel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -148,6 +152,60 @@ record Settlers(SimulatedHouse house, Clerks clerks, OrderClerks counter) {
                     .setAmount(euros(amount)));
     payer.notPaid(amount);
     house.model.took("bank_transfer", -amount);
+  }
+
+  /** A transfer arrives after its reservation has lapsed. */
+  void findALateTransfer() {
+    var visitor = counter.patrons().newVisitor();
+    var show = house.anyShow();
+    var purchase = house.model.begin(show, Channel.COUNTER, "", visitor.address());
+    var request =
+        ReserveTicketsRequest.newBuilder()
+            .setParent(show.name())
+            .setChoice(clerks.choose(show, house.upTo(2)))
+            .setCustomer(visitor.customer())
+            .setPayByTime(house.in(Duration.ofSeconds(4)));
+    var reservation = house.sold(purchase, counter.clerk().call(request));
+    reservation.reserved(Timestamps.toMillis(request.getPayByTime()));
+    try (var errand = reservation.take()) {
+      house.sleep(Duration.ofSeconds(6));
+      Booking told =
+          counter.clerk().call(GetBookingRequest.newBuilder().setName(reservation.name()));
+      if (told.getStatus() == Booking.Status.STATUS_LAPSED && reservation.total() > 0) {
+        settleLapsed(reservation);
+      }
+    }
+  }
+
+  private void settleLapsed(ModelBooking lapsed) {
+    var choice = new ModelOrder.Choice();
+    choice.purchases.add(
+        house
+            .model
+            .begin(lapsed.show(), Channel.COUNTER, "", lapsed.mail().buyer())
+            .atPricesOf(lapsed));
+    long amount = house.chance(50) ? lapsed.total() : house.upTo(2 * (int) lapsed.total());
+    SettleResponse done =
+        counter
+            .finance()
+            .call(
+                SettleRequest.newBuilder()
+                    .setName(lapsed.name())
+                    .addAllSeats(SimulatedHouse.seatNames(lapsed, lapsed.tickets()))
+                    .setExpectedBalance(euros(lapsed.total()))
+                    .setReceived(euros(amount))
+                    .setBankTransfer(PayOrderRequest.BankTransfer.getDefaultInstance()));
+    var order =
+        house.model.add(
+            new ModelOrder(done.getOrder().getName(), "", lapsed.mail().buyer(), choice, ""));
+    if (amount != lapsed.total()) {
+      order.invoiced();
+      order.mayShareDebt();
+    }
+    order.paidLater(amount);
+    house.model.took("bank_transfer", amount);
+    counter.book().await(order, done.getOrder(), counter.clerk());
+    house.count(Reached.LAPSED_RESERVATION_IS_SETTLED);
   }
 
   void payWhatIsOwed() {

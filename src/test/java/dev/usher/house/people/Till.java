@@ -253,6 +253,7 @@ final class Till {
         && booking.series().isEmpty()
         && !booking.isExchangeOnly()
         && !booking.wasReserved()
+        && !booking.isSoldLate()
         && !booking.isOnInvoice()
         && !booking.hasChanged()
         && booking.hasPlainMoney();
