@@ -88,11 +88,18 @@ final class LateSettlement {
     var items = new BasketRequest(id, terms, first.getCurrency(), List.of(), false);
     // A repeated call needs no parts, since the log goes on with the terms of the first.
     if (await(saga.read(id)).isEmpty()) {
-      var due = preview();
-      if (!MoneyCodec.toProto(due.toSettle(), due.currency()).equals(in.getExpectedBalance())) {
-        throw SettleCall.balanceChanged(in.getName(), due);
+      try {
+        var due = preview();
+        if (!MoneyCodec.toProto(due.toSettle(), due.currency()).equals(in.getExpectedBalance())) {
+          throw SettleCall.balanceChanged(in.getName(), due);
+        }
+        addParts(items);
+      } catch (ApiErrors.CallException refused) {
+        // A repetition that has overtaken this call has the places, and has recorded the money.
+        if (await(saga.read(id)).isEmpty()) {
+          throw refused;
+        }
       }
-      addParts(items);
     }
     var expected = TillPayment.expected(in.getExpectedBalance(), "expected_balance", call.fields());
     var basket =
@@ -104,7 +111,10 @@ final class LateSettlement {
       releaseHolds();
       requireUnsold();
     }
-    return reads.outcome(order, call);
+    var outcome = reads.outcome(order, call);
+    // A call that was overtaken may have held further standing places.
+    ApiErrors.followUp(this::releaseHolds);
+    return outcome;
   }
 
   private Balance agreed() {

@@ -208,6 +208,25 @@ class LateSettlementTest {
   }
 
   @Test
+  void aCallThatItsRepetitionOvertakesSucceedsToo() {
+    Interruption.atEachStep(
+        at -> {
+          openYard();
+          reserveAndLapse(STANDING);
+          var request = transfer(80);
+
+          var reasons =
+              at.raceAtReads(
+                  house.edge.groups(),
+                  () -> things.reason("FINANCE", "Settle", request),
+                  () -> things.reason("FINANCE", "Settle", request));
+
+          assertThat(reasons.procedure() + reasons.rival()).isEmpty();
+          assertTwoPlacesAreSold();
+        });
+  }
+
+  @Test
   void aCallThatBreaksOffIsFinishedByItsRepetition() {
     Interruption.atEachStep(
         at -> {
