@@ -19,7 +19,6 @@ import { t } from './words.js';
 /** @import { Sale } from '../shared/sale.js' */
 /** @import { Area, Choice } from './seat-choice.js' */
 
-const NO_OWN_SEATS = new Map();
 /** Lines in a square of 24. A sold seat stays a small grey square. */
 const SIGNS = {
   reserved: 'M12 4l9 16H3z',
@@ -63,6 +62,7 @@ function useReservedAndBlocked(sale) {
 
 /** @param {{ sale: Sale, choice: Choice }} props */
 export function ChoiceMap({ sale, choice }) {
+  const [party] = useState(() => new Map(choice.near?.map((seat) => [seat, 'booked'])));
   const { seats, wish } = choice;
   const special = useReservedAndBlocked(sale);
   const [offersBlocked, setOffersBlocked] = useState(false);
@@ -105,7 +105,7 @@ export function ChoiceMap({ sale, choice }) {
         ${Object.entries(SIGNS).map(([state, path]) => html`<li><svg viewBox="0 0 24 24" aria-hidden="true"><path d=${path} /></svg><span>${Reflect.get(t.seatStates, state)}</span></li>`)}
       <//>
       <div class="blocked-seats"><${CheckField} label=${t.blocked} name="blocked" value=${offersBlocked} onChange=${setOffersBlocked} /></div>
-      <${HallView} sale=${sale} chosen=${seats} standing=${wish.standing} own=${NO_OWN_SEATS} focus=${focus} format=${exactMoney} forStaff=${forStaff}
+      <${HallView} sale=${sale} chosen=${seats} standing=${wish.standing} own=${party} focus=${focus} format=${exactMoney} forStaff=${forStaff}
         onToggle=${(/** @type {number} */ seat) => (sale.isFree(seat) || [...seats, ...choice.own].includes(seat) ? choice.toggle(seat) : setAsked(seat))}
         onAddPlace=${(/** @type {Area} */ area) => choice.setStanding(area, (wish.standing[area.areaId] ?? 0) + 1)} />
       <div class="seat-answer" role="status">

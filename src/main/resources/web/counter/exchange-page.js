@@ -9,7 +9,7 @@ import { ownWords } from '../shared/own-words.js';
 import { Note, Title } from '../shared/parts.js';
 import { html, useLayoutEffect, useMemo, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
-import { dateAndTime, describeSeats, isFree } from '../shared/words.js';
+import { dateAndTime, describeSeats, isFree, w } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { CheckList } from '../staff/check-list.js';
 import { Confirm } from '../staff/dialog.js';
@@ -49,6 +49,7 @@ const x = ownWords({
     begin: 'Exchange…',
     title: (number = '') => `Change tickets of ${number}`,
     only: 'Keep these tickets, and add more for this performance',
+    leftBehind: 'Further tickets of this purchase keep their seats and date',
     add: 'Add tickets',
     price: 'Added tickets',
     added: (number = '') => `Added: ${number}`,
@@ -88,6 +89,7 @@ const x = ownWords({
     begin: 'Umtauschen…',
     title: (number = '') => `Karten von ${number} ändern`,
     only: 'Diese Karten behalten und weitere für diese Vorstellung hinzufügen',
+    leftBehind: 'Weitere Karten dieses Kaufs behalten Platz und Termin',
     add: 'Karten hinzufügen',
     price: 'Weitere Karten',
     added: (number = '') => `Hinzugefügt: ${number}`,
@@ -140,17 +142,34 @@ export function ExchangePage({ id, booking }) {
       api('booking.BookingService', 'GetBooking', { name: bookingName(id, booking), includeSeats: true }),
       listEvents({}),
     ]);
-    return { old, events, category: await categoryOf(old, `events/${id}`) };
+    return {
+      old,
+      events,
+      others: await restOfParty(old, `events/${id}`),
+      category: await categoryOf(old, `events/${id}`),
+    };
   }, [id, booking]);
   return html`
     <div class="unseen"><${Title}>${t.bookings}<//></div>
     <${UnlessUnanswered}>
-      <${Loaded} state=${loaded}>${(/** @type {object} */ found) => html`<${Exchange} ...${found} parent="events/${id}" />`}<//>
+      <${Loaded} state=${loaded}>${(/** @type {object} */ found) => html`<${Exchange} key=${booking} ...${found} parent="events/${id}" />`}<//>
     <//>`;
 }
 
-/** @param {{ old: BookingJson, events: EventJson[], category?: string, parent: string }} props */
-function Exchange({ old, events, category, parent }) {
+/** Returns the purchase's other bookings with tickets for the same performance. @type {(old: BookingJson, event: string) => Promise<BookingJson[]>} */
+async function restOfParty(old, event) {
+  const members = (old.balance?.members ?? []).filter(({ name }) => name !== old.name && name?.startsWith(`${event}/`));
+  const all = await Promise.all(members.map(({ name }) => api('booking.BookingService', 'GetBooking', { name })));
+  return all.filter(({ actions }) => actions?.includes('ACTION_EXCHANGE_PAY_LATER'));
+}
+
+/** @param {{ others: BookingJson[] }} props */
+const LeftBehind = ({ others }) =>
+  others.length > 0 &&
+  html`<${Note} title=${x.leftBehind}>${others.map((each) => html`<p><a href="${counterPath(each)}/exchange">${x.title(each.number)}</a> · ${w.seatCount(each.seats?.length ?? 0)}</p>`)}<//>`;
+
+/** @param {{ old: BookingJson, others: BookingJson[], events: EventJson[], category?: string, parent: string }} props */
+function Exchange({ old, others, events, category, parent }) {
   const seatOf = (/** @type {TicketJson} */ ticket) => `${parent}/seats/${lastPart(ticket.name)}`;
   const kindOf = (/** @type {TicketJson} */ ticket) =>
     old.lines?.find(({ sold }) => sold?.seat === seatOf(ticket))?.sold?.kindDisplayName;
@@ -161,7 +180,7 @@ function Exchange({ old, events, category, parent }) {
   const newEvent = add ? parent : chosenEvent;
   const [keepTerms, setKeepTerms] = useState(Boolean(old.promoCode));
   const [result, setResult] = useState(/** @type {Result | undefined} */ (undefined));
-  if (result) return html`<${Exchanged} ...${result} add=${add} />`;
+  if (result) return html`<${Exchanged} ...${result} ...${{ add, others }} />`;
   const event = events.find(({ name }) => name === parent);
   const options = onOffer(events).map((each) => [
     each.name,
@@ -169,10 +188,14 @@ function Exchange({ old, events, category, parent }) {
   ]);
   const lines = add ? usualTicket(old) : (old.lines ?? []).filter(({ sold }) => seats.includes(sold?.seat ?? ''));
   const kindIds = lines.map(({ sold }) => sold?.kindId);
+  const seated = (old.tickets ?? []).filter(({ seat }) => !seat?.standingArea).map(seatOf);
   // A subscriber's other night begins with the same seats, or the best of their category.
   const propose =
     add || (old.subscription && newEvent !== parent)
-      ? (/** @type {Sale} */ sale) => wishOf({ lines }, sale, true, category)
+      ? (/** @type {Sale} */ sale) => ({
+          ...wishOf({ lines }, sale, true, category),
+          near: add && seated.length > 0 ? sale.indexesOf(seated) : undefined,
+        })
       : undefined;
   const order = { name: old.name, newEvent, ...(add ? { add, seats: [] } : { seats, keepTerms, payLater: true }) };
   const oldTickets = html`
@@ -181,6 +204,7 @@ function Exchange({ old, events, category, parent }) {
       <${CheckField} label=${x.only} name="add" value=${add} onChange=${setAdd} />
       ${add && html`<p>${describeSeats(tickets.map(({ seat = {} }) => seat)).join('; ')}</p>`}
       ${!add && html`<${CheckList} label=${x.oldValue} options=${tickets.map((ticket) => [seatOf(ticket), nameOfSeat(ticket.seat ?? {}), kindOf(ticket)])} value=${seats} onChange=${setSeats} />`}
+      ${!add && html`<${LeftBehind} others=${others} />`}
       ${!add && old.returnTerms?.freeChange && html`<p class="hint">${x.freeTerms}</p>`}
       ${old.promoCode && html`<${CheckField} label=${x.keep(old.promoCode)} name="keepTerms" value=${keepTerms} onChange=${setKeepTerms} />`}
       ${!add && (tickets.length > 0 ? html`<${SelectField} label=${x.newEvent} name="newEvent" value=${newEvent} onChange=${setNewEvent} options=${[['', x.choose], ...options]} />` : html`<p>${x.nothing}</p>`)}
@@ -189,7 +213,7 @@ function Exchange({ old, events, category, parent }) {
   return html`
     <div class="selling exchanging">
       ${oldTickets}
-      ${newEvent && html`<${NewEvent} key=${newEvent} ...${{ order, kindIds, propose }} code=${add && keepTerms ? old.promoCode : ''} isExchangeOnly=${old.returnTerms?.rule === 'RULE_EXCHANGE_ONLY'} isOpen=${Boolean(old.balance?.toSettle)} onDone=${setResult} />`}
+      ${newEvent && html`<${NewEvent} key=${add || newEvent} ...${{ order, kindIds, propose }} code=${add && keepTerms ? old.promoCode : ''} isExchangeOnly=${old.returnTerms?.rule === 'RULE_EXCHANGE_ONLY'} isOpen=${Boolean(old.balance?.toSettle)} onDone=${setResult} />`}
     </div>`;
 }
 
@@ -310,12 +334,13 @@ function ExchangeDialog({ order, event, isExchangeOnly, isOpen, sums, choice, on
     ${paying.opening}`;
 }
 
-/** @param {Result & { add: boolean }} props */
-const Exchanged = ({ sold, sums, waives, change, add }) => html`
+/** @param {Result & { add: boolean, others: BookingJson[] }} props */
+const Exchanged = ({ sold, sums, waives, change, add, others }) => html`
   <div class="counter-booking exchanged" role="status">
     <${Card} title=${(add ? x.added : x.done)(sold.number)} text=${add ? x.addedText : x.doneText}>
       <${Facts} kind="sums" rows=${[...rowsOf(sums, waives, add), change && [t.change, exactMoney(change)]]} />
       <${BalanceBar} balance=${sold.balance} shown=${[sold.name]} />
+      ${!add && html`<${LeftBehind} others=${others} />`}
       <div class="cluster">
         ${sold.balance?.toSettle && html`<a class="button primary" href="${counterPath(sold)}#settle">${t.settle}</a>`}
         <${PrintButton} booking=${sold} />

@@ -12,9 +12,9 @@ import { COUNTER } from './till.js';
 /**
  * `counts` are by the id of the kind, and `standing` places by that of their area. Without places, the counts ask for the
  * best seats. `kinds` are those that seats had before. Standing places come from `block` if it is set. The best seats
- * are first sought in `category`.
+ * are first sought in `category`. With `near`, they are the free seats closest to those.
  *
- * @typedef {{ counts: Record<string, number | undefined>, seats: number[], standing: Record<string, number>, kinds?: Map<number, string>, block?: string, category?: string }} Wish
+ * @typedef {{ counts: Record<string, number | undefined>, seats: number[], standing: Record<string, number>, kinds?: Map<number, string>, block?: string, category?: string, near?: number[] }} Wish
  * @typedef {ReturnType<typeof useSeatChoice>} Choice
  * @typedef {{ areaId: string, displayName: string, seats: number[] }} Area
  */
@@ -26,6 +26,24 @@ const NOTHING = { counts: {}, seats: [], standing: {} };
 const NO_CODE = { typedCode: '', promoCode: '' };
 
 const whole = (count = 0) => Math.max(0, Math.floor(count));
+
+/** Returns the free ordinary seats of a category, from the closest to a party. Its rows come first. @type {(sale: Sale, party: number[], category: string) => number[]} */
+function freeSeatsNear(sale, party, category) {
+  const { seats, numbered, x, y, rows, pitch } = sale.plan;
+  const inRows = new Set(
+    rows.flatMap((/** @type {{ seats: number[] }} */ row) =>
+      party.some((own) => row.seats.includes(own)) ? row.seats : [],
+    ),
+  );
+  const distance = (seat = 0) =>
+    Math.min(...party.map((own) => Math.hypot(x[seat] - x[own], y[seat] - y[own]))) +
+    (inRows.has(seat) ? 0 : 2 * pitch);
+  return [...Array(numbered).keys()]
+    .filter((seat) => sale.isFree(seat) && !seats[seat].access && (!category || seats[seat].category === category))
+    .map((seat) => [seat, distance(seat)])
+    .sort(([, one], [, other]) => one - other)
+    .map(([seat]) => seat);
+}
 
 /**
  * The live seats of an event, with prices that have no fee.
@@ -81,10 +99,13 @@ export function useSeatChoice(sale, first = NOTHING, reservation = undefined) {
         wish.seats.map((seat) => wish.kinds?.get(seat)),
       )
     : [];
+  const nearest = useMemo(() => (first.near ? freeSeatsNear(sale, first.near, category) : []), [category]);
+  const wanted = isBest ? nearest.slice(0, places) : wish.seats;
   /** @type {SeatChoiceJson} */
-  const asked = isBest
-    ? { bestAvailable: { count: places, category, allowSplit: true }, kindIds, promoCode }
-    : { seats: wish.seats.map((seat) => sale.seatName(seat)), standing, kindIds, promoCode };
+  const asked =
+    isBest && wanted.length < places
+      ? { bestAvailable: { count: places, category, allowSplit: true }, kindIds, promoCode }
+      : { seats: wanted.map((seat) => sale.seatName(seat)), standing, kindIds, promoCode };
   const key = JSON.stringify(asked);
   const loaded = useLoaded(
     async () => ({
@@ -115,6 +136,7 @@ export function useSeatChoice(sale, first = NOTHING, reservation = undefined) {
       reload: loaded.reload,
     },
     own: reservation?.startsWith(`${sale.name}/`) ? first.seats : [],
+    near: first.near,
     canSell: isValid && !loaded.error,
     /** What was quoted: the best seats are named, so that no others are sold. */
     request: isBest ? { seats: quote?.seats, kindIds, promoCode } : asked,

@@ -124,6 +124,11 @@ class CounterIT {
     assertThat(counter.confirmExchange())
         .containsPattern("Added tickets\\s+€18.00\\s+Value\\s+€36.00");
     findBarriers(counter.page);
+    counter.page.getByText("Show booking").click();
+    assertThat(counter.page.locator("tbody")).containsText(Pattern.compile("row A, seat [57]"));
+    counter.page.locator("a[href$='/exchange'].button").click();
+    counter.page.getByText("Further tickets of this purchase").waitFor();
+    findBarriers(counter.page);
 
     assertThat(counter.closeShift("136")).containsPattern("Expected cash\\s+€136");
 
