@@ -81,13 +81,13 @@ function MethodForm({ booking, choices, onDone, onClose }) {
     ? { tender: right.tender, shift: needsShift ? values.shift : undefined }
     : way === 'transfer'
       ? { bankTransfer: { reference: values.reference } }
-      : { notPaid: true };
+      : { notPaid: true, tellBuyer: true };
   const once = useRequestId();
   const correct = async () => {
     const expectedTotal = counter?.paymentDue ?? { currencyCode: amount?.currencyCode };
     await (way === 'less'
       ? once({ name, amount: values.tooMuch, reference: values.reference, expectedTotal }, (request) =>
-          api(COUNTER, 'RecordBankTransfer', { ...request, kind: 'KIND_CORRECTION' }),
+          api(COUNTER, 'RecordBankTransfer', { ...request, kind: 'KIND_CORRECTION', tellBuyer: true }),
         )
       : once({ name, number, payout, expectedTotal: amount, ...really, reason: values.reason }, (request) =>
           api(COUNTER, 'CorrectMethod', request),

@@ -184,7 +184,7 @@ export const t = ownWords({
     payOut: 'Pay out',
     notPaid: 'Not paid',
     notPaidText:
-      'No ticket is cancelled, and what is left to pay is listed under Open invoices. If somebody else has paid it, choose this here, and then record the payment on their booking or order.',
+      'No ticket is cancelled, and what is left to pay is listed under Open invoices and mailed to the buyer. If somebody else has paid it, choose this here, and then record the payment on their booking or order.',
     transferIsForFinance: 'Only finance corrects a bank transfer.',
     shiftWithMoney: 'Shift that had the money',
     noOtherPrice: [
@@ -424,7 +424,7 @@ export const t = ownWords({
     payOut: 'Auszahlen',
     notPaid: 'Nicht bezahlt',
     notPaidText:
-      'Keine Karte wird storniert, und was zu zahlen bleibt, steht unter Offene Rechnungen. Hat jemand anderes gezahlt, wählen Sie dies hier und buchen Sie die Zahlung dann bei dessen Buchung oder Bestellung.',
+      'Keine Karte wird storniert, und was zu zahlen bleibt, steht unter Offene Rechnungen und wird per E-Mail mitgeteilt. Hat jemand anderes gezahlt, wählen Sie dies hier und buchen Sie die Zahlung dann bei dessen Buchung oder Bestellung.',
     transferIsForFinance: 'Eine Überweisung korrigiert nur die Buchhaltung.',
     shiftWithMoney: 'Schicht, die das Geld hatte',
     noOtherPrice: [

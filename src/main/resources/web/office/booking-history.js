@@ -23,9 +23,10 @@ export const History = ({ booking, entries = [] }) =>
         .toReversed()
         .map((entry) => html`<${Entry} booking=${booking} ...${entry} />`)}</ol>`;
 
-/** A set-off within one purchase changes nothing for the buyer. @type {(entry: HistoryEntryJson, booking: BookingJson) => boolean} */
+/** A set-off within one purchase, or one without money, changes nothing for the buyer. @type {(entry: HistoryEntryJson, booking: BookingJson) => boolean} */
 const isInternal = ({ record }, { balance }) =>
-  record?.type === 'set_off' && (balance?.members ?? []).some(({ name }) => name === record.exchangeBooking);
+  record?.type === 'set_off' &&
+  (!record.money || (balance?.members ?? []).some(({ name }) => name === record.exchangeBooking));
 
 /** A group that was let in within a minute is one entry. @param {HistoryEntryJson[]} entries */
 function joinScans(entries) {
@@ -63,6 +64,7 @@ function Entry({ booking, record = {}, staff, holder, mailQueued }) {
     ...(isOrder(booking.name) && { hand_back: b.handedBack }),
     ...(money.some(({ method }) => method === 'exchange') && { refund_made: b.passedBack }),
     ...(booking.order && { refund_made: o.passedOn }),
+    ...(nanos(amount) < 0 && { invoice_payment: b.paymentTakenBack, method_correction: b.paymentTakenBack }),
     ...(isInvoiced && { order: o.invoiced }),
   };
   const linkText = isOrder(record.exchangeBooking)

@@ -147,7 +147,8 @@ function Tickets({ booking, event }) {
   /** @param {BookingLineJson} line */
   const stateOf = ({ sold, returned, released }) => {
     const ticket = ticketOf(booking, sold?.seat);
-    if (returned) return html`<${Badge}>${released ? b.released : b.returned}<//>`;
+    const isExchanged = booking.exchanges?.some(({ seats }) => seats?.includes(sold?.seat ?? ''));
+    if (returned) return html`<${Badge}>${released ? b.released : isExchanged ? b.exchangedTicket : b.returned}<//>`;
     if (ticket?.redeemTime)
       return html`<${Badge} tone="accent">${b.letInAt(when(ticket.redeemTime, event?.timeZone))}<//>`;
     const admits = ticket && isValid(booking);

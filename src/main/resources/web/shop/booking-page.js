@@ -84,7 +84,7 @@ function Booking(props) {
     STATUS_DISPUTED: w.ticketsBlocked,
     STATUS_REFUNDED: w.ticketsBlocked,
     STATUS_CANCELLED: w.cancelled,
-    STATUS_LAPSED: w.cancelled,
+    STATUS_LAPSED: booking.counter?.takenAgain ? counterWords.replaced : w.cancelled,
     STATUS_NOT_PAID: w.paymentFailed,
   }[status];
   if (end) return html`<${Over} ...${copy} title=${end} />`;
@@ -144,7 +144,7 @@ const Over = ({ event, booking, title }) => html`
     <${NewBookings} booking=${booking} />
     <${MoneyFacts} booking=${booking} />
   </div>
-  ${!booking.exchanged && !booking.counter?.successor && html`<p class="actions"><a class="button quiet" href="/${event.name}">${w.bookAgain}</a></p>`}`;
+  ${!booking.exchanged && !booking.counter?.successor && !booking.counter?.takenAgain && html`<p class="actions"><a class="button quiet" href="/${event.name}">${w.bookAgain}</a></p>`}`;
 
 const CalledOff = ({ event, booking }) => html`
   <${Title}>${translated(event.displayName)}<//>

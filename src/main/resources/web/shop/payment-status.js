@@ -111,7 +111,7 @@ export function RefusedPayment({ refusal, event }) {
 export function describeMoney(booking, zone) {
   const { state, total, balance, counter = {} } = booking;
   const pleasePay = counter.paymentLink ? counterWords.payHere : counterWords.payThere;
-  if (counter.successor) return [counterWords.replacedText];
+  if (counter.successor || counter.takenAgain) return [counterWords.replacedText];
   if (counter.payByTime)
     return [pleasePay(money(balance?.toPay ?? counter.paymentDue), dateAndTime(counter.payByTime, zone))];
   if (counter.lapsed) return [counterWords.lapsed];

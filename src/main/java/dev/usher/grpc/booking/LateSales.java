@@ -32,9 +32,9 @@ public final class LateSales {
     return Exchanges.ref(lapsed.getEventId(), ResourceIds.lateSaleId(lapsed.getBookingId()));
   }
 
-  /** Whether Settle has sold the places, and the customer still has some of them. */
-  public static boolean isSold(BookingRecord lapsed, CallContext call) {
-    return call.readBooking(bookingFor(lapsed)).filter(BookingStatus::hasSeats).isPresent();
+  /** Returns the booking that Settle has made of the places, if it still has some of them. */
+  public static Optional<BookingRecord> sold(BookingRecord lapsed, CallContext call) {
+    return call.readBooking(bookingFor(lapsed)).filter(BookingStatus::hasSeats);
   }
 
   /** Names the late sale, or else the customer's later reservation of any of the same places. */
@@ -69,15 +69,23 @@ public final class LateSales {
         .toList();
   }
 
-  /** Tells staff where a lapsed reservation's places are now, or offers to settle it. */
+  /**
+   * Says whether the buyer has a lapsed reservation's places again, or offers staff to settle it.
+   */
   static Booking addTo(Booking booking, BookingRecord record, CallContext call) {
-    if (booking.getStatus() != Booking.Status.STATUS_LAPSED
-        || !(call.has(Role.BOX_OFFICE) || call.has(Role.FINANCE))) {
+    if (booking.getStatus() != Booking.Status.STATUS_LAPSED) {
       return booking;
     }
     var shown = booking.toBuilder();
-    takenAgainBy(record, call).ifPresent(name -> shown.getCounterBuilder().setTakenAgainBy(name));
-    if (isSold(record, call)) {
+    var next = takenAgainBy(record, call);
+    if (next.isPresent()) {
+      shown.getCounterBuilder().setTakenAgain(true);
+    }
+    if (!(call.has(Role.BOX_OFFICE) || call.has(Role.FINANCE))) {
+      return shown.build();
+    }
+    next.ifPresent(shown.getCounterBuilder()::setTakenAgainBy);
+    if (sold(record, call).isPresent()) {
       shown.clearActions();
     } else if (canSettle(record, call)) {
       shown

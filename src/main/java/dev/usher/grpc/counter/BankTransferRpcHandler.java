@@ -53,6 +53,7 @@ final class BankTransferRpcHandler {
       call.fields().add("amount", "must be more than 0", ViolationCode.REQUIRED);
     }
     return RecordBankTransfer.newBuilder()
+        .setTellBuyer(in.getTellBuyer() && ClusterFeature.SETTLING.isOn(call.seats().all()))
         .setEventId(name.eventId())
         .setBookingId(name.id())
         .setStaffUserId(call.userId())

@@ -89,7 +89,9 @@ record CorrectionRpcHandler(CounterLog log, BookingCoordinator bookings, Environ
       call.fields().add("not_paid", "is only for a payment, so it cannot be combined with payout");
     }
     if (in.getNotPaid()) {
-      command.setInvoiceDays(Invoices.DEFAULT_DAYS);
+      command
+          .setInvoiceDays(Invoices.DEFAULT_DAYS)
+          .setTellBuyer(in.getTellBuyer() && ClusterFeature.SETTLING.isOn(call.seats().all()));
     } else {
       command.addPayments(TillPayment.transfer(in.getBankTransfer().getReference(), call));
     }

@@ -57,7 +57,7 @@ public record LapsedReservation(
       fields.add(FIELD, "has not lapsed");
     } else if (!old.getSeriesId().isEmpty()) {
       fields.add(FIELD, "is a date of a subscription; reserve the whole subscription again");
-    } else if (LateSales.isSold(old, call)) {
+    } else if (LateSales.sold(old, call).isPresent()) {
       fields.add(FIELD, "has been settled, so its places are sold already");
     }
     call.check();

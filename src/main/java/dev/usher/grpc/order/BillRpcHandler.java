@@ -22,6 +22,7 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.account.LinkEnds;
 import dev.usher.grpc.booking.BalanceMessages;
 import dev.usher.grpc.booking.BookingProtoMapper;
+import dev.usher.grpc.booking.LateSales;
 import dev.usher.grpc.booking.SubscriptionBalances;
 import dev.usher.grpc.counter.CounterCustomer;
 import dev.usher.grpc.counter.ReservationFields;
@@ -233,7 +234,7 @@ record BillRpcHandler(OrderReads reads, Predicate<User> isUnproved) {
           message
               .addClosedBuilder()
               .setEvent(ResourceNames.event(booking.getEventId()))
-              .setOutcome(outcomeOf(each, purchases.of(booking)))
+              .setOutcome(outcomeOf(each, purchases.of(booking), call))
               .setSeriesDisplayName(bill.seriesName(booking.getSeriesId()))
               .setKeeping(booking.getCounter().getKeeping().getId());
       orders.stream()
@@ -246,15 +247,22 @@ record BillRpcHandler(OrderReads reads, Predicate<User> isUnproved) {
     }
   }
 
-  private static Outcome outcomeOf(BookingStatus closed, Purchase purchase) {
+  private static Outcome outcomeOf(BookingStatus closed, Purchase purchase, CallContext call) {
     var booking = closed.booking();
     return switch (closed.status()) {
-      case STATUS_LAPSED -> Outcome.OUTCOME_LAPSED;
+      case STATUS_LAPSED ->
+          LateSales.sold(booking, call)
+              .map(sold -> ofSold(await(PurchaseReader.read(sold, call.seats(), call.timeout()))))
+              .orElse(Outcome.OUTCOME_LAPSED);
       case STATUS_REPLACED ->
           Reservations.paidBy(booking).isPresent() ? Outcome.OUTCOME_PAID : Outcome.OUTCOME_MOVED;
       case STATUS_CANCELLED, STATUS_EVENT_CANCELLED, STATUS_NOT_PAID -> Outcome.OUTCOME_CANCELLED;
-      default -> purchase.balance().unpaid() > 0 ? Outcome.OUTCOME_INVOICED : Outcome.OUTCOME_PAID;
+      default -> ofSold(purchase);
     };
+  }
+
+  private static Outcome ofSold(Purchase purchase) {
+    return purchase.balance().unpaid() > 0 ? Outcome.OUTCOME_INVOICED : Outcome.OUTCOME_PAID;
   }
 
   /**

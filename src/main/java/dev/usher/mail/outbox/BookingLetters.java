@@ -14,6 +14,7 @@ import dev.usher.document.pdf.PdfPrinter;
 import dev.usher.document.pdf.PdfPrinter.Paper;
 import dev.usher.mail.letter.Letter;
 import dev.usher.mail.letter.Letter.Fact;
+import dev.usher.seats.booking.Additions;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
@@ -148,6 +149,8 @@ final class BookingLetters {
     var letter = begin("tickets").paragraph(words.count("tickets.text", papers.tickets().size()));
     if (papers.booking().getCounter().hasOrigin()) {
       letter.paragraph(words.say("exchanged.replaces"));
+    } else if (Additions.addedTo(papers.booking()).isPresent()) {
+      letter.paragraph(words.say("added.text"));
     }
     long taken = BookingPayments.taken(papers.booking());
     long paid = (isInOrderMail() ? balance.hasPaid(taken) : balance.isJustPaid(taken)) ? taken : 0;

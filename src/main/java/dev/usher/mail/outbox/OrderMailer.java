@@ -109,7 +109,11 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
   }
 
   private OptionalLong setOffUnderWaySinceMs() {
-    return booking().stream()
+    var found = booking();
+    if (found.filter(each -> !Exchanges.recalls(each).isEmpty()).isPresent()) {
+      return recordsOfJob().stream().mapToLong(LedgerRecord::getTimeMillis).max();
+    }
+    return found.stream()
         .flatMap(booking -> booking.getRefundsList().stream())
         .filter(
             refund ->
@@ -313,7 +317,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     if (job.getKind() != MailJob.Kind.KIND_PAYMENT && job.getKind() != MailJob.Kind.KIND_CREDIT) {
       return Stream.empty();
     }
-    if (ofJob.stream().anyMatch(each -> each.getType() == LedgerRecord.Type.TYPE_INVOICE_PAYMENT)) {
+    if (!RefundLetters.isPayout(ofJob)) {
       return Exchanges.setOffs(member, RefundRecord.State.STATE_MADE).stream()
           .map(AcceptSetOff::getBooking);
     }

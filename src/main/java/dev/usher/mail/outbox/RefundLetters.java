@@ -60,14 +60,17 @@ record RefundLetters(
     return end(letter.paragraph(balance.request()).paragraph(balance.summary()));
   }
 
-  /** Confirms the payment or payout that these records have, with the balance of today. */
+  /** Confirms the money that these records move or take back, with the balance of today. */
   Optional<Letter> settled(List<LedgerRecord> records) {
     var moved = records.stream().flatMap(record -> record.getMoneyList().stream()).toList();
     long minor = CounterMoney.sum(moved);
     if (minor == 0) {
       return Optional.empty();
     }
-    var letter = minor > 0 ? begin("payment", minor) : headed("payout").paragraph(payouts(moved));
+    var letter =
+        isPayout(records)
+            ? headed("payout").paragraph(payouts(moved))
+            : begin(minor > 0 ? "payment" : "unpaid", Math.abs(minor));
     return Optional.of(
         end(
             letter
@@ -75,6 +78,10 @@ record RefundLetters(
                     BookingPapers.join(
                         " ", balance.request(), balance.isUnpaid() ? "" : balance.payout()))
                 .paragraph(balance.summary())));
+  }
+
+  static boolean isPayout(List<LedgerRecord> records) {
+    return records.stream().anyMatch(each -> each.getType() == LedgerRecord.Type.TYPE_REFUND_MADE);
   }
 
   /** Returns one sentence for each way by which money was paid out. */

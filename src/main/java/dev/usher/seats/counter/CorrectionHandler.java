@@ -110,7 +110,11 @@ record CorrectionHandler(
     } else {
       PaymentRules.replace(corrected, meant[0], right);
     }
-    return store(index, timeMs, booking, corrected, record, command.getCorrection());
+    var result = store(index, timeMs, booking, corrected, record, command.getCorrection());
+    if (command.getTellBuyer() && right.isEmpty()) {
+      mail.tellBuyer(timeMs, result.getDone().getBooking(), MailRules::payment);
+    }
+    return result;
   }
 
   /** The positions of the entries that a command can mean. A negative payment is a correction. */
@@ -376,8 +380,8 @@ record CorrectionHandler(
     RefundRules.balance(corrected, timeMs, record);
     var result = store(index, timeMs, booking, corrected, record, command.getCorrection());
     boolean movesBalance = money.isEmpty() && corrected.getTotalMinor() != booking.getTotalMinor();
-    if (command.getPayLater() && movesBalance && !booking.getCounter().getNoCustomer()) {
-      mail.queueAll(timeMs, List.of(MailRules.correction(result.getDone().getBooking())));
+    if (command.getPayLater() && movesBalance) {
+      mail.tellBuyer(timeMs, result.getDone().getBooking(), MailRules::correction);
     }
     return result;
   }

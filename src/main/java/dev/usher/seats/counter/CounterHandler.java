@@ -82,7 +82,7 @@ final class CounterHandler implements CounterView {
     this.items = new CounterItems(core.tables(), core.version());
     this.shifts = new ShiftTotalsTable(core.tables());
     this.checks = new MoneyChecks(shifts);
-    this.invoices = new InvoiceHandler(books, items, core.version());
+    this.invoices = new InvoiceHandler(books, items, mail, core.version());
     this.corrections =
         new CorrectionHandler(events, books, shifts, holds.codes(), mail, core.version());
     this.reservations = new ReservationHandler(core, seats, items, mail);

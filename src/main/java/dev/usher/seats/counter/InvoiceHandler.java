@@ -14,6 +14,8 @@ import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.core.SeatResults;
 import dev.usher.seats.core.SetOffs;
+import dev.usher.seats.outbox.MailRules;
+import dev.usher.seats.outbox.MailTables;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MoneyMovement;
@@ -27,7 +29,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Issues invoices and takes their payments. What arrives beyond a booking's value is owed back. */
-record InvoiceHandler(Bookkeeper books, CounterItems items, GroupVersion version) {
+record InvoiceHandler(Bookkeeper books, CounterItems items, MailTables mail, GroupVersion version) {
   Optional<Refusal> check(int days, boolean hasPayment) {
     if (days < 1 || days > Invoices.MAX_DAYS || hasPayment) {
       return SeatCommandChecks.malformed(
@@ -83,12 +85,6 @@ record InvoiceHandler(Bookkeeper books, CounterItems items, GroupVersion version
   }
 
   SeatResult recordTransfer(long index, long timeMs, RecordBankTransfer command) {
-    var money =
-        MoneyMovement.newBuilder()
-            .setMethod(MoneyMovement.Method.METHOD_BANK_TRANSFER)
-            .setAmountMinor(command.getAmountMinor())
-            .setReference(command.getReference())
-            .build();
     return books.withDebtor(
         new ResourceKey(command.getEventId(), command.getBookingId()),
         booking -> {
@@ -97,20 +93,33 @@ record InvoiceHandler(Bookkeeper books, CounterItems items, GroupVersion version
           }
           return checkTransfer(booking, command)
               .map(SeatResults::refused)
-              .orElseGet(
-                  () -> {
-                    var paid = booking.toBuilder();
-                    setDue(timeMs, paid, command.getInvoiceDays());
-                    return take(
-                        index,
-                        timeMs,
-                        booking,
-                        paid,
-                        List.of(money),
-                        command.getStaffUserId(),
-                        command.getRequestId());
-                  });
+              .orElseGet(() -> takeTransfer(index, timeMs, booking, command));
         });
+  }
+
+  private SeatResult takeTransfer(
+      long index, long timeMs, BookingRecord booking, RecordBankTransfer command) {
+    var money =
+        MoneyMovement.newBuilder()
+            .setMethod(MoneyMovement.Method.METHOD_BANK_TRANSFER)
+            .setAmountMinor(command.getAmountMinor())
+            .setReference(command.getReference())
+            .build();
+    var paid = booking.toBuilder();
+    setDue(timeMs, paid, command.getInvoiceDays());
+    var result =
+        take(
+            index,
+            timeMs,
+            booking,
+            paid,
+            List.of(money),
+            command.getStaffUserId(),
+            command.getRequestId());
+    if (command.getTellBuyer() && command.getAmountMinor() < 0) {
+      mail.tellBuyer(timeMs, result.getDone().getBooking(), MailRules::payment);
+    }
+    return result;
   }
 
   private Optional<Refusal> checkTransfer(BookingRecord booking, RecordBankTransfer command) {

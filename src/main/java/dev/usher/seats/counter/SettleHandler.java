@@ -111,7 +111,7 @@ record SettleHandler(Bookkeeper books, TillMoney till, PayoutHandler payouts, Ma
         SetOffs.bringToCounter(withId(changed, command), timeMs);
         var paid = payouts.checkAndPayOut(index, timeMs, changed.build(), command.getPayout());
         if (paid.hasDone()) {
-          confirm(timeMs, paid.getDone().getBooking());
+          mail.tellBuyer(timeMs, paid.getDone().getBooking(), MailRules::payment);
         }
         return paid;
       }
@@ -143,15 +143,8 @@ record SettleHandler(Bookkeeper books, TillMoney till, PayoutHandler payouts, Ma
     var paid = withId(SetOffs.receive(booking, timeMs, counted, record), command);
     command.getSetOffsList().forEach(setOff -> SetOffs.send(paid, timeMs, setOff));
     var after = books.put(index, timeMs, booking, paid, List.of(record));
-    confirm(timeMs, after);
+    mail.tellBuyer(timeMs, after, MailRules::payment);
     return after;
-  }
-
-  /** Queues the mail about a payment or a payout. A voucher is mailed once it is made. */
-  private void confirm(long timeMs, BookingRecord settled) {
-    if (!settled.getCounter().getNoCustomer()) {
-      mail.queueAll(timeMs, List.of(MailRules.payment(settled)));
-    }
   }
 
   private static BookingRecord.Builder withId(

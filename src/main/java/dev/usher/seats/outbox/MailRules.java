@@ -189,7 +189,10 @@ public final class MailRules {
     return confirmation(booking).toBuilder().setKind(Kind.KIND_TICKETS).build();
   }
 
-  /** Returns the mail that confirms a payment or a payout, and says what is left. */
+  /**
+   * Returns the mail about a payment, a payout or a payment that is taken back. It says what is
+   * left.
+   */
   public static MailJob payment(BookingRecord booking) {
     return confirmation(booking).toBuilder().setKind(Kind.KIND_PAYMENT).build();
   }

@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
@@ -229,6 +230,13 @@ public final class MailTables implements MailView {
       } else {
         fail(timeMs, MailOutcome.newBuilder().setJob(job).setStatus("too many mails wait").build());
       }
+    }
+  }
+
+  /** Queues a mail about a booking or order, unless it was sold without a customer. */
+  public void tellBuyer(long timeMs, BookingRecord booking, Function<BookingRecord, MailJob> job) {
+    if (!booking.getCounter().getNoCustomer()) {
+      queueAll(timeMs, List.of(job.apply(booking)));
     }
   }
 

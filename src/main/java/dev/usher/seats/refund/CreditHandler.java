@@ -19,6 +19,8 @@ import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.core.SeatResults;
 import dev.usher.seats.hold.CompanionRule;
 import dev.usher.seats.ledger.TicketLines;
+import dev.usher.seats.outbox.MailRules;
+import dev.usher.seats.outbox.MailTables;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.CancelBooking;
@@ -67,9 +69,11 @@ public final class CreditHandler {
 
   private final EventTable events;
   private final Bookkeeper books;
+  private final MailTables mail;
   private final CompanionRule companions;
 
-  CreditHandler(EventTable events, Bookkeeper books, CompanionRule companions) {
+  CreditHandler(EventTable events, Bookkeeper books, CompanionRule companions, MailTables mail) {
+    this.mail = mail;
     this.companions = companions;
     this.events = events;
     this.books = books;
@@ -564,12 +568,17 @@ public final class CreditHandler {
     if (event.isArchived()) {
       event.seats().compactIfIdle();
     }
-    return books.put(
-        index,
-        timeMs,
-        before,
-        plan.after().toBuilder(),
-        plan.record().getLinesCount() == 0 ? List.of() : List.of(plan.record().toBuilder()));
+    var after =
+        books.put(
+            index,
+            timeMs,
+            before,
+            plan.after().toBuilder(),
+            plan.record().getLinesCount() == 0 ? List.of() : List.of(plan.record().toBuilder()));
+    if (Reservations.isOpen(after) && books.marksGivenUp()) {
+      mail.tellBuyer(timeMs, after, MailRules::confirmation);
+    }
+    return after;
   }
 
   private static Refusal refusal(ErrorReason reason, String name, String predicate) {

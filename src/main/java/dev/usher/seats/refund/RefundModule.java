@@ -5,6 +5,7 @@ import dev.usher.seats.core.EntryHandlers;
 import dev.usher.seats.core.EntryHandlers.Stage;
 import dev.usher.seats.core.SeatCore;
 import dev.usher.seats.hold.CompanionRule;
+import dev.usher.seats.outbox.MailTables;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatCommand.CommandCase;
 import dev.usher.seats.sale.AttemptHandler;
@@ -17,8 +18,9 @@ public record RefundModule(CreditHandler credits, EventCancellationHandler cance
       EntryHandlers on,
       CompanionRule companions,
       AttemptHandler unfinished,
-      EventUpdateHandler updates) {
-    var credits = new CreditHandler(core.events(), core.books(), companions);
+      EventUpdateHandler updates,
+      MailTables mail) {
+    var credits = new CreditHandler(core.events(), core.books(), companions, mail);
     var cancellations =
         new EventCancellationHandler(
             core.tables(),

@@ -51,7 +51,12 @@ final class SeatModules {
     catalog = CatalogModule.declare(core, handlers, sale.attempts(), promo.codes(), hold.blocks());
     refund =
         RefundModule.declare(
-            core, handlers, holds.companions(), sale.unfinished(), catalog.updates());
+            core,
+            handlers,
+            holds.companions(),
+            sale.unfinished(),
+            catalog.updates(),
+            outbox.mail());
     ticket = TicketModule.declare(core, handlers, holds.companions(), outbox.mail());
     restore = RestoreModule.declare(core, handlers, hold, sale);
     gate = GateModule.declare(core, handlers, restore);

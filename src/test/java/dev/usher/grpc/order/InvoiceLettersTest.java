@@ -420,4 +420,35 @@ class InvoiceLettersTest {
               .satisfies(mail -> assertThat(mail.text()).contains("Please transfer €110.00"));
         });
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "CorrectMethod, not_paid: true reason: \"Wrong payer\", €120.00, Paid €",
+    "RecordBankTransfer, kind: KIND_CORRECTION amount { $euros }, €10.00, Paid €120"
+  })
+  void aJointPaymentThatIsTakenBackIsMailedWithWhatIsOpenAgain(
+      String method, String how, String amount, String untrue) {
+    scene.things.put(
+        "$second", scene.buy("invoiced").atCounter("SellTickets", "$event", 1, "$school"));
+    scene.act(
+        "FINANCE",
+        "Settle",
+        "name: '$it' other_names: '$second' bank_transfer {} expected_balance" + eur(120));
+    scene.mails();
+
+    scene.act("FINANCE", method, "name: '$it' tell_buyer: true " + how);
+
+    assertThat(onlyMail().text())
+        .contains("had recorded " + amount, "Value €120.00", "To pay " + amount)
+        .doesNotContain(untrue, "refunded");
+  }
+
+  @Test
+  void aReservationThatGivesUpASeatIsConfirmedAgain() {
+    scene.buy("reserved").mails();
+
+    scene.undergo("part returned");
+
+    assertThat(onlyMail().text()).contains("€40.00").doesNotContain("€80.00");
+  }
 }

@@ -8,6 +8,7 @@ import com.google.common.collect.Iterables;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.Booking.Action;
 import dev.usher.api.booking.v1.BookingLine;
+import dev.usher.api.order.v1.Bill;
 import dev.usher.api.order.v1.SettleResponse;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.Interruption;
@@ -363,5 +364,23 @@ class LateSettlementTest {
     settle(transfer(40));
 
     assertThat(sold().getSeatsList()).containsExactly(things.fill("$event/seats/A-2"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"80, OUTCOME_PAID", "75, OUTCOME_INVOICED"})
+  void theBuyersOldPagesSayThatTheSeatsWereSold(int received, String outcome) {
+    reserveAndLapse(TWO);
+
+    settle(transfer(80) + "received" + eur(received));
+
+    assertThat(scene.booking("owner").getCounter().getTakenAgain()).isTrue();
+    assertThat(scene.booking("owner").getCounter().getTakenAgainBy()).isEmpty();
+    assertThat(
+            things
+                .call(Bill.class, "owner", "GetBill", "name: '$it/bill'")
+                .getClosed(0)
+                .getOutcome()
+                .name())
+        .isEqualTo(outcome);
   }
 }
