@@ -1,6 +1,5 @@
 package dev.usher.house.model;
 
-import com.google.common.collect.Sets;
 import dev.usher.house.model.MailText.Figure;
 import dev.usher.house.model.MoneyHistory.Step;
 import dev.usher.house.model.MoneyHistory.Sums;
@@ -60,7 +59,7 @@ record MailBalance(HouseModel house, ModelPayer subject, ModelMail.Delivered mai
         mail.id());
     var own = house.chainOf(subject).toList();
     Expect.that(
-        Sets.powerSet(otherPurchases()).stream()
+        subsetsOf(otherPurchases()).stream()
             .map(
                 others ->
                     Stream.concat(own.stream(), others.stream().flatMap(house::chainOf)).toList())
@@ -140,7 +139,7 @@ record MailBalance(HouseModel house, ModelPayer subject, ModelMail.Delivered mai
     }
     var causes = meanwhile.stream().filter(this::mayBeTheCause).toList();
     var states = new LinkedHashSet<Sums>();
-    for (var some : Sets.powerSet(meanwhile)) {
+    for (var some : subsetsOf(meanwhile)) {
       if (causes.isEmpty() || !Collections.disjoint(some, causes)) {
         states.addAll(after(Stream.concat(earlier.stream(), some.stream()).toList(), members));
       }
@@ -180,5 +179,16 @@ record MailBalance(HouseModel house, ModelPayer subject, ModelMail.Delivered mai
         .map(lost -> new Sums(lost, 0, 0))
         .map(total::minus)
         .toList();
+  }
+
+  private static <T> List<List<T>> subsetsOf(Set<T> all) {
+    var subsets = new ArrayList<List<T>>(List.of(List.of()));
+    for (var each : all) {
+      subsets.addAll(
+          subsets.stream()
+              .map(some -> Stream.concat(some.stream(), Stream.of(each)).toList())
+              .toList());
+    }
+    return subsets;
   }
 }
