@@ -66,6 +66,8 @@ final class SettleCall {
   /** Of a user's bookings in one group, only the newest are asked what they owe. */
   private static final int BOOKINGS_READ = 200;
 
+  static final int MAX_PAYMENTS_TO_JOIN = 50;
+
   private final SettleRequest in;
   private final CounterOrderRpcHandler orders;
   private final OrderReads reads;
@@ -400,6 +402,17 @@ final class SettleCall {
     // The record of a failed purchase is purged, so it takes part in no set-off.
     if (purchases.size() > 1 && members().stream().anyMatch(BookingPayments::isPaidLate)) {
       call.fields().add("other_names", "must be empty for money that has bought nothing");
+    }
+    // A set-off is never refused, so the record of its receiver is bounded here.
+    if (purchases.size() > 1
+        && members().stream()
+            .anyMatch(member -> BookingPayments.of(member).size() >= MAX_PAYMENTS_TO_JOIN)) {
+      call.fields()
+          .add(
+              "other_names",
+              "must be empty for a booking or order with "
+                  + MAX_PAYMENTS_TO_JOIN
+                  + " payments and set-offs");
     }
     if (money.getPayout().getCashPartMinor() > Math.abs(expectedMinor())) {
       call.fields().add("tender.cash_part", "must not be more than the payout");

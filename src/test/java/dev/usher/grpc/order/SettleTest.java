@@ -538,4 +538,17 @@ class SettleTest extends AtTheTill {
       assertThat(last.getBalance().getPaidBack().getUnits()).isEqualTo(40);
     }
   }
+
+  @Test
+  void anInvoiceWithTooManySetOffsIsSettledAlone() {
+    var name = sell(1, 100, "$school");
+    var jointly = "$cash other_names: '" + name + "' received" + eur(2);
+    for (int i = 0; i < SettleCall.MAX_PAYMENTS_TO_JOIN; i++) {
+      settle(sell(1, 1, "$school"), 101 - i, jointly);
+    }
+
+    assertThat(things.reason("clerk", "Settle", request(sell(1, 1, "$school"), 51, jointly)))
+        .isEqualTo("FIELD_INVALID");
+    assertThat(settle(name, 50, "$cash").getBalance().hasToSettle()).isFalse();
+  }
 }
