@@ -38,7 +38,7 @@ export function ChoiceFields({ sale, choice }) {
     }
     ${areas.length > 0 && html`<${BlockField} sale=${sale} choice=${choice} />`}
     <${CodeField} choice=${choice} />
-    ${choice.isBest && choice.quote && !choice.quote.adjacent && html`<p class="hint">${t.apart}</p>`}
+    ${choice.isBest && !choice.near && choice.quote && !choice.quote.adjacent && html`<p class="hint">${t.apart}</p>`}
     ${choice.places > MAX_PLACES && html`<${Note} title=${t.tooMany(MAX_PLACES)} />`}`;
 }
 

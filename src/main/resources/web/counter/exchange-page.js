@@ -25,6 +25,7 @@ import { UnlessUnanswered } from './frame.js';
 import { useSurcharge, useWayFocus } from './money-form.js';
 import { categoryOf, wishOf } from './old-wish.js';
 import { nameOfSeat, ReasonField } from './parts.js';
+import { restOfParty, usualTicket, wishBeside } from './party.js';
 import { PrintButton } from './print.js';
 import { useCounterSale, useSeatChoice } from './seat-choice.js';
 import { COUNTER, counterPath, EXCHANGE, hasUnanswered, send } from './till.js';
@@ -138,13 +139,16 @@ const problems = () => ({ ...t.problems, ...x.problems });
 /** @param {{ id: string, booking: string }} props */
 export function ExchangePage({ id, booking }) {
   const loaded = useLoaded(async () => {
-    const [old, events] = await Promise.all([
+    const beside = new URLSearchParams(location.search).get('beside');
+    const [old, events, moved] = await Promise.all([
       api('booking.BookingService', 'GetBooking', { name: bookingName(id, booking), includeSeats: true }),
       listEvents({}),
+      beside ? api('booking.BookingService', 'GetBooking', { name: beside }) : undefined,
     ]);
     return {
       old,
       events,
+      moved,
       others: await restOfParty(old, `events/${id}`),
       category: await categoryOf(old, `events/${id}`),
     };
@@ -156,27 +160,21 @@ export function ExchangePage({ id, booking }) {
     <//>`;
 }
 
-/** Returns the purchase's other bookings with tickets for the same performance. @type {(old: BookingJson, event: string) => Promise<BookingJson[]>} */
-async function restOfParty(old, event) {
-  const members = (old.balance?.members ?? []).filter(({ name }) => name !== old.name && name?.startsWith(`${event}/`));
-  const all = await Promise.all(members.map(({ name }) => api('booking.BookingService', 'GetBooking', { name })));
-  return all.filter(({ actions }) => actions?.includes('ACTION_EXCHANGE_PAY_LATER'));
-}
-
-/** @param {{ others: BookingJson[] }} props */
-const LeftBehind = ({ others }) =>
+/** @param {{ others: BookingJson[], moved?: BookingJson }} props */
+const LeftBehind = ({ others, moved }) =>
   others.length > 0 &&
-  html`<${Note} title=${x.leftBehind}>${others.map((each) => html`<p><a href="${counterPath(each)}/exchange">${x.title(each.number)}</a> · ${w.seatCount(each.seats?.length ?? 0)}</p>`)}<//>`;
+  html`<${Note} title=${x.leftBehind}>${others.map((each) => html`<p><a href="${counterPath(each)}/exchange${moved ? `?beside=${moved.name}` : ''}">${x.title(each.number)}</a> · ${w.seatCount(each.seats?.length ?? 0)}</p>`)}<//>`;
 
-/** @param {{ old: BookingJson, others: BookingJson[], events: EventJson[], category?: string, parent: string }} props */
-function Exchange({ old, others, events, category, parent }) {
+/** @param {{ old: BookingJson, others: BookingJson[], moved?: BookingJson, events: EventJson[], category?: string, parent: string }} props `moved` is the part of the party that has its new seats already */
+function Exchange({ old, others, moved, events, category, parent }) {
   const seatOf = (/** @type {TicketJson} */ ticket) => `${parent}/seats/${lastPart(ticket.name)}`;
   const kindOf = (/** @type {TicketJson} */ ticket) =>
     old.lines?.find(({ sold }) => sold?.seat === seatOf(ticket))?.sold?.kindDisplayName;
   const tickets = (old.tickets ?? []).filter((ticket) => !ticket.redeemTime && !ticket.transferred);
   const [seats, setSeats] = useState(tickets.map(seatOf));
   const [add, setAdd] = useState(false);
-  const [chosenEvent, setNewEvent] = useState('');
+  const movedTo = moved?.name?.replace(/\/bookings\/.*/, '');
+  const [chosenEvent, setNewEvent] = useState(movedTo ?? '');
   const newEvent = add ? parent : chosenEvent;
   const [keepTerms, setKeepTerms] = useState(Boolean(old.promoCode));
   const [result, setResult] = useState(/** @type {Result | undefined} */ (undefined));
@@ -188,14 +186,11 @@ function Exchange({ old, others, events, category, parent }) {
   ]);
   const lines = add ? usualTicket(old) : (old.lines ?? []).filter(({ sold }) => seats.includes(sold?.seat ?? ''));
   const kindIds = lines.map(({ sold }) => sold?.kindId);
-  const seated = (old.tickets ?? []).filter(({ seat }) => !seat?.standingArea).map(seatOf);
+  const party = add ? [old, ...others].flatMap((each) => each.seats ?? []) : newEvent === movedTo && moved?.seats;
   // A subscriber's other night begins with the same seats, or the best of their category.
   const propose =
-    add || (old.subscription && newEvent !== parent)
-      ? (/** @type {Sale} */ sale) => ({
-          ...wishOf({ lines }, sale, true, category),
-          near: add && seated.length > 0 ? sale.indexesOf(seated) : undefined,
-        })
+    party || (old.subscription && newEvent !== parent)
+      ? (/** @type {Sale} */ sale) => (party ? wishBeside(lines, party, sale) : wishOf({ lines }, sale, true, category))
       : undefined;
   const order = { name: old.name, newEvent, ...(add ? { add, seats: [] } : { seats, keepTerms, payLater: true }) };
   const oldTickets = html`
@@ -215,13 +210,6 @@ function Exchange({ old, others, events, category, parent }) {
       ${oldTickets}
       ${newEvent && html`<${NewEvent} key=${add || newEvent} ...${{ order, kindIds, propose }} code=${add && keepTerms ? old.promoCode : ''} isExchangeOnly=${old.returnTerms?.rule === 'RULE_EXCHANGE_ONLY'} isOpen=${Boolean(old.balance?.toSettle)} onDone=${setResult} />`}
     </div>`;
-}
-
-/** Returns one line of the booking's most frequent kind, as a list. @param {BookingJson} booking */
-function usualTicket({ lines = [] }) {
-  const valid = lines.filter(({ returned }) => !returned);
-  const count = (kindId = '') => valid.filter(({ sold }) => sold?.kindId === kindId).length;
-  return [...valid].sort((a, b) => count(b.sold?.kindId) - count(a.sold?.kindId)).slice(0, 1);
 }
 
 /** @typedef {{ order: Order, code: string, kindIds: string[], propose?: (sale: Sale) => Wish, isExchangeOnly: boolean, isOpen: boolean, onDone: (result: Result) => void }} Props */
@@ -340,7 +328,7 @@ const Exchanged = ({ sold, sums, waives, change, add, others }) => html`
     <${Card} title=${(add ? x.added : x.done)(sold.number)} text=${add ? x.addedText : x.doneText}>
       <${Facts} kind="sums" rows=${[...rowsOf(sums, waives, add), change && [t.change, exactMoney(change)]]} />
       <${BalanceBar} balance=${sold.balance} shown=${[sold.name]} />
-      ${!add && html`<${LeftBehind} others=${others} />`}
+      ${!add && html`<${LeftBehind} others=${others} moved=${sold} />`}
       <div class="cluster">
         ${sold.balance?.toSettle && html`<a class="button primary" href="${counterPath(sold)}#settle">${t.settle}</a>`}
         <${PrintButton} booking=${sold} />

@@ -6,15 +6,15 @@ import { lastPart } from '../shared/ids.js';
 /** @import { Sale } from '../shared/sale.js' */
 /** @import { Wish } from './seat-choice.js' */
 
-/** Returns the category of a booking's first seat. @type {(old: BookingJson, event: string) => Promise<string | undefined>} */
+/** The category of a subscription's date; undefined for another booking. @type {(old: BookingJson, event: string) => Promise<string | undefined>} */
 export async function categoryOf(old, event) {
-  const hall = await loadHall(event);
+  const hall = old.subscription ? await loadHall(event) : undefined;
   return Object(hall?.places?.get(lastPart(old.seats?.[0]))).category;
 }
 
 /**
  * The booking's kinds and places. At another date: the same places if they are free, or else the best.
- * The booking stays in its category, if the other date has that.
+ * A subscription's date stays in its category, if the other date has that.
  *
  * @type {(old: BookingJson, sale: Sale, moves: boolean, category?: string) => Wish}
  */

@@ -44,7 +44,7 @@ export function ReservationPage({ id, booking }) {
     <//>`;
 }
 
-/** @param {{ old: BookingJson, events: EventJson[], parent: string, category?: string }} props */
+/** @param {{ old: BookingJson, events: EventJson[], parent: string, category?: string }} props `category` is that of a subscription's date */
 function Change({ old, events, parent, category }) {
   const [event, setEvent] = useState(parent);
   const sale = useCounterSale(event);

@@ -5,6 +5,7 @@ import { useLoaded } from '../shared/store.js';
 import { difference, nanos } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { assignKinds, FULL } from './kind-counts.js';
+import { freeSeatsNear } from './party.js';
 import { COUNTER } from './till.js';
 
 /** @import { SeatChoiceJson } from '@api/counter/v1/counter_service_pb.js' */
@@ -26,24 +27,6 @@ const NOTHING = { counts: {}, seats: [], standing: {} };
 const NO_CODE = { typedCode: '', promoCode: '' };
 
 const whole = (count = 0) => Math.max(0, Math.floor(count));
-
-/** Returns the free ordinary seats of a category, from the closest to a party. Its rows come first. @type {(sale: Sale, party: number[], category: string) => number[]} */
-function freeSeatsNear(sale, party, category) {
-  const { seats, numbered, x, y, rows, pitch } = sale.plan;
-  const inRows = new Set(
-    rows.flatMap((/** @type {{ seats: number[] }} */ row) =>
-      party.some((own) => row.seats.includes(own)) ? row.seats : [],
-    ),
-  );
-  const distance = (seat = 0) =>
-    Math.min(...party.map((own) => Math.hypot(x[seat] - x[own], y[seat] - y[own]))) +
-    (inRows.has(seat) ? 0 : 2 * pitch);
-  return [...Array(numbered).keys()]
-    .filter((seat) => sale.isFree(seat) && !seats[seat].access && (!category || seats[seat].category === category))
-    .map((seat) => [seat, distance(seat)])
-    .sort(([, one], [, other]) => one - other)
-    .map(([seat]) => seat);
-}
 
 /**
  * The live seats of an event, with prices that have no fee.

@@ -126,8 +126,11 @@ class CounterIT {
     findBarriers(counter.page);
     counter.page.getByText("Show booking").click();
     assertThat(counter.page.locator("tbody")).containsText(Pattern.compile("row A, seat [57]"));
-    counter.page.locator("a[href$='/exchange'].button").click();
-    counter.page.getByText("Further tickets of this purchase").waitFor();
+    counter.beginExchange("events/exchange", 1);
+    assertThat(counter.confirmExchange()).contains("Further tickets of this purchase");
+    counter.page.getByText("Change tickets of").click();
+    assertThat(counter.page.locator("[name=newEvent]")).hasValue("events/exchange");
+    counter.page.locator("[name=exchange]:enabled").waitFor();
     findBarriers(counter.page);
 
     assertThat(counter.closeShift("136")).containsPattern("Expected cash\\s+€136");
