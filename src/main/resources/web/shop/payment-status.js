@@ -16,7 +16,8 @@ export const counterWords = ownWords({
   en: {
     reserved: 'Reserved',
     replaced: 'Reservation replaced',
-    replacedText: 'Another booking has taken the place of this reservation. There is nothing to pay here.',
+    replacedText:
+      'Another booking has taken the place of this reservation. It has its own email or letter. There is nothing to pay here.',
     payHere: (amount = '', time = '') =>
       `Your seats are reserved until ${time}. They cost ${amount}, online or at the box office.`,
     payOnline: 'Pay online',
@@ -29,7 +30,8 @@ export const counterWords = ownWords({
   de: {
     reserved: 'Reserviert',
     replaced: 'Reservierung ersetzt',
-    replacedText: 'Eine andere Buchung ist an die Stelle dieser Reservierung getreten. Hier ist nichts zu zahlen.',
+    replacedText:
+      'Eine andere Buchung ist an die Stelle dieser Reservierung getreten. Dazu gibt es ein eigenes Schreiben. Hier ist nichts zu zahlen.',
     payHere: (amount = '', time = '') =>
       `Ihre Plätze sind bis ${time} reserviert. Sie kosten ${amount}, online oder an der Theaterkasse.`,
     payOnline: 'Online bezahlen',

@@ -123,6 +123,18 @@ public record BalanceWording(
             bankAccount.isEmpty() ? "invoice.no-account" : "invoice.to", reference(), bankAccount);
   }
 
+  /** Returns a {@link #request} for each purchase, as its own invoice has it. */
+  public String requestForEach() {
+    return !showsSums() || !isUnpaid()
+        ? request()
+        : purchases.stream()
+            .map(
+                each ->
+                    new BalanceWording(words, zone, bankAccount, List.of(each), maySee).request())
+            .filter(text -> !text.isEmpty())
+            .collect(Collectors.joining("\n"));
+  }
+
   /** Returns the {@link #request}, followed by what the buyer has paid too much. */
   public String requestOrSurplus() {
     var request = request();

@@ -76,7 +76,7 @@ record RefundLetters(
             letter
                 .paragraph(
                     BookingPapers.join(
-                        " ", balance.request(), balance.isUnpaid() ? "" : balance.payout()))
+                        " ", balance.requestForEach(), balance.isUnpaid() ? "" : balance.payout()))
                 .paragraph(balance.summary())));
   }
 

@@ -423,11 +423,13 @@ class InvoiceLettersTest {
 
   @ParameterizedTest
   @CsvSource({
-    "CorrectMethod, not_paid: true reason: \"Wrong payer\", €120.00, Paid €",
-    "RecordBankTransfer, kind: KIND_CORRECTION amount { $euros }, €10.00, Paid €120"
+    "CorrectMethod, not_paid: true reason: \"Wrong payer\", €120.00, transfer €80.00.*transfer"
+        + " €40.00",
+    "RecordBankTransfer, kind: KIND_CORRECTION amount { $euros }, €10.00, Nothing is left.*transfer"
+        + " €10.00"
   })
   void aJointPaymentThatIsTakenBackIsMailedWithWhatIsOpenAgain(
-      String method, String how, String amount, String untrue) {
+      String method, String how, String amount, String requests) {
     scene.things.put(
         "$second", scene.buy("invoiced").atCounter("SellTickets", "$event", 1, "$school"));
     scene.act(
@@ -440,7 +442,8 @@ class InvoiceLettersTest {
 
     assertThat(onlyMail().text())
         .contains("had recorded " + amount, "Value €120.00", "To pay " + amount)
-        .doesNotContain(untrue, "refunded");
+        .containsPattern("(?s)" + requests)
+        .doesNotContain("refunded");
   }
 
   @Test
