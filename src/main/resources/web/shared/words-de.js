@@ -92,23 +92,11 @@ export const de = {
 
   howMany: 'Wie viele Plätze',
   seatCount: (n) => count(n, 'Platz', 'Plätze'),
-  fewer: 'Ein Platz weniger',
-  more: 'Ein Platz mehr',
-  highestPrice: 'Höchster Preis für einen Platz',
-  anyPrice: 'zu jedem Preis',
-  upTo: (price) => `bis ${price}`,
   sideBySide: 'Nebeneinander',
   withWheelchair: 'Mit Rollstuhlplatz',
   access: ['', 'Rollstuhlplatz', 'Begleitplatz'],
   findBest: 'Beste Plätze finden',
-  soldOutHint: 'Alle Plätze sind vergeben. Reservierte Plätze, die nicht bezahlt werden, erscheinen wieder hier.',
-  noneFound: (n, together) =>
-    together && n > 1
-      ? `Zu diesem Preis sind keine ${n} Plätze nebeneinander frei. Versuchen Sie es mit weniger, zu einem höheren Preis oder getrennt.`
-      : 'Zu diesem Preis sind nicht genug Plätze frei. Versuchen Sie es mit weniger oder zu einem höheren Preis.',
 
-  noWheelchairSpace:
-    'Zu diesem Preis ist kein Rollstuhlplatz mit genug Plätzen daneben frei. Versuchen Sie es mit weniger Plätzen, oder fragen Sie die Theaterkasse.',
 
   yourSeats: 'Ihre Plätze',
   remove: (seat) => `${seat} entfernen`,

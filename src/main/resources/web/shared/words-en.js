@@ -92,23 +92,11 @@ export const en = {
 
   howMany: 'How many seats',
   seatCount: (n) => count(n, 'seat', 'seats'),
-  fewer: 'One seat less',
-  more: 'One seat more',
-  highestPrice: 'Highest price for a seat',
-  anyPrice: 'at any price',
-  upTo: (price) => `up to ${price}`,
   sideBySide: 'Side by side',
   withWheelchair: 'With a wheelchair space',
   access: ['', 'wheelchair space', 'companion seat'],
   findBest: 'Find the best seats',
-  soldOutHint: 'All seats are taken. Reserved seats that are not paid for come back here.',
-  noneFound: (n, together) =>
-    together && n > 1
-      ? `There are no ${n} free seats side by side at this price. Try fewer, a higher price, or apart.`
-      : 'There are not enough free seats at this price. Try fewer, or a higher price.',
 
-  noWheelchairSpace:
-    'There is no free wheelchair space with enough seats beside it at this price. Try fewer seats, or ask the box office.',
 
   yourSeats: 'Your seats',
   remove: (seat) => `Remove ${seat}`,

@@ -4,12 +4,44 @@
  */
 import { html, useEffect, useRef, useState } from '../shared/preact.js';
 import { t } from '../shared/map-words.js';
+import { ownWords } from '../shared/own-words.js';
 import { Refusal } from '../shared/parts.js';
 import { WHEELCHAIR } from '../shared/plan.js';
 import { call } from '../shared/rpc.js';
 import { describeSeats, isFree, money, price, sum, w } from '../shared/words.js';
 import { oldKinds } from './extras.js';
 import { priceWith } from './promo-code.js';
+
+const words = ownWords({
+  en: {
+    fewer: 'One seat less',
+    more: 'One seat more',
+    highestPrice: 'Highest price for a seat',
+    anyPrice: 'at any price',
+    upTo: (price) => `up to ${price}`,
+    soldOutHint: 'All seats are taken. Reserved seats that are not paid for come back here.',
+    noneFound: (n, together) =>
+      together && n > 1
+        ? `There are no ${n} free seats side by side at this price. Try fewer, a higher price, or apart.`
+        : 'There are not enough free seats at this price. Try fewer, or a higher price.',
+    noWheelchairSpace:
+      'There is no free wheelchair space with enough seats beside it at this price. Try fewer seats, or ask the box office.',
+  },
+  de: {
+    fewer: 'Ein Platz weniger',
+    more: 'Ein Platz mehr',
+    highestPrice: 'Höchster Preis für einen Platz',
+    anyPrice: 'zu jedem Preis',
+    upTo: (price) => `bis ${price}`,
+    soldOutHint: 'Alle Plätze sind vergeben. Reservierte Plätze, die nicht bezahlt werden, erscheinen wieder hier.',
+    noneFound: (n, together) =>
+      together && n > 1
+        ? `Zu diesem Preis sind keine ${n} Plätze nebeneinander frei. Versuchen Sie es mit weniger, zu einem höheren Preis oder getrennt.`
+        : 'Zu diesem Preis sind nicht genug Plätze frei. Versuchen Sie es mit weniger oder zu einem höheren Preis.',
+    noWheelchairSpace:
+      'Zu diesem Preis ist kein Rollstuhlplatz mit genug Plätzen daneben frei. Versuchen Sie es mit weniger Plätzen, oder fragen Sie die Theaterkasse.',
+  },
+});
 
 /** Offers that others have taken are replaced no sooner, because all open pages ask at once. */
 const REFRESH_MS = 3_000;
@@ -62,8 +94,8 @@ export function BestSeats({ sale, limit, chosen, isQuiet, promo, onFound, onUnme
       const isAtEnd = found.length === 0 && shown.length > 0;
       if (isAtEnd) found = await findOffers(sale, next);
       if (turn !== asked.current) return;
-      const reason = next.accessible ? w.noWheelchairSpace : w.noneFound(next.count, next.together);
-      const none = sale.isSoldOut() && !next.accessible ? w.soldOutHint : reason;
+      const reason = next.accessible ? words.noWheelchairSpace : words.noneFound(next.count, next.together);
+      const none = sale.isSoldOut() && !next.accessible ? words.soldOutHint : reason;
       setFound({ offers: found, except: isAtEnd ? [] : shown, hint: found.length === 0 ? none : isAtEnd && t.noOtherSeats });
       onUnmet(found.length === 0 ? next : undefined);
       // Stays with the price that the buyer has picked.
@@ -119,23 +151,23 @@ export function BestSeats({ sale, limit, chosen, isQuiet, promo, onFound, onUnme
   return html`
     <form class="wish" onSubmit=${submit}>
       <div class="stepper" role="group" aria-label=${w.howMany}>
-        <button type="button" aria-label=${w.fewer} disabled=${count <= 1} onClick=${() => change({ count: count - 1 })}>
+        <button type="button" aria-label=${words.fewer} disabled=${count <= 1} onClick=${() => change({ count: count - 1 })}>
           −
         </button>
         <output aria-live="polite">${w.seatCount(count)}</output>
-        <button type="button" aria-label=${w.more} disabled=${count >= limit}
+        <button type="button" aria-label=${words.more} disabled=${count >= limit}
           onClick=${() => change({ count: count + 1 })}>+</button>
       </div>
       ${
         prices.length > 1 &&
         html`
         <label class="select">
-          <span class="unseen">${w.highestPrice}</span>
+          <span class="unseen">${words.highestPrice}</span>
           <select value=${upTo} onChange=${(event) => change({ upTo: event.target.value })}>
-            <option value="">${w.anyPrice}</option>
+            <option value="">${words.anyPrice}</option>
             ${prices.slice(1).map(
               ({ amount, categories }) => html`
-              <option value=${categories[0]}>${isFree(amount) ? w.free : w.upTo(money(amount))}</option>`,
+              <option value=${categories[0]}>${isFree(amount) ? w.free : words.upTo(money(amount))}</option>`,
             )}
           </select>
         </label>`
