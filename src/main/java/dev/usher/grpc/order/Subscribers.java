@@ -82,7 +82,9 @@ final class Subscribers {
       return date;
     }
     var whole = date.toBuilder().setState(BookingRecord.State.STATE_CONFIRMED).clearSeatIds();
-    whole.getLinesBuilderList().forEach(line -> whole.addSeatIds(line.clearReturned().getSeatId()));
+    whole
+        .getLinesBuilderList()
+        .forEach(line -> whole.addSeatIds(line.clearReturned().clearGivenUp().getSeatId()));
     return whole.build();
   }
 

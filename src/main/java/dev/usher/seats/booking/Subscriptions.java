@@ -166,7 +166,7 @@ public final class Subscriptions {
     var whole = date.toBuilder().setState(BookingRecord.State.STATE_CONFIRMED).clearSeatIds();
     for (var line : whole.getLinesBuilderList()) {
       if (!line.getReturned() || changed.contains(line.getSeatId())) {
-        whole.addSeatIds(line.clearReturned().getSeatId());
+        whole.addSeatIds(line.clearReturned().clearGivenUp().getSeatId());
       }
     }
     return whole.build();

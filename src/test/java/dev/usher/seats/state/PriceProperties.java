@@ -257,7 +257,12 @@ class PriceProperties {
           booking.get().getLinesList().stream()
               .map(
                   line ->
-                      line.toBuilder().clearSeatId().clearCreditedMinor().clearReturned().build())
+                      line.toBuilder()
+                          .clearSeatId()
+                          .clearCreditedMinor()
+                          .clearReturned()
+                          .clearGivenUp()
+                          .build())
               .toList();
       // Only a correction changes them.
       int corrections = booking.get().getCounter().getCorrectionIdsCount();
