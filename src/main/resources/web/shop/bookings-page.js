@@ -107,7 +107,7 @@ const Rows = ({ title, rows }) =>
 
 /** The dates of a subscription are one entry, in the place of the first. */
 function entriesOf(rows) {
-  const keyOf = ({ booking }) => booking.series && `${booking.series} ${statusOf(booking) === 'STATUS_RESERVED'}`;
+  const keyOf = ({ booking }) => booking.subscription;
   return rows
     .map((row) => (keyOf(row) ? rows.filter((other) => keyOf(other) === keyOf(row)) : [row]))
     .filter(([first], i) => first === rows[i]);

@@ -148,6 +148,8 @@ public enum ClusterFeature {
   RENEWAL_TERMS(ClusterVersion.V8),
   /** A change may leave money open, and one call settles the balance of a whole purchase. */
   SETTLING(ClusterVersion.V9),
+  /** A subscription is a row of the first seat group. */
+  STORED_SUBSCRIPTIONS(ClusterVersion.V9),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

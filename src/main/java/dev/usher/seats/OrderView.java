@@ -83,4 +83,6 @@ public interface OrderView {
 
   /** By id. */
   List<SeriesRecord> allSeries();
+
+  SubscriptionView subscriptions();
 }

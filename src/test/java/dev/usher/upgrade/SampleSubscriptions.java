@@ -6,6 +6,7 @@ import static dev.usher.upgrade.SampleOrders.seat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.usher.grpc.testing.TextClient;
 import java.time.Duration;
@@ -139,6 +140,36 @@ final class SampleSubscriptions {
           person.path("agreedSeats").isEmpty() ? List.of("") : List.of("/tickets", "/total");
       parts.forEach(part -> orders.read(told, "GetSubscription", request, part));
     }
+  }
+
+  /**
+   * Returns a season's report with the agreed seats in its answers. Release 85fe96c7 listed Lee,
+   * who had declined, and dropped the seat that Rae had returned for two evenings.
+   */
+  static JsonNode asAgreed(JsonNode recorded) {
+    JsonNode told = recorded.deepCopy();
+    for (var person : told.required("people")) {
+      var agreed = person.path("agreedSeats");
+      for (var read : told.required("reads")) {
+        if (!(read.path("answer") instanceof ArrayNode answer)) {
+          continue;
+        }
+        var request = read.path("request").asText();
+        if (request.contains("renewing_series")) {
+          answer.removeIf(
+              each -> each.path("user").equals(person.path("user")) && agreed.isEmpty());
+          answer
+              .valueStream()
+              .filter(each -> each.path("user").equals(person.path("user")))
+              .forEach(each -> ((ObjectNode) each).set("seatIds", agreed));
+        } else if (request.contains(person.path("bookings").get(DATES - 1).asText())) {
+          for (int i = answer.size(); i < agreed.size(); i++) {
+            answer.addObject().putObject("seat").set("seatId", agreed.get(i));
+          }
+        }
+      }
+    }
+    return told;
   }
 
   /** Pays Sam's renewal, changes his seat once more, and declines what Rae has left. */

@@ -136,7 +136,9 @@ class StoredReleasesTest {
           assertThat(reported.path("orders")).as("in the snapshot and in the log").hasSize(2);
           reported.path("orders").forEach(orders::assertUnchanged);
           reported.path("customers").forEach(orders::assertSameAnswers);
-          reported.path("subscriptions").forEach(orders::assertSameAnswers);
+          reported
+              .path("subscriptions")
+              .forEach(told -> orders.assertSameAnswers(SampleSubscriptions.asAgreed(told)));
           reported.path("corrections").forEach(orders::assertSameAnswers);
           reported.path("balances").forEach(orders::assertSameAnswers);
           reported.path("orders").forEach(orders::assertUsable);

@@ -13,12 +13,14 @@ import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.ledger.TicketLines;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.OpenOrder;
 import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.OrderTerms;
 import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.subscription.SubscriptionReader;
 import dev.usher.ticket.BookingName;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +48,9 @@ public final class OrderQuote {
 
   private final List<Single> singles = new ArrayList<>();
   private Set<String> withoutFreeChange = Set.of();
+
+  /** The reserved dates of subscriptions that the order takes over from a duplicate of its user. */
+  private final List<BookingRecord> takenOver = new ArrayList<>();
 
   private OrderQuote(Basket basket) {
     this.basket = basket;
@@ -85,8 +90,23 @@ public final class OrderQuote {
       refusal =
           before.thenCompose(found -> found.isPresent() ? before : quote.spendVoucher(id, log));
     }
-    return refusal.thenApply(
-        found -> found.or(quote::checkMoney).map(basket::refused).orElseGet(quote.order::build));
+    return refusal.thenCompose(
+        found ->
+            found
+                .or(quote::checkMoney)
+                .map(why -> CompletableFuture.completedStage(basket.refused(why)))
+                .orElseGet(() -> quote.withSubscriptions(log)));
+  }
+
+  /** Adds the rows that the order writes once it is paid or kept. */
+  private CompletionStage<OpenOrder> withSubscriptions(SeatSteps log) {
+    if ((bySeries.isEmpty() && takenOver.isEmpty())
+        || !ClusterFeature.STORED_SUBSCRIPTIONS.isOn(log.seats().all())) {
+      return CompletableFuture.completedStage(order.build());
+    }
+    var sale = new SubscriptionSale(basket, new SubscriptionReader(log.seats(), log.timeout()));
+    return sale.write(bySeries, takenOver)
+        .thenApply(write -> order.setTerms(terms.setSubscriptionWrite(write)).build());
   }
 
   /**
@@ -118,6 +138,10 @@ public final class OrderQuote {
           .setSeatCount(reservation.getSeatIdsCount())
           .setSeriesId(reservation.getSeriesId())
           .setNoReturn(reservation.getNoReturn());
+      if (!reservation.getSeriesId().isEmpty()
+          && !reservation.getUserId().equals(basket.userId())) {
+        takenOver.add(reservation);
+      }
       return takeCurrency(reservation.getCurrency());
     }
     var hold = found.getDone().getHold();

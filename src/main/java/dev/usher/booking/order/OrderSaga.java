@@ -188,7 +188,7 @@ public record OrderSaga(SeatSteps log) {
         EndHoldLock.newBuilder()
             .setPart(part)
             .setPaid(isOwn && order.isPaid())
-            .setKept(isOwn && order.terms().getKept());
+            .setKept(isOwn && order.isKept());
     return propose(
             part.getBooking().getEventId(), order.id(), OrderCommand.newBuilder().setEndLock(end))
         .thenApply(Done::getBooking);

@@ -8,6 +8,7 @@ import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.OrderTerms;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeriesRecord;
+import dev.usher.seats.proto.SubscriptionRow;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -19,8 +20,9 @@ final class SubscriptionPrice {
 
   /**
    * @param tickets sorted, so that the tickets of one subscriber have the same place at each date
+   * @param seatIds in the order of the hold
    */
-  record Evening(OrderPart.Builder part, long startMs, List<Ticket> tickets) {
+  record Evening(OrderPart.Builder part, long startMs, List<Ticket> tickets, List<String> seatIds) {
     static Evening of(OrderPart.Builder part, HoldRecord hold, SeatGroupView view) {
       var event = view.event(hold.getEventId()).orElseThrow();
       var tickets = new ArrayList<Ticket>();
@@ -39,7 +41,7 @@ final class SubscriptionPrice {
           Comparator.comparing(Ticket::category)
               .thenComparing(Ticket::kindId)
               .thenComparing(Ticket::seatId));
-      return new Evening(part, event.startTimeMs(), tickets);
+      return new Evening(part, event.startTimeMs(), tickets, hold.getSeatIdsList());
     }
 
     private List<List<String>> places(boolean withSeats) {
@@ -75,6 +77,27 @@ final class SubscriptionPrice {
       subscription.addPricesMinor(price.get().getPriceMinor());
     }
     return Optional.empty();
+  }
+
+  /** Returns the dates and seats that an order agrees, once {@link #apply} has priced them. */
+  static SubscriptionRow.Builder row(List<Evening> held) {
+    var dates = held.stream().sorted(Comparator.comparingLong(Evening::startMs)).toList();
+    boolean isFixed = dates.stream().map(date -> date.places(true)).distinct().count() == 1;
+    var row = SubscriptionRow.newBuilder();
+    dates.forEach(date -> row.addEventIds(date.part().getBooking().getEventId()));
+    var first = dates.getFirst();
+    var sorted = first.tickets().stream().map(Ticket::seatId).toList();
+    for (var seatId : first.seatIds()) {
+      int place = sorted.indexOf(seatId);
+      var ticket = first.tickets().get(place);
+      var seat =
+          row.addSeatsBuilder()
+              .setSeatId(isFixed ? seatId : "")
+              .setKindId(ticket.kindId())
+              .setCategory(ticket.category());
+      dates.forEach(date -> seat.addSharesMinor(date.part().getShares(place).getAmountMinor()));
+    }
+    return row;
   }
 
   private static Optional<String> check(SeriesRecord series, List<Evening> dates) {

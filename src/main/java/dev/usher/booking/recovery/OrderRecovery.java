@@ -144,7 +144,7 @@ public record OrderRecovery(SeatGroups seats) implements RecoveryTask<OrderRecov
 
   private static CompletionStage<?> end(Item item, StoredOrder order, OrderSaga saga) {
     var terms = order.terms();
-    if (Orders.isRebooking(terms)) {
+    if (order.kind() == StoredOrder.Kind.SUBSCRIPTION_CHANGE) {
       // The mail about a rebooking is sent with its last date, so the dates must end in their
       // order.
       return saga.finish(order);
@@ -152,7 +152,7 @@ public record OrderRecovery(SeatGroups seats) implements RecoveryTask<OrderRecov
     return switch (item) {
       case Undelivered paid -> saga.finish(order);
       // The mail about a kept basket is sent with its last part, so the parts end in their order.
-      case LockedHold hold when terms.getKept() && terms.getPartsList().contains(hold.part()) ->
+      case LockedHold hold when order.isKept() && terms.getPartsList().contains(hold.part()) ->
           saga.finish(order);
       case LockedHold hold -> saga.endLock(order, hold.part());
       case LockedTickets tickets -> saga.endLock(order, tickets.old());

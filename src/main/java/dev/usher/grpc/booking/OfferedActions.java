@@ -83,11 +83,21 @@ public final class OfferedActions {
 
   /** Takes the bookings of the dates to come, and the purchases of all dates. */
   public static Set<Action> ofSubscription(
-      List<BookingRecord> dates, List<Purchase> purchases, CallContext call) {
-    boolean canChange = !dates.isEmpty() && dates.stream().noneMatch(BookingRecord::hasLock);
+      List<BookingRecord> dates,
+      boolean canChange,
+      boolean canDecline,
+      List<Purchase> purchases,
+      CallContext call) {
+    boolean isFree = dates.stream().noneMatch(BookingRecord::hasLock);
     var offer = new OfferedActions(call);
-    offer.add(Action.ACTION_EXCHANGE, SeriesServiceGrpc.getChangeSubscriptionMethod(), canChange);
-    offer.add(Action.ACTION_TAKE_BACK, SeriesServiceGrpc.getDeclineSubscriptionMethod(), canChange);
+    offer.add(
+        Action.ACTION_EXCHANGE,
+        SeriesServiceGrpc.getChangeSubscriptionMethod(),
+        isFree && canChange);
+    offer.add(
+        Action.ACTION_TAKE_BACK,
+        SeriesServiceGrpc.getDeclineSubscriptionMethod(),
+        isFree && canDecline);
     // Finance may call GetBookingsPdf too, but only the box office hands out tickets and pay links.
     offer.add(
         Action.ACTION_PRINT,

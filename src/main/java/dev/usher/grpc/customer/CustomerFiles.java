@@ -24,23 +24,20 @@ import dev.usher.seats.CustomerBill;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.BookingStatus;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.BookingRecord;
-import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.SeriesRecord;
 import dev.usher.seats.purchase.Balance;
 import dev.usher.seats.purchase.Purchase;
 import dev.usher.seats.purchase.PurchaseReader;
+import dev.usher.seats.subscription.SubscriptionReader;
 import dev.usher.ticket.BookingName;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -251,19 +248,10 @@ record CustomerFiles(ReportSources sources, CustomerRpcHandler records) {
   private static void addSubscriptions(
       CustomerFile.Builder file, List<BookingRecord> bookings, CallContext call) {
     var dates = new LinkedHashMap<String, Integer>();
-    var ofSeries = new LinkedHashMap<BookingRef, BookingRecord>();
-    bookings.stream()
-        .filter(each -> !each.getSeriesId().isEmpty())
-        .forEach(each -> ofSeries.put(Exchanges.refOf(each), each));
-    ofSeries.values().stream()
-        .filter(
-            booking ->
-                BookingStatus.hasTickets(booking)
-                    || booking.getExchangesList().stream()
-                        .anyMatch(each -> !ofSeries.containsKey(each.getNewBooking())))
-        .flatMap(booking -> asFirstSold(booking, ofSeries).stream())
-        .distinct()
-        .forEach(date -> dates.merge(date.getSeriesId(), 1, Integer::sum));
+    bookings.forEach(each -> dates.putIfAbsent(Subscriptions.seriesOf(each), 0));
+    await(new SubscriptionReader(call.seats(), call.timeout()).of(bookings))
+        .forEach(holder -> dates.merge(holder.seriesId(), holder.dateCount(), Integer::sum));
+    dates.values().removeIf(count -> count == 0);
     dates.forEach(
         (id, count) ->
             file.addSubscriptionsBuilder()
@@ -273,18 +261,6 @@ record CustomerFiles(ReportSources sources, CustomerRpcHandler records) {
                     call.readStale(BookingName.ORDERS, view -> view.orders().series(id))
                         .map(SeriesRecord::getDisplayName)
                         .orElse("")));
-  }
-
-  /**
-   * The date that changes of the whole subscription have replaced by this booking. Empty for a
-   * changed night, which counts as the date that it was exchanged for.
-   */
-  private static Optional<BookingRecord> asFirstSold(
-      BookingRecord booking, Map<BookingRef, BookingRecord> ofSeries) {
-    return booking.getCounter().hasOrigin()
-        ? Optional.ofNullable(ofSeries.get(Exchanges.oldBooking(booking)))
-            .flatMap(old -> asFirstSold(old, ofSeries))
-        : Optional.of(booking);
   }
 
   private static List<String> readers(List<KnownUser> contacts, AccountDirectoryView view) {

@@ -192,7 +192,7 @@ final class Bills {
     var locked = await(saga.begin(basket.orderId(), priced.build()));
     var order = await(saga.keep(locked));
     await(saga.finish(order));
-    if (!order.terms().getKept() && order.refusal().isPresent()) {
+    if (!order.isKept() && order.refusal().isPresent()) {
       throw ApiErrors.refusal(BookingRpcHandler.markedFinal(order.refusal().get()));
     }
   }

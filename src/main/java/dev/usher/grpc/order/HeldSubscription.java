@@ -2,49 +2,55 @@ package dev.usher.grpc.order;
 
 import static dev.usher.environment.Waiting.await;
 
-import dev.usher.api.booking.v1.SeatMap;
 import dev.usher.api.order.v1.Subscription;
+import dev.usher.api.order.v1.Subscription.State;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
-import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.booking.BalanceMessages;
-import dev.usher.grpc.booking.BookingProtoMapper;
-import dev.usher.grpc.booking.OfferedActions;
 import dev.usher.replica.statemachine.ContentEtag;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.ledger.TicketLines;
-import dev.usher.seats.price.TicketPrice;
+import dev.usher.seats.proto.AgreedSeat;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.OrderTerms;
 import dev.usher.seats.proto.SeriesRecord;
+import dev.usher.seats.proto.SubscriptionRow;
 import dev.usher.seats.proto.TicketLine;
 import dev.usher.seats.purchase.Purchase;
 import dev.usher.seats.purchase.PurchaseReader;
+import dev.usher.seats.subscription.SeriesHolder;
+import dev.usher.seats.subscription.SeriesHolder.Standing;
+import dev.usher.seats.subscription.SubscriptionReader;
 import dev.usher.ticket.BookingName;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reads a subscription as one thing from the bookings of its dates. It is not stored.
+ * One subscription as staff see it: what was agreed, and the tickets of its dates to come.
  *
  * @param series has only its id if it is deleted
  * @param named the date by which the caller has named the subscription
+ * @param rows none if a later subscription of the holder has replaced it
  * @param dates those that are still to come, by their start
+ * @param ended the dates to come that a change would give back to a subscription without any
  */
 record HeldSubscription(
-    SeriesRecord series, BookingRecord named, List<HeldSubscription.Date> dates) {
-  /** How many of a user's bookings in one seat group are read, the newest first. */
-  private static final int BOOKINGS_READ = 1_000;
+    SeriesRecord series,
+    BookingRecord named,
+    SeriesHolder holder,
+    List<SubscriptionRow> rows,
+    List<HeldSubscription.Date> dates,
+    List<HeldSubscription.Date> ended) {
 
   /** A ticket, and the booking that has it. */
   record Ticket(BookingRecord booking, TicketLine line, String category) {
@@ -58,8 +64,8 @@ record HeldSubscription(
       return tickets.stream().map(Ticket::booking).distinct().toList();
     }
 
-    List<String> seatIds() {
-      return tickets.stream().map(Ticket::seatId).sorted().toList();
+    String eventId() {
+      return event.eventId();
     }
   }
 
@@ -76,46 +82,80 @@ record HeldSubscription(
         call.read(BookingName.ORDERS, view -> view.orders().series(seriesId))
             .orElse(
                 SeriesRecord.newBuilder().setSeriesId(seriesId).setDisplayName(seriesId).build());
-    return new HeldSubscription(
-        series,
-        named,
-        call.readAll(
-            view -> datesIn(view, named),
-            Comparator.<Date>comparingLong(date -> date.event().startTimeMs())
-                .thenComparing(date -> date.event().eventId())));
+    var holder = await(reader(call).holder(seriesId, named.getUserId()));
+    var own = bookingsOf(holder, named);
+    var rows = holder.rowsOf(named);
+    var dates =
+        toCome(
+            own.stream()
+                .filter(each -> BookingStatus.hasSeats(each) && each.getRedemptionsCount() == 0),
+            (bookings, view) -> bookings.stream().flatMap(each -> ticketsOf(each, view)).toList(),
+            call);
+    var held = new HeldSubscription(series, named, holder, rows, dates, List.of());
+    return dates.isEmpty() && rows.stream().noneMatch(holder::counts)
+        ? new HeldSubscription(series, named, holder, rows, dates, held.endedDates(call))
+        : held;
   }
 
-  private static List<Date> datesIn(SeatGroupView view, BookingRecord named) {
-    var byEvent =
-        bookingsIn(view, named)
-            .filter(each -> BookingStatus.hasSeats(each) && each.getRedemptionsCount() == 0)
-            .collect(Collectors.groupingBy(BookingRecord::getEventId));
-    return byEvent.keySet().stream()
-        .flatMap(id -> view.event(id).stream())
-        .filter(event -> !event.row().hasCancellation() && event.startTimeMs() > view.timeMs())
-        .map(
-            event ->
-                new Date(
-                    event,
-                    byEvent.getOrDefault(event.eventId(), List.of()).stream()
-                        .flatMap(booking -> ticketsOf(booking, view))
-                        .toList()))
+  static SubscriptionReader reader(CallContext call) {
+    return new SubscriptionReader(call.seats(), call.timeout());
+  }
+
+  /** Returns the subscription's bookings, also the past and the returned ones. */
+  private static List<BookingRecord> bookingsOf(SeriesHolder holder, BookingRecord named) {
+    var key = Subscriptions.keyOf(named);
+    return holder.bookings().stream()
+        .filter(each -> Subscriptions.keyOf(each).equals(key))
         .toList();
   }
 
-  /** Returns the subscription's bookings in one group, also the past and the returned ones. */
-  private static Stream<BookingRecord> bookingsIn(SeatGroupView view, BookingRecord named) {
-    var key = Subscriptions.keyOf(named);
-    return view
-        .bookingsOf(UserBookingsQuery.newest(named.getUserId(), BOOKINGS_READ))
-        .reversed()
-        .stream()
-        .filter(each -> Subscriptions.keyOf(each).equals(key));
+  /** Makes a date of the bookings at each event that has not begun, and is not cancelled. */
+  private static List<Date> toCome(
+      Stream<BookingRecord> bookings,
+      BiFunction<List<BookingRecord>, SeatGroupView, List<Ticket>> tickets,
+      CallContext call) {
+    var byEvent = bookings.collect(Collectors.groupingBy(BookingRecord::getEventId));
+    return call.readAll(
+        view ->
+            byEvent.entrySet().stream()
+                .flatMap(
+                    each ->
+                        view.event(each.getKey()).stream()
+                            .filter(event -> !event.row().hasCancellation())
+                            .filter(event -> event.startTimeMs() > view.timeMs())
+                            .map(event -> new Date(event, tickets.apply(each.getValue(), view))))
+                .filter(date -> !date.tickets().isEmpty())
+                .toList(),
+        Comparator.<Date>comparingLong(date -> date.event().startTimeMs())
+            .thenComparing(Date::eventId));
+  }
+
+  /** Returns the agreed dates to come, each with the agreed seats and its newest booking. */
+  private List<Date> endedDates(CallContext call) {
+    return toCome(
+        bookingsOf(holder, named).stream()
+            .filter(each -> each.getState() == BookingRecord.State.STATE_CANCELLED),
+        (bookings, view) -> agreedAt(bookings.getLast()),
+        call);
+  }
+
+  private List<Ticket> agreedAt(BookingRecord date) {
+    var tickets = new ArrayList<Ticket>();
+    for (var row : rows) {
+      int at = row.getEventIdsList().indexOf(date.getEventId());
+      for (var seat : at < 0 ? List.<AgreedSeat>of() : row.getSeatsList()) {
+        var line = TicketLine.newBuilder().setSeatId(seat.getSeatId()).setKindId(seat.getKindId());
+        tickets.add(
+            new Ticket(
+                date, line.setPriceMinor(seat.getSharesMinor(at)).build(), seat.getCategory()));
+      }
+    }
+    return tickets;
   }
 
   /** Reads the purchases that have dates of this subscription. */
-  private List<Purchase> purchases(CallContext call) {
-    var all = call.readAllStale(view -> bookingsIn(view, named).toList());
+  List<Purchase> purchases(CallContext call) {
+    var all = bookingsOf(holder, named);
     return all.stream()
         .map(await(PurchaseReader.read(all, call.seats(), call.timeout()))::of)
         .distinct()
@@ -132,16 +172,97 @@ record HeldSubscription(
   }
 
   /**
-   * Returns the date whose seats count as the subscription's usual seats: the first date with the
-   * most frequent seats. In a tie, a date that belongs to the series wins.
+   * Returns the agreed seats. If the subscriber has other seats at each date, those of the first
+   * date to come that has as many stand for them.
    */
-  Date usual() {
-    var counts =
-        dates.stream().collect(Collectors.groupingBy(Date::seatIds, Collectors.counting()));
-    return Collections.max(
-        dates,
-        Comparator.<Date>comparingLong(date -> counts.getOrDefault(date.seatIds(), 0L))
-            .thenComparing(date -> series.getEventIdsList().contains(date.event().eventId())));
+  List<AgreedSeat> seats() {
+    var agreed = rows.stream().flatMap(row -> holder.seatsOf(row).stream()).toList();
+    if (hasFixedSeats() || dates.isEmpty()) {
+      var seen = new HashSet<String>();
+      return agreed.stream()
+          .filter(seat -> seat.getSeatId().isEmpty() || seen.add(seat.getSeatId()))
+          .toList();
+    }
+    return shownDate().tickets().stream()
+        .map(
+            ticket ->
+                AgreedSeat.newBuilder()
+                    .setSeatId(ticket.seatId())
+                    .setKindId(ticket.line().getKindId())
+                    .setCategory(ticket.category())
+                    .build())
+        .toList();
+  }
+
+  private boolean hasFixedSeats() {
+    return !rows.isEmpty()
+        && rows.stream()
+            .flatMap(row -> row.getSeatsList().stream())
+            .noneMatch(seat -> seat.getSeatId().isEmpty());
+  }
+
+  private Date shownDate() {
+    int count = rows.stream().mapToInt(SubscriptionRow::getSeatsCount).sum();
+    return dates.stream()
+        .filter(date -> date.tickets().size() == count)
+        .findFirst()
+        .orElse(dates.getFirst());
+  }
+
+  /** Returns the event whose plan has the {@link #seats}. */
+  String homeEventId() {
+    return hasFixedSeats() || (dates.isEmpty() && !rows.isEmpty())
+        ? eventIds().getLast()
+        : dates.isEmpty() ? named.getEventId() : shownDate().eventId();
+  }
+
+  /** Returns the agreed dates, those that are over included. */
+  List<String> eventIds() {
+    var ids =
+        rows.isEmpty()
+            ? dates.stream().map(Date::eventId)
+            : rows.stream().flatMap(row -> row.getEventIdsList().stream());
+    return ids.distinct().toList();
+  }
+
+  /** Returns the dates whose tickets a change decides. After the last date there are none. */
+  List<Date> changingDates() {
+    return dates.isEmpty() ? ended : dates;
+  }
+
+  /** Returns the event at which a change names its seats. */
+  String choiceEventId() {
+    return changingDates().isEmpty() ? homeEventId() : changingDates().getFirst().eventId();
+  }
+
+  Subscription.State state() {
+    var all = rows.stream().map(holder::standing).collect(Collectors.toSet());
+    if (!dates.isEmpty()) {
+      return Reservations.isOpen(bookings().getFirst()) ? State.STATE_RESERVED : State.STATE_SOLD;
+    }
+    if (all.contains(Standing.SOLD) && !Subscriptions.isUnsold(named)) {
+      return State.STATE_SOLD;
+    }
+    if (all.contains(Standing.DECLINED)) {
+      return State.STATE_DECLINED;
+    }
+    return all.contains(Standing.LAPSED) ? State.STATE_LAPSED : State.STATE_ENDED;
+  }
+
+  /** Whether a change is possible, with {@code allow_ended} if no date is left. */
+  boolean canChange() {
+    return !changingDates().isEmpty()
+        || (!rows.isEmpty() && !Subscriptions.isUnsold(named) && holder.hasTickets());
+  }
+
+  /** Whether a decline is possible, with {@code allow_ended} if no date is left. */
+  boolean canDecline() {
+    return !dates.isEmpty() || state() == State.STATE_SOLD || state() == State.STATE_LAPSED;
+  }
+
+  /** Returns those of the seats that are agreed with other subscribers of these dates. */
+  AgreedSeats ofOthers(Set<String> seatIds, CallContext call) {
+    return AgreedSeats.read(series, eventIds(), seatIds, holder.userId(), call);
   }
 
   List<BookingRecord> bookings() {
@@ -149,7 +270,7 @@ record HeldSubscription(
   }
 
   String currency() {
-    return bookings().getFirst().getCurrency();
+    return named.getCurrency();
   }
 
   long totalMinor() {
@@ -158,6 +279,10 @@ record HeldSubscription(
 
   String etag() {
     var content = OrderTerms.newBuilder();
+    // A guess follows from the bookings, so a tag from before the upgrade stays valid.
+    rows.stream()
+        .filter(row -> row.getRevision() > 0)
+        .forEach(row -> content.getSubscriptionWriteBuilder().addRemoved(SeriesHolder.refOf(row)));
     for (var booking : bookings()) {
       content
           .addPartsBuilder()
@@ -167,53 +292,5 @@ record HeldSubscription(
           .addAllLines(booking.getLinesList());
     }
     return ContentEtag.of(content.build());
-  }
-
-  Subscription toProto(CallContext call) {
-    var shown =
-        Subscription.newBuilder()
-            .setSeries(Subscriptions.name(series.getSeriesId()))
-            .setDisplayName(series.getDisplayName())
-            .setEtag(etag());
-    var purchases = purchases(call);
-    shown.addAllActions(OfferedActions.ofSubscription(bookings(), purchases, call));
-    purchases.forEach(each -> shown.addPurchases(each.name()));
-    BalanceMessages.sum(purchases.stream().map(Purchase::balance)).ifPresent(shown::setBalance);
-    if (dates.isEmpty()) {
-      return shown.build();
-    }
-    var first = bookings().getFirst();
-    bookings().forEach(each -> shown.addBookings(BookingProtoMapper.booking(each).orElseThrow()));
-    var usual = usual();
-    var eventId = usual.event().eventId();
-    var plan = call.readStale(eventId, view -> view.planOfEvent(eventId).orElseThrow().history());
-    for (var ticket : usual.tickets()) {
-      var one = BookingRecord.newBuilder().addSeatIds(ticket.seatId()).build();
-      var kindId = ticket.line().getKindId();
-      shown
-          .addTicketsBuilder()
-          .setSeat(OrderProtoMapper.seats(one, usual.event().row(), plan).getFirst())
-          .setCategory(ticket.category())
-          .setKindId(kindId.isEmpty() ? TicketPrice.FULL : kindId)
-          .setKindDisplayName(ticket.line().getKindDisplayName());
-    }
-    return shown
-        .setTotal(MoneyCodec.toProto(totalMinor(), currency()))
-        .setReserved(Reservations.isOpen(first))
-        .setMap(map(call))
-        .build();
-  }
-
-  /**
-   * Returns the map of the seats that are available at all dates. The usual seats count as
-   * available, even where a date has other seats in their place.
-   */
-  private SeatMap map(CallContext call) {
-    var halls =
-        dates.stream().map(date -> SeriesHolds.Hall.read(date.event().eventId(), call)).toList();
-    var offer = new SeriesHolds.Offer(series, List.of());
-    var open = new HashSet<>(SeriesHolds.Hall.inAll(halls, offer::has));
-    open.addAll(usual().seatIds());
-    return halls.getFirst().mapOf(open);
   }
 }

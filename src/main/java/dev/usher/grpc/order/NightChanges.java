@@ -35,6 +35,7 @@ import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.event.EventRows;
 import dev.usher.seats.price.TicketPrice;
+import dev.usher.seats.proto.AgreedSeat;
 import dev.usher.seats.proto.BestSeats;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateHold;
@@ -142,10 +143,7 @@ record NightChanges(
     return Optional.of(old.booking())
         .filter(booking -> !Subscriptions.seriesOf(booking).isEmpty())
         .map(booking -> HeldSubscription.read(name, call))
-        .filter(held -> !held.dates().isEmpty())
-        .map(HeldSubscription::usual)
-        .filter(date -> date.event().venueId().equals(old.venueId()))
-        .map(HeldSubscription.Date::seatIds)
+        .map(held -> held.seats().stream().map(AgreedSeat::getSeatId).toList())
         .orElse(List.of());
   }
 

@@ -14,8 +14,9 @@ import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CounterTerms;
 import dev.usher.seats.proto.SeriesRecord;
-import dev.usher.seats.proto.TicketLine;
-import java.util.Collections;
+import dev.usher.seats.proto.SubscriptionRow;
+import dev.usher.seats.subscription.SeriesHolder;
+import dev.usher.seats.subscription.SeriesHolder.Standing;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -25,13 +26,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * Works out which subscribers of an earlier series have renewed for this one. The result follows
- * from the bookings, and is not stored.
- */
+/** Matches the subscriptions of a series with the subscribers of an earlier one. */
 final class Renewals {
   /**
    * The state of one subscriber's renewal.
@@ -39,49 +36,38 @@ final class Renewals {
    * @param bookings the open reservations first, then those with tickets, then the newest
    * @param kinds by seat, the tickets that the renewal keeps for the subscriber: those of the
    *     earlier series, or those that were agreed before they lapsed, and none that were given up
-   * @param hasFreeSeats whether these seats can be had at all dates
+   * @param newSeatIds the seats that the subscriber has in the new series, or had until they lapsed
+   * @param lapsed the terms of the newest reservations, if the renewal has ended by their deadline
+   * @param hasFreeSeats whether the kept seats can be had at all dates
    */
   record Progress(
       Renewal status,
       List<BookingRecord> bookings,
       SortedMap<String, String> kinds,
-      boolean hasFreeSeats) {
-    /** The terms of the newest reservations, if the renewal has ended because they lapsed. */
-    Optional<CounterTerms> lapsed() {
-      return lapsedAmong(bookings).stream().map(BookingRecord::getCounter).findFirst();
+      List<String> newSeatIds,
+      Optional<CounterTerms> lapsed,
+      boolean hasFreeSeats) {}
+
+  /** A subscription of the new series. */
+  private record Next(SeriesHolder holder, SubscriptionRow row) {
+    List<BookingRecord> bookings() {
+      return holder.bookingsOf(row);
     }
 
-    /** The seats that the subscriber has, or had until they lapsed, at most of the dates. */
-    List<String> newSeatIds() {
-      var held = bookings.stream().filter(BookingStatus::hasSeats).toList();
-      return usual(held.isEmpty() ? lapsedAmong(bookings) : held)
-          .<List<String>>map(BookingRecord::getSeatIdsList)
-          .orElse(List.of());
+    boolean is(Standing standing) {
+      return holder.standing(row) == standing;
+    }
+
+    SortedMap<String, String> kinds() {
+      return holder.kindsBySeat(List.of(row));
+    }
+
+    long createTimeMs() {
+      return bookings().stream().mapToLong(BookingRecord::getCreateTimeMillis).max().orElse(0);
     }
   }
 
-  /** The newest reservations, if they have lapsed and the subscriber has nothing else. */
-  private static List<BookingRecord> lapsedAmong(List<BookingRecord> sorted) {
-    if (sorted.isEmpty() || BookingStatus.hasSeats(sorted.getFirst())) {
-      return List.of();
-    }
-    var newestId = sorted.getFirst().getCounter().getKeeping().getId();
-    return sorted.stream()
-        .filter(each -> each.getCounter().getLapsed())
-        .filter(each -> each.getCounter().getKeeping().getId().equals(newestId))
-        .toList();
-  }
-
-  /** The first date that has the most frequent seats. */
-  private static Optional<BookingRecord> usual(List<BookingRecord> dates) {
-    var seats = dates.stream().map(each -> Set.copyOf(each.getSeatIdsList())).toList();
-    return dates.stream()
-        .max(
-            Comparator.comparingInt(
-                each -> Collections.frequency(seats, Set.copyOf(each.getSeatIdsList()))));
-  }
-
-  private final ListMultimap<String, BookingRecord> bySubscriber = ArrayListMultimap.create();
+  private final ListMultimap<String, Next> bySubscriber = ArrayListMultimap.create();
   private final Set<String> available;
 
   private Renewals(Set<String> available) {
@@ -89,13 +75,12 @@ final class Renewals {
   }
 
   /**
-   * Reads the renewals by scanning the series' bookings. A held seat counts as available, since an
-   * interrupted renewal may hold it.
+   * Reads the renewals. A held seat counts as available, since an interrupted renewal may hold it.
    *
-   * @param subscribers the bookings of the earlier series, by user
+   * @param subscribers those of the earlier series, by user
    */
   static Renewals read(
-      SeriesRecord series, Map<String, List<BookingRecord>> subscribers, CallContext call) {
+      SeriesRecord series, Map<String, SeriesHolder> subscribers, CallContext call) {
     var available =
         SeriesHolds.Hall.inAll(
             dates(series, call),
@@ -105,60 +90,55 @@ final class Renewals {
     var renewals = new Renewals(available);
     // This linearizable read makes the stale reads below see every merge.
     call.readDirectory(AccountDirectoryView::revision);
-    var formerBySeat = new HashMap<String, BookingRecord>();
-    subscribers
-        .values()
-        .forEach(
-            own -> Subscriptions.seatsOf(own).forEach(id -> formerBySeat.put(id, own.getFirst())));
-    for (var own : Subscribers.bookings(series, Renewals::hadSeats, call).values()) {
-      for (var booking : own) {
-        renewedBy(booking, formerBySeat, subscribers.keySet(), call)
-            .forEach(id -> renewals.bySubscriber.put(id, booking));
+    var formerBySeat = new HashMap<String, SeriesHolder>();
+    subscribers.values().forEach(each -> each.seatIds().forEach(id -> formerBySeat.put(id, each)));
+    for (var holder : Subscribers.holders(series, call)) {
+      for (var row : holder.rows()) {
+        var next = new Next(holder, row);
+        if (!next.is(Standing.PENDING)) {
+          renewedBy(next, formerBySeat, subscribers.keySet(), call)
+              .forEach(id -> renewals.bySubscriber.put(id, next));
+        }
       }
     }
     return renewals;
   }
 
   /**
-   * The subscribers whose seats the same person has in this booking, or else its own user. A
-   * customer renews for its duplicates, and a guest may come back with an account.
+   * Returns the subscribers whose subscription a new one renews. An invitation names its
+   * subscriber. Any other sale renews for the same person's earlier seats, or else for its own
+   * user: a customer renews for its duplicates, and a guest may come back with an account.
    */
   private static List<String> renewedBy(
-      BookingRecord booking,
-      Map<String, BookingRecord> formerBySeat,
+      Next next,
+      Map<String, SeriesHolder> formerBySeat,
       Set<String> subscribers,
       CallContext call) {
+    if (next.row().getRenewedUserIdsList().stream().anyMatch(subscribers::contains)) {
+      return next.row().getRenewedUserIdsList();
+    }
+    var userId = next.holder().userId();
+    var booking = next.bookings().getFirst();
+    var directory = call.directory().replica();
     var ids =
-        Stream.concat(
-                booking.getSeatIdsList().stream(),
-                booking.getLinesList().stream().map(TicketLine::getSeatId))
-            .map(formerBySeat::get)
+        next.row().getSeatsList().stream()
+            .map(seat -> formerBySeat.get(seat.getSeatId()))
             .filter(Objects::nonNull)
+            .map(SeriesHolder::firstBooking)
             .distinct()
             .filter(
                 former ->
-                    former.getUserId().equals(booking.getUserId())
-                        || await(
-                            call.directory()
-                                .replica()
-                                .readStale(view -> isSamePerson(view, former, booking))))
+                    former.getUserId().equals(userId)
+                        || await(directory.readStale(view -> isSamePerson(view, former, booking))))
             .map(BookingRecord::getUserId)
             .toList();
     if (!ids.isEmpty()) {
       return ids;
     }
-    var userId = booking.getUserId();
-    // An invitation that went to the customer of a duplicate may have got other seats since.
+    // Before cluster version 9, an invitation did not name the duplicate that it was made for.
     return subscribers.contains(userId) || !booking.getCounter().getKeeping().getRenewal()
         ? List.of(userId)
-        : await(
-            call.directory().replica().readStale(view -> List.copyOf(view.idsOfCustomer(userId))));
-  }
-
-  private static boolean hadSeats(BookingRecord booking) {
-    return BookingStatus.hasSeats(booking)
-        || booking.getState() == BookingRecord.State.STATE_CANCELLED
-        || booking.getState() == BookingRecord.State.STATE_RELEASED;
+        : await(directory.readStale(view -> List.copyOf(view.idsOfCustomer(userId))));
   }
 
   /** Returns the dates of the series that are not cancelled. */
@@ -176,59 +156,49 @@ final class Renewals {
             || seat.block().equals(series.getBlock());
   }
 
-  /**
-   * Returns the state of one subscriber's renewal.
-   *
-   * @param former the subscriber's bookings of the earlier series
-   */
-  Progress of(String userId, List<BookingRecord> former) {
-    var own =
-        bySubscriber.get(userId).stream()
-            .sorted(
-                Comparator.comparing((BookingRecord each) -> !Reservations.isOpen(each))
-                    .thenComparing(each -> !BookingStatus.hasTickets(each))
-                    .thenComparingLong(
-                        each -> BookingStatus.hasSeats(each) ? 0 : -each.getCreateTimeMillis()))
-            .toList();
-    var kinds = formerKinds(former);
-    var agreed = usual(lapsedAmong(own));
-    if (agreed.isPresent()) {
-      kinds.clear();
-      agreed.get().getLinesList().forEach(line -> kinds.put(line.getSeatId(), line.getKindId()));
-    } else if (!own.isEmpty()) {
-      var held =
-          own.stream()
-              .filter(BookingStatus::hasSeats)
-              .flatMap(each -> each.getSeatIdsList().stream());
-      kinds.keySet().retainAll(held.collect(Collectors.toSet()));
+  /** Returns the state of one subscriber's renewal. */
+  Progress of(SeriesHolder former) {
+    var all = bySubscriber.get(former.userId());
+    var counting = all.stream().filter(each -> each.holder().counts(each.row())).toList();
+    var lapsed =
+        all.stream()
+            .max(Comparator.comparingLong(Next::createTimeMs))
+            .filter(newest -> counting.isEmpty() && newest.is(Standing.LAPSED));
+    var agreed = new TreeMap<String, String>();
+    Stream.concat(counting.stream(), lapsed.stream()).forEach(each -> agreed.putAll(each.kinds()));
+    var kinds = lapsed.isPresent() ? agreed : former.kindsBySeat(former.sold());
+    if (!all.isEmpty()) {
+      kinds.keySet().retainAll(agreed.keySet());
     }
+    var bookings =
+        (counting.isEmpty() ? all : counting)
+            .stream()
+                .flatMap(each -> each.bookings().stream())
+                .distinct()
+                .sorted(
+                    Comparator.comparing((BookingRecord each) -> !Reservations.isOpen(each))
+                        .thenComparing(each -> !BookingStatus.hasTickets(each))
+                        .thenComparingLong(
+                            each -> BookingStatus.hasSeats(each) ? 0 : -each.getCreateTimeMillis()))
+                .toList();
     boolean isFree = !kinds.isEmpty() && available.containsAll(kinds.keySet());
-    return new Progress(statusOf(own, isFree), own, kinds, isFree);
-  }
-
-  private static Renewal statusOf(List<BookingRecord> sorted, boolean isFree) {
-    if (sorted.isEmpty()) {
-      return isFree ? Renewal.RENEWAL_NOT_INVITED : Renewal.RENEWAL_SEAT_TAKEN;
+    Renewal status;
+    if (all.isEmpty()) {
+      status = isFree ? Renewal.RENEWAL_NOT_INVITED : Renewal.RENEWAL_SEAT_TAKEN;
+    } else if (counting.isEmpty()) {
+      status = Renewal.RENEWAL_ENDED;
+    } else {
+      status =
+          Reservations.isOpen(bookings.getFirst()) ? Renewal.RENEWAL_OPEN : Renewal.RENEWAL_RENEWED;
     }
-    if (Reservations.isOpen(sorted.getFirst())) {
-      return Renewal.RENEWAL_OPEN;
-    }
-    return BookingStatus.hasTickets(sorted.getFirst())
-        ? Renewal.RENEWAL_RENEWED
-        : Renewal.RENEWAL_ENDED;
-  }
-
-  /**
-   * Returns the kind of ticket for each seat of the earlier series: the first kind that a current
-   * date gives the seat, or else the full price.
-   */
-  private static SortedMap<String, String> formerKinds(List<BookingRecord> former) {
-    var kinds = new TreeMap<String, String>();
-    Subscriptions.seatsOf(former).forEach(id -> kinds.put(id, ""));
-    Subscriptions.currentDates(former).stream()
-        .flatMap(booking -> Reservations.lines(booking).stream())
-        .forEach(line -> kinds.replace(line.getSeatId(), "", line.getKindId()));
-    return kinds;
+    var terms =
+        lapsed.flatMap(
+            each ->
+                each.bookings().stream()
+                    .map(BookingRecord::getCounter)
+                    .filter(CounterTerms::getLapsed)
+                    .max(Comparator.comparingLong(CounterTerms::getPayByMillis)));
+    return new Progress(status, bookings, kinds, List.copyOf(agreed.keySet()), terms, isFree);
   }
 
   private static boolean isSamePerson(

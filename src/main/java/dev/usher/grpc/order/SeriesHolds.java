@@ -66,9 +66,12 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
               : seat.block().equals(series.getBlock())
                   || (seat.block().equals(Subscriptions.renewalBlock(series.getSeriesId()))
                       && kept.contains(seat.seatId()));
-      return isOpen
-          && series.getPricesList().stream()
-              .anyMatch(price -> price.getCategory().equals(seat.category()));
+      return isOpen && sells(seat);
+    }
+
+    boolean sells(SeatGroupView.Seat seat) {
+      return series.getPricesList().stream()
+          .anyMatch(price -> price.getCategory().equals(seat.category()));
     }
   }
 
@@ -90,13 +93,15 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
         call.read(
             BookingName.ORDERS,
             view -> view.orders().series(oldId).orElse(SeriesRecord.getDefaultInstance()));
-    return old.getEventIdsList().stream()
-        .flatMap(id -> ownBookings(id, call))
-        .filter(booking -> booking.getSeriesId().equals(oldId))
-        .collect(Collectors.groupingBy(BookingRecord::getUserId))
-        .values()
-        .stream()
-        .flatMap(own -> Subscriptions.seatsOf(own).stream())
+    var userIds =
+        old.getEventIdsList().stream()
+            .flatMap(id -> ownBookings(id, call))
+            .filter(booking -> booking.getSeriesId().equals(oldId))
+            .map(BookingRecord::getUserId)
+            .distinct()
+            .toList();
+    return await(HeldSubscription.reader(call).holders(oldId, userIds)).stream()
+        .flatMap(holder -> holder.seatIds().stream())
         .distinct()
         .sorted()
         .toList();

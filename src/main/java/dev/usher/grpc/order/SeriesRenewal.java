@@ -38,6 +38,7 @@ import dev.usher.seats.proto.SeatSelection;
 import dev.usher.seats.proto.SeriesMark;
 import dev.usher.seats.proto.SeriesRecord;
 import dev.usher.seats.proto.SetSeries;
+import dev.usher.seats.subscription.SeriesHolder;
 import dev.usher.ticket.BookingName;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,11 +80,7 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
 
   private static final int MAX_ATTEMPTS = 5;
 
-  /**
-   * @param bookings of the earlier series
-   */
-  private record Candidate(
-      String userId, List<BookingRecord> bookings, Renewals.Progress progress) {}
+  private record Candidate(SeriesHolder former, Renewals.Progress progress) {}
 
   /**
    * @param problem empty unless its reservations were refused
@@ -131,7 +128,7 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
     var renewal = new SeriesRenewal(series, endMs, call);
     long graceMs = renewal.check(old, in.getReserve());
 
-    var subscribers = scans.run(() -> Subscribers.bookings(old, BookingStatus::hasTickets, call));
+    var subscribers = scans.run(() -> Subscribers.of(old, call));
     var answer = RenewSeriesResponse.newBuilder();
     var served = new TreeMap<>(subscribers.tailMap(window.after(), false));
     if (isForOne) {
@@ -159,10 +156,7 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
     var renewals = scans.run(() -> Renewals.read(series, subscribers, call));
     var candidates =
         page.items().stream()
-            .map(
-                own ->
-                    new Candidate(
-                        own.getKey(), own.getValue(), renewals.of(own.getKey(), own.getValue())))
+            .map(own -> new Candidate(own.getValue(), renewals.of(own.getValue())))
             .toList();
     var outcomes = new ArrayList<Outcome>();
     for (var some : Lists.partition(candidates, AT_ONCE)) {
@@ -238,20 +232,20 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
    * Returns the seats to keep for the subscribers. A repeated invitation leaves out the seats that
    * a subscriber has given up.
    */
-  private Seats seatsToKeep(Map<String, List<BookingRecord>> subscribers, boolean reserves) {
+  private Seats seatsToKeep(Map<String, SeriesHolder> subscribers, boolean reserves) {
     var seats = new TreeSet<String>();
     var held = new TreeSet<String>();
     if (reserves && !series.getRenewedSeriesId().isEmpty()) {
       var renewals = Renewals.read(series, subscribers, call);
-      for (var own : subscribers.entrySet()) {
-        var progress = renewals.of(own.getKey(), own.getValue());
+      for (var former : subscribers.values()) {
+        var progress = renewals.of(former);
         seats.addAll(progress.kinds().keySet());
         if (progress.bookings().stream().anyMatch(BookingStatus::hasSeats)) {
           held.addAll(progress.kinds().keySet());
         }
       }
     } else {
-      subscribers.values().forEach(own -> seats.addAll(Subscriptions.seatsOf(own)));
+      subscribers.values().forEach(former -> seats.addAll(former.seatIds()));
     }
     return new Seats(seats, held);
   }
@@ -412,7 +406,7 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
    */
   private Outcome reserve(Candidate subscriber) {
     var to =
-        call.readDirectory(view -> Subscribers.recipient(subscriber.bookings(), view)).orElse(null);
+        call.readDirectory(view -> Subscribers.recipient(subscriber.former(), view)).orElse(null);
     if (to == null) {
       return new Outcome(false, "");
     }
@@ -420,7 +414,10 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
     var lapsedId = subscriber.progress().lapsed().map(old -> old.getKeeping().getId()).orElse("");
     var id =
         ResourceIds.renewalId(
-            call.userId(), series.getSeriesId(), subscriber.userId(), call.requestId() + lapsedId);
+            call.userId(),
+            series.getSeriesId(),
+            subscriber.former().userId(),
+            call.requestId() + lapsedId);
     var kinds = subscriber.progress().kinds();
     var seatIds = kinds.keySet();
     var kindIds =
@@ -429,6 +426,9 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
         OrderTerms.newBuilder()
             .setStaffUserId(call.userId())
             .setKeeping(Keeping.newBuilder().setRenewal(true).setPayByMillis(endMs));
+    if (ClusterFeature.STORED_SUBSCRIPTIONS.isOn(call.seats().all())) {
+      terms.setRenewedUserId(subscriber.former().userId());
+    }
     var holds = new ArrayList<CreateHold>();
     for (var eventId : series.getEventIdsList()) {
       var holdId = ResourceIds.holdId(call.userId(), id + "/" + eventId);
@@ -449,7 +449,7 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
     try {
       // An interrupted call may have locked the holds, which are then refused.
       if (await(OrderReads.saga(call).read(id)).isEmpty()) {
-        passAddressOn(to, subscriber.bookings().getFirst(), terms.build(), call);
+        passAddressOn(to, subscriber.former().firstBooking(), terms.build(), call);
         call.proposeAll(
             holds.stream()
                 .map(hold -> SeatCommand.newBuilder().setHoldAtCounter(hold).build())

@@ -15,6 +15,7 @@ import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.booking.BuyerRules;
 import dev.usher.grpc.catalog.VisibleSeries;
 import dev.usher.grpc.ledger.ScanPool;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeriesRecord;
@@ -83,7 +84,21 @@ public final class SeriesRpcHandler {
 
   private static Empty delete(DeleteSeriesRequest in, CallContext call) {
     var series = VisibleSeries.find(in.getName(), "name", call);
-    propose("", SetSeries.newBuilder().setSeries(series).setDeletes(true), call);
+    boolean isOver =
+        call.readAllStale(
+                view ->
+                    series.getEventIdsList().stream()
+                        .flatMap(id -> view.event(id).stream())
+                        .filter(
+                            event ->
+                                event.startTimeMs() > view.timeMs()
+                                    && !event.row().hasCancellation())
+                        .toList())
+            .isEmpty();
+    var command = SetSeries.newBuilder().setSeries(series).setDeletes(true);
+    command.setDropsSubscriptions(
+        isOver && ClusterFeature.STORED_SUBSCRIPTIONS.isOn(call.seats().all()));
+    propose("", command, call);
     return Empty.getDefaultInstance();
   }
 

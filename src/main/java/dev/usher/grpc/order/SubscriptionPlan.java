@@ -1,9 +1,11 @@
 package dev.usher.grpc.order;
 
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import dev.usher.booking.order.OrderSaga;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
+import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.order.HeldSubscription.Date;
 import dev.usher.grpc.order.HeldSubscription.Ticket;
 import dev.usher.seats.SeatGroupView;
@@ -12,10 +14,12 @@ import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.price.TicketPrice;
+import dev.usher.seats.proto.AgreedSeat;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.SubscriptionRow;
 import dev.usher.seats.proto.TicketLine;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -25,12 +29,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Works out which tickets each booking of a subscription has after a change, and at which prices.
- * It only reads.
+ * Works out what is agreed after a change of a subscription, and which tickets each booking then
+ * has at which prices. It only reads.
  */
 final class SubscriptionPlan {
   private final HeldSubscription held;
@@ -43,6 +49,14 @@ final class SubscriptionPlan {
   /** Maps the event of each date to the evening whose share of the price it has. */
   private final Map<String, SeatGroupView.Event> eveningOf = new HashMap<>();
 
+  /**
+   * A change or a decline.
+   *
+   * @param bookings the new tickets of each booking that changes, in the order of the dates
+   * @param row what is agreed from now on
+   */
+  record Change(Map<BookingRecord, List<TicketLine>> bookings, SubscriptionRow row) {}
+
   private SubscriptionPlan(HeldSubscription held, CreateHold wanted, CallContext call) {
     this.held = held;
     this.wanted = wanted;
@@ -51,21 +65,144 @@ final class SubscriptionPlan {
   }
 
   /**
-   * The new tickets of each booking that changes, in the order of the dates.
-   *
-   * @param wanted the seats and kinds that replace the subscription's usual ones
+   * @param wanted the seats and kinds that replace the agreed ones
    */
-  static Map<BookingRecord, List<TicketLine>> of(
-      HeldSubscription held, CreateHold wanted, CallContext call) {
+  static Change of(HeldSubscription held, CreateHold wanted, CallContext call) {
     var plan = new SubscriptionPlan(held, wanted, call);
     var changes = new LinkedHashMap<BookingRecord, List<TicketLine>>();
-    held.dates().forEach(date -> changes.putAll(plan.change(date)));
+    held.changingDates().forEach(date -> changes.putAll(plan.change(date)));
+    var row = rowOf(held).addAllSeats(plan.agree(changes)).build();
     changes
         .entrySet()
         .removeIf(
             each -> places(each.getValue()).equals(places(Reservations.lines(each.getKey()))));
     setOff(changes);
-    return changes;
+    return new Change(changes, row);
+  }
+
+  /**
+   * The row of a declined subscription keeps its seats and shares, so that a change can undo it.
+   */
+  static Change decline(HeldSubscription held) {
+    var ended = new LinkedHashMap<BookingRecord, List<TicketLine>>();
+    held.bookings().forEach(booking -> ended.put(booking, List.of()));
+    var row = rowOf(held).setDeclined(true);
+    for (var old : held.rows()) {
+      for (var seat : held.holder().seatsOf(old)) {
+        var kept = row.addSeatsBuilder().mergeFrom(seat).clearSharesMinor();
+        held.eventIds().forEach(id -> kept.addSharesMinor(shareOf(old, seat, id).orElse(0L)));
+      }
+    }
+    return new Change(ended, row.build());
+  }
+
+  /** Returns the one row, as yet without seats, that replaces all rows of the subscription. */
+  private static SubscriptionRow.Builder rowOf(HeldSubscription held) {
+    var named = held.named();
+    var keepingId = Subscriptions.isUnsold(named) ? named.getCounter().getKeeping().getId() : "";
+    var row =
+        held.rows().isEmpty()
+            ? SubscriptionRow.newBuilder()
+                .setSeriesId(held.series().getSeriesId())
+                .setUserId(named.getUserId())
+                .setId(Subscriptions.keyOf(named))
+                .setKeepingId(keepingId)
+                .setNoCustomer(named.getCounter().getNoCustomer())
+            : held.rows().getFirst().toBuilder();
+    var renewed = held.rows().stream().flatMap(each -> each.getRenewedUserIdsList().stream());
+    return row.clearSeats()
+        .clearDeclined()
+        .clearUnsure()
+        .clearEventIds()
+        .addAllEventIds(held.eventIds())
+        .clearRenewedUserIds()
+        .addAllRenewedUserIds(renewed.distinct().toList());
+  }
+
+  private static Optional<Long> shareOf(SubscriptionRow row, AgreedSeat seat, String eventId) {
+    int at = row.getEventIdsList().indexOf(eventId);
+    return at < 0 ? Optional.empty() : Optional.of(seat.getSharesMinor(at));
+  }
+
+  /** Returns the newly agreed seats. A seat of an agreed category and kind keeps its shares. */
+  private List<AgreedSeat> agree(Map<BookingRecord, List<TicketLine>> tickets) {
+    record Old(SubscriptionRow row, AgreedSeat seat) {}
+    var unused = new ArrayList<Old>();
+    held.rows().forEach(row -> row.getSeatsList().forEach(seat -> unused.add(new Old(row, seat))));
+    var lines = wantedLines(tickets);
+    var seats = new ArrayList<AgreedSeat>();
+    for (var line : lines) {
+      var category = categoryOf(line);
+      var same =
+          unused.stream()
+              .filter(old -> old.seat().getCategory().equals(category))
+              .filter(old -> old.seat().getKindId().equals(line.getKindId()))
+              .max(
+                  Comparator.comparing((Old old) -> old.seat().getSeatId().equals(line.getSeatId()))
+                      .thenComparing(old -> !places(lines).containsKey(old.seat().getSeatId())));
+      same.ifPresent(unused::remove);
+      var seat =
+          AgreedSeat.newBuilder()
+              .setSeatId(wanted.hasBest() ? "" : line.getSeatId())
+              .setKindId(line.getKindId())
+              .setCategory(category);
+      for (var id : held.eventIds()) {
+        seat.addSharesMinor(
+            same.flatMap(old -> shareOf(old.row(), old.seat(), id))
+                .orElseGet(() -> newShare(id, category, line, tickets.isEmpty())));
+      }
+      seats.add(seat.build());
+    }
+    return seats;
+  }
+
+  /**
+   * Returns the wanted seats with their kinds. For the best seats, the first date has found them.
+   */
+  private List<TicketLine> wantedLines(Map<BookingRecord, List<TicketLine>> tickets) {
+    if (wanted.hasBest()) {
+      return tickets.entrySet().stream()
+          .filter(each -> each.getKey().getEventId().equals(wanted.getEventId()))
+          .flatMap(each -> each.getValue().stream())
+          .toList();
+    }
+    return namedLines();
+  }
+
+  private List<TicketLine> namedLines() {
+    return IntStream.range(0, wanted.getSeatIdsCount())
+        .mapToObj(
+            i ->
+                TicketLine.newBuilder()
+                    .setSeatId(wanted.getSeatIds(i))
+                    .setKindId(wanted.getKindIdsCount() == 0 ? "" : wanted.getKindIds(i))
+                    .build())
+        .toList();
+  }
+
+  private String categoryOf(TicketLine line) {
+    var id = wanted.getEventId();
+    return call.readStale(id, view -> view.seat(id, line.getSeatId()))
+        .or(
+            () ->
+                call.readStale(
+                    held.homeEventId(), view -> view.seat(held.homeEventId(), line.getSeatId())))
+        .orElseThrow(() -> ApiErrors.notFound(ResourceNames.seat(id, line.getSeatId())))
+        .category();
+  }
+
+  /**
+   * Returns a new seat's share at an agreed date; 0 if the series has no price for it there.
+   *
+   * @param needsPrice whether to refuse such a seat, because no date's ticket has checked it
+   */
+  private long newShare(String eventId, String category, TicketLine line, boolean needsPrice) {
+    var evening = evenings.stream().filter(each -> each.eventId().equals(eventId)).findFirst();
+    boolean isSold = Subscriptions.priceOf(held.series(), category, line.getKindId()).isPresent();
+    return evening
+        .filter(any -> isSold || needsPrice)
+        .map(each -> share(each, category, line, eventId))
+        .orElse(0L);
   }
 
   /** Moves shares between paid dates, so that none asks for money while another gives some back. */
@@ -119,20 +256,28 @@ final class SubscriptionPlan {
         new ArrayList<>(
             call.readAll(
                 view -> ids.stream().flatMap(id -> view.event(id).stream()).toList(),
-                Comparator.comparingInt(each -> ids.indexOf(each.eventId()))));
-    var own = held.dates().stream().map(Date::event).toList();
+                Comparator.comparing(
+                        (SeatGroupView.Event each) -> !held.eventIds().contains(each.eventId()))
+                    .thenComparingInt(each -> ids.indexOf(each.eventId()))));
+    var all = List.copyOf(unclaimed);
+    var own = held.changingDates().stream().map(Date::event).toList();
     unclaimed.removeIf(
         each -> own.stream().anyMatch(date -> date.eventId().equals(each.eventId())));
     for (var event : own) {
       var run = ids.contains(event.eventId()) ? "" : event.row().getRun();
+      Predicate<SeatGroupView.Event> isOfRun =
+          each -> !run.isEmpty() && each.row().getRun().equals(run);
       var evening =
           unclaimed.stream()
-              .filter(each -> !run.isEmpty() && each.row().getRun().equals(run))
+              .filter(isOfRun)
               .findFirst()
+              .or(() -> all.stream().filter(isOfRun).findFirst())
               .orElse(event);
       unclaimed.remove(evening);
       eveningOf.put(event.eventId(), evening);
-      evenings.add(evening);
+      if (evenings.stream().noneMatch(each -> each.eventId().equals(evening.eventId()))) {
+        evenings.add(evening);
+      }
     }
     int missing = Math.max(0, Subscriptions.dateCount(held.series()) - evenings.size());
     evenings.addAll(unclaimed.stream().limit(missing).toList());
@@ -142,7 +287,10 @@ final class SubscriptionPlan {
   private Map<BookingRecord, List<TicketLine>> change(Date date) {
     var dropped = new ArrayList<Ticket>();
     var added = CreateHold.newBuilder().setEventId(date.event().eventId());
-    if (wanted.hasBest()) {
+    if (held.dates().isEmpty()) {
+      dropped.addAll(date.tickets());
+      added.mergeFrom(wanted).setEventId(date.eventId());
+    } else if (wanted.hasBest()) {
       chooseBest(date, dropped, added);
     } else {
       chooseNamed(date, dropped, added);
@@ -191,42 +339,64 @@ final class SubscriptionPlan {
     }
   }
 
-  /** Changes only what differs from the usual tickets, so a date keeps what is special about it. */
+  /**
+   * Changes only what differs from the agreed seats, so a date keeps what is special about it. A
+   * seat that replaces another follows that one's tickets, and a further seat comes once for each
+   * evening.
+   */
   private void chooseNamed(Date date, List<Ticket> dropped, CreateHold.Builder added) {
-    var usual = held.usual();
+    var agreed = held.seats();
+    var agreedIds = agreed.stream().map(AgreedSeat::getSeatId).toList();
     var kinds = new LinkedHashMap<String, String>();
-    for (int i = 0; i < wanted.getSeatIdsCount(); i++) {
-      kinds.put(wanted.getSeatIds(i), wanted.getKindIdsCount() == 0 ? "" : wanted.getKindIds(i));
-    }
+    namedLines().forEach(line -> kinds.put(line.getSeatId(), line.getKindId()));
+    var further = new ArrayList<>(kinds.keySet());
+    further.removeAll(agreedIds);
     var others = new ArrayList<>(date.tickets());
-    others.removeIf(each -> usual.seatIds().contains(each.seatId()));
+    others.removeIf(each -> agreedIds.contains(each.seatId()));
     var next = new LinkedHashMap<String, String>();
-    for (var ticket : usual.tickets()) {
-      var kindId = kinds.remove(ticket.seatId());
+    for (var seat : agreed) {
+      var kindId = kinds.get(seat.getSeatId());
+      var successor =
+          further.stream()
+              .filter(any -> kindId == null)
+              .max(Comparator.comparing(id -> seat.getKindId().equals(kinds.get(id))));
+      successor.ifPresent(further::remove);
       var own =
           date.tickets().stream()
-              .filter(each -> each.seatId().equals(ticket.seatId()))
+              .filter(each -> each.seatId().equals(seat.getSeatId()))
               .findFirst()
-              .or(() -> takeStandIn(ticket, others));
-      if (own.isPresent() && !ticket.line().getKindId().equals(kindId)) {
+              .or(() -> takeStandIn(seat, others));
+      if (own.isPresent() && !seat.getKindId().equals(kindId)) {
         dropped.add(own.get());
         if (kindId != null) {
           next.put(own.get().seatId(), kindId);
         }
+        successor.ifPresent(id -> next.put(id, kinds.get(id)));
       }
     }
-    others.stream().filter(each -> kinds.containsKey(each.seatId())).forEach(dropped::add);
-    next.putAll(kinds);
+    if (isMainNight(date)) {
+      further.forEach(id -> next.put(id, kinds.get(id)));
+    }
+    others.stream().filter(each -> next.containsKey(each.seatId())).forEach(dropped::add);
     added.addAllSeatIds(next.keySet()).addAllKindIds(next.values());
   }
 
-  /** The ticket that a date has in place of a usual one, preferably of the same kind. */
-  private static Optional<Ticket> takeStandIn(Ticket usual, List<Ticket> others) {
+  /** A party that has split over two nights of one evening grows at the series' own night. */
+  private boolean isMainNight(Date date) {
+    var evening = Objects.requireNonNull(eveningOf.get(date.eventId())).eventId();
+    var nights =
+        held.dates().stream()
+            .map(Date::eventId)
+            .filter(id -> Objects.requireNonNull(eveningOf.get(id)).eventId().equals(evening))
+            .toList();
+    return date.eventId().equals(nights.contains(evening) ? evening : nights.getFirst());
+  }
+
+  /** The ticket that a date has in place of an agreed seat, preferably of the same kind. */
+  private static Optional<Ticket> takeStandIn(AgreedSeat agreed, List<Ticket> others) {
     var found =
         others.stream()
-            .max(
-                Comparator.comparing(
-                    each -> each.line().getKindId().equals(usual.line().getKindId())));
+            .max(Comparator.comparing(each -> each.line().getKindId().equals(agreed.getKindId())));
     found.ifPresent(others::remove);
     return found;
   }
@@ -240,7 +410,8 @@ final class SubscriptionPlan {
       return List.of();
     }
     var eventId = added.getEventId();
-    var ownIds = dropped.stream().map(Ticket::seatId).toList();
+    var ownIds =
+        held.dates().isEmpty() ? List.<String>of() : dropped.stream().map(Ticket::seatId).toList();
     var quote =
         call.read(
             eventId, view -> view.counter().quote(added, ownIds, view.revision(), view.timeMs()));
@@ -263,7 +434,10 @@ final class SubscriptionPlan {
       long minor =
           sameTerms
               .map(each -> TicketLines.left(each.line()))
-              .orElseGet(() -> share(eventId, category, line));
+              .orElseGet(
+                  () ->
+                      share(
+                          Objects.requireNonNull(eveningOf.get(eventId)), category, line, eventId));
       var booking =
           sameSeat
               .or(() -> sameTerms)
@@ -275,7 +449,8 @@ final class SubscriptionPlan {
     return tickets;
   }
 
-  private long share(String eventId, String category, TicketLine line) {
+  private long share(
+      SeatGroupView.Event evening, String category, TicketLine line, String eventId) {
     var kindId = line.getKindId();
     var price =
         Subscriptions.priceOf(held.series(), category, kindId)
@@ -293,7 +468,8 @@ final class SubscriptionPlan {
     // too.
     int sold = Subscriptions.dateCount(held.series());
     long minor = price.getPriceMinor() * Math.max(sold, evenings.size()) / sold;
-    return Subscriptions.split(minor, listed).get(evenings.indexOf(eveningOf.get(eventId)));
+    return Subscriptions.split(minor, listed)
+        .get(Lists.transform(evenings, SeatGroupView.Event::eventId).indexOf(evening.eventId()));
   }
 
   static ApiErrors.CallException refusal(String eventId, Refusal refusal) {

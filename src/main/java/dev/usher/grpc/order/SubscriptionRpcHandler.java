@@ -8,6 +8,7 @@ import com.google.protobuf.ByteString;
 import com.google.type.Money;
 import dev.usher.api.order.v1.ChangeSubscriptionRequest;
 import dev.usher.api.order.v1.SeriesServiceGrpc;
+import dev.usher.api.order.v1.Subscription;
 import dev.usher.api.order.v1.SubscriptionChange;
 import dev.usher.auth.link.PurchaseAddress;
 import dev.usher.booking.BookingCoordinator;
@@ -31,8 +32,10 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.statemachine.ContentEtag;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
@@ -50,13 +53,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
- * Shows, changes and declines a subscription. One order without money locks all dates and then
- * changes them, so recovery finishes or undoes a call that breaks off.
+ * Shows, changes and declines a subscription. One order without money locks all dates, stores the
+ * new agreement, and then changes the dates. So recovery finishes or undoes a call that breaks off.
  */
 public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment environment) {
   /** How long the dates stay locked if a call breaks off before its decision. */
@@ -65,7 +68,7 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
   public void register(RpcRegistry all) {
     all.expensive(
         SeriesServiceGrpc.getGetSubscriptionMethod(),
-        (in, call) -> HeldSubscription.read(in.getName(), call).toProto(call));
+        (in, call) -> show(HeldSubscription.read(in.getName(), call), in.getAllowEnded(), call));
     var rpcs =
         all.requiring(
             call -> ApiErrors.requireSupported(ClusterFeature.REBOOKINGS.isOn(call.seats().all())));
@@ -78,6 +81,7 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
                     .setName(in.getName())
                     .setEtag(in.getEtag())
                     .setRequestId(in.getRequestId())
+                    .setAllowEnded(in.getAllowEnded())
                     .build(),
                 true,
                 call));
@@ -101,18 +105,21 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
     terms.setRequestDigest(ByteString.copyFrom(digest, 0, SeatLimits.MAX_ORDER_DIGEST_BYTES));
     terms.getKeepingBuilder().setId(id);
     if (in.getValidateOnly()) {
-      var changes = plan(in, declines, held, call);
+      var changes = plan(in, declines, held, call).bookings();
       parts(in, id, changes, call);
       return sums(held, changes);
     }
     // A repeated call sends only its digest, and goes on with the order of the first.
     if (await(saga.read(id)).isEmpty()) {
       try {
-        var parts = prepare(in, id, plan(in, declines, held, call), held, call);
-        if (parts.isEmpty()) {
-          return outcome(held, call);
+        var change = plan(in, declines, held, call);
+        prepare(in, id, change.bookings(), held, call).forEach(terms::addParts);
+        if (storesRows(call)) {
+          var write = terms.getSubscriptionWriteBuilder().setChanges(true).addRows(change.row());
+          held.holder().remove(held.rows(), write);
+        } else if (terms.getPartsCount() == 0) {
+          return outcome(in, held, call);
         }
-        parts.forEach(terms::addParts);
         order.setCurrency(held.currency());
       } catch (ApiErrors.CallException refused) {
         // A copy of this call may have begun meanwhile, and have locked what this one has read.
@@ -123,13 +130,13 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
     }
     var decided = await(saga.keep(await(saga.begin(id, order.build()))));
     await(saga.finish(decided));
-    if (!decided.terms().getKept()) {
+    if (!decided.isKept()) {
       throw ApiErrors.refusal(BookingRpcHandler.markedFinal(decided.refusal().orElseThrow()));
     }
     return ApiErrors.readBack(
         () -> {
           refund(decided.terms().getPartsList(), call);
-          return outcome(HeldSubscription.read(in.getName(), call), call);
+          return outcome(in, HeldSubscription.read(in.getName(), call), call);
         });
   }
 
@@ -145,18 +152,31 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
     if (!parts.isEmpty()) {
       pay(in, changes, parts, call);
       parts.getLast().getRebookingBuilder().setMails(true);
-      passAddressesOn(held.bookings(), parts, call);
+      passAddressesOn(List.copyOf(changes.keySet()), parts, call);
     }
     return parts;
   }
 
-  private static SubscriptionChange outcome(HeldSubscription held, CallContext call) {
-    return SubscriptionChange.newBuilder().setSubscription(held.toProto(call)).build();
+  private static boolean storesRows(CallContext call) {
+    return ClusterFeature.STORED_SUBSCRIPTIONS.isOn(call.seats().all());
   }
 
-  private static Map<BookingRecord, List<TicketLine>> plan(
+  private static Subscription show(HeldSubscription held, boolean allowEnded, CallContext call) {
+    return new SubscriptionMessages(held, call).toProto(allowEnded && storesRows(call));
+  }
+
+  private static SubscriptionChange outcome(
+      ChangeSubscriptionRequest in, HeldSubscription held, CallContext call) {
+    return SubscriptionChange.newBuilder()
+        .setSubscription(show(held, in.getAllowEnded(), call))
+        .build();
+  }
+
+  private static SubscriptionPlan.Change plan(
       ChangeSubscriptionRequest in, boolean declines, HeldSubscription held, CallContext call) {
-    if (held.dates().isEmpty()) {
+    boolean allowsEnded = in.getAllowEnded() && storesRows(call);
+    if (held.dates().isEmpty()
+        && !(allowsEnded && (declines ? held.canDecline() : held.canChange()))) {
       throw ApiErrors.of(
           ErrorReason.NOT_RESERVED,
           "The subscription of "
@@ -169,24 +189,27 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
       throw ApiErrors.refusal(Subscriptions.changedMeanwhile());
     }
     if (declines) {
-      var ended = new LinkedHashMap<BookingRecord, List<TicketLine>>();
-      held.bookings().forEach(booking -> ended.put(booking, List.of()));
-      return ended;
+      return SubscriptionPlan.decline(held);
     }
     var choice = in.getChoice();
-    var wanted = CreateHold.newBuilder().setEventId(held.dates().getFirst().event().eventId());
+    var wanted = CreateHold.newBuilder().setEventId(held.choiceEventId());
     SeatRequests.parse(choice, "choice.seats", wanted, call.fields());
     if (!choice.getPromoCode().isEmpty()
         || choice.getStandingCount() > 0
-        || (choice.hasBestAvailable() && held.series().getSameSeat())) {
+        || (choice.hasBestAvailable()
+            && (held.series().getSameSeat() || held.changingDates().isEmpty()))) {
       call.fields()
           .add(
               "choice",
               "must have no promo code and no standing places, and must name its seats if the"
-                  + " series has same_seat");
+                  + " series has same_seat or no date is left");
     }
     call.check();
-    return SubscriptionPlan.of(held, SeatRequests.spell(wanted, call), call);
+    var change = SubscriptionPlan.of(held, SeatRequests.spell(wanted, call), call);
+    if (allowsEnded) {
+      held.ofOthers(Set.copyOf(wanted.getSeatIdsList()), call).requireNone();
+    }
+    return change;
   }
 
   /**
@@ -207,6 +230,8 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
               + " bookings; return or exchange them one by one");
     }
     var parts = new ArrayList<OrderPart.Builder>();
+    long payByMs =
+        changes.keySet().stream().findFirst().map(first -> deadlineMs(first, call)).orElse(0L);
     changes.forEach(
         (booking, lines) -> {
           var key = orderId + "/" + booking.getBookingId();
@@ -223,11 +248,30 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
           if (!lines.isEmpty() && !Reservations.isOpen(booking)) {
             change.setNewBookingId(ResourceIds.partId(key, booking.getEventId()));
           }
+          if (!BookingStatus.hasSeats(booking)) {
+            change.setReinstates(true).setPayByMillis(payByMs);
+          }
           requireLockable(orderId, part.build(), call);
           parts.add(part);
         });
     parts.sort(Comparator.comparing(part -> part.getRebooking().getLinesCount() > 0));
     return parts;
+  }
+
+  /** A reinstated reservation keeps its deadline. If that has passed, it gets an invoice's time. */
+  private static long deadlineMs(BookingRecord first, CallContext call) {
+    if (BookingStatus.hasSeats(first) || !Subscriptions.isUnsold(first)) {
+      return 0;
+    }
+    long oldMs = first.getCounter().getPayByMillis();
+    return call.readStale(
+        first.getEventId(),
+        view ->
+            oldMs > view.timeMs()
+                ? oldMs
+                : Math.min(
+                    view.timeMs() + Duration.ofDays(Invoices.DEFAULT_DAYS).toMillis(),
+                    view.event(first.getEventId()).orElseThrow().startTimeMs()));
   }
 
   private static void requireLockable(String orderId, OrderPart part, CallContext call) {

@@ -1,5 +1,7 @@
 package dev.usher.grpc.report;
 
+import static dev.usher.environment.Waiting.await;
+
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Maps;
@@ -20,8 +22,11 @@ import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
+import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.SeriesRecord;
+import dev.usher.seats.subscription.SeriesHolder;
+import dev.usher.seats.subscription.SubscriptionReader;
 import dev.usher.text.MoneyDecimals;
 import dev.usher.ticket.BookingName;
 import java.util.ArrayList;
@@ -29,8 +34,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Writes one page of the table of all customers. Nothing is kept from one page to the next.
@@ -61,7 +68,7 @@ record CustomerExport(ReportSources sources, long nowMs, CallContext call) {
   private record Purchases(
       String userId,
       List<RecordedEvent> visits,
-      List<String> seriesIds,
+      List<BookingRecord> dates,
       Map<String, Long> donated,
       int count) {}
 
@@ -95,10 +102,12 @@ record CustomerExport(ReportSources sources, long nowMs, CallContext call) {
             call);
     var rows = page.stream().flatMap(each -> each.getValue().stream()).toList();
     var purchases = purchasesOf(rows.stream().flatMap(row -> row.userIds().stream()).toList());
-    var seriesIds =
-        purchases.values().stream()
-            .flatMap(each -> each.seriesIds().stream())
-            .collect(Collectors.toSet());
+    var dates = purchases.values().stream().flatMap(each -> each.dates().stream()).toList();
+    ListMultimap<String, String> seriesByUser = ArrayListMultimap.create();
+    await(new SubscriptionReader(sources.seats(), call.timeout()).of(dates)).stream()
+        .filter(SeriesHolder::isSubscriber)
+        .forEach(holder -> seriesByUser.put(holder.userId(), holder.seriesId()));
+    var seriesIds = Set.copyOf(seriesByUser.values());
     var seriesNames =
         ReportSources.readAgain(
             sources.seats().groupOf(BookingName.ORDERS),
@@ -109,7 +118,8 @@ record CustomerExport(ReportSources sources, long nowMs, CallContext call) {
             call);
     for (var row : rows) {
       var own = row.userIds().stream().flatMap(id -> purchases.get(id).stream()).toList();
-      sheet.row(cells(row, own, seriesNames));
+      var series = row.userIds().stream().flatMap(id -> seriesByUser.get(id).stream());
+      sheet.row(cells(row, own, series.distinct().map(seriesNames::get)));
     }
     return page.isEmpty() ? Optional.empty() : Optional.of(page.getLast().getKey());
   }
@@ -169,11 +179,7 @@ record CustomerExport(ReportSources sources, long nowMs, CallContext call) {
             .filter(
                 event ->
                     event.hasStartTime() && Timestamps.toMillis(event.getStartTime()) <= nowMs);
-    var seriesIds =
-        bookings.stream()
-            .filter(booking -> BookingStatus.hasTickets(booking) || booking.getExchangesCount() > 0)
-            .map(BookingRecord::getSeriesId)
-            .filter(id -> !id.isEmpty());
+    var dates = bookings.stream().filter(each -> !Subscriptions.seriesOf(each).isEmpty());
     var donated = new TreeMap<String, Long>();
     orders.stream()
         .map(StoredOrder::ofSold)
@@ -183,17 +189,15 @@ record CustomerExport(ReportSources sources, long nowMs, CallContext call) {
                 donated.merge(
                     order.record().getCurrency(), Orders.donationMinor(order.terms()), Long::sum));
     return new Purchases(
-        userId, visits.toList(), seriesIds.toList(), donated, bookings.size() + orders.size());
+        userId, visits.toList(), dates.toList(), donated, bookings.size() + orders.size());
   }
 
-  private static List<Object> cells(Row row, List<Purchases> own, Map<String, String> seriesNames) {
+  private static List<Object> cells(Row row, List<Purchases> own, Stream<String> series) {
     var contact = Contacts.withNote(row.contact());
     var lastVisit =
         own.stream()
             .flatMap(each -> each.visits().stream())
             .max(Comparator.comparing(RecordedEvent::getStartTime, Timestamps.comparator()));
-    var series =
-        own.stream().flatMap(each -> each.seriesIds().stream()).distinct().map(seriesNames::get);
     var donated = new TreeMap<String, Long>();
     own.forEach(
         each ->

@@ -105,7 +105,9 @@ record SubscriptionMailer(OrderMailer orders) {
         balance.showsSums() && balance.isUnpaid()
             ? List.of(orders.invoice(first.house(), balance))
             : List.of();
-    var refunded = refunded(old, purchases);
+    // The decline's own mail has had the refunds and credit notes of dates that come back.
+    var credited = parts.getFirst().getRebooking().getReinstates() ? List.<BookingPapers>of() : old;
+    var refunded = refunded(credited, purchases);
     var refunds = new RefundParagraphs(RefundTrail.alone(old.getFirst().booking()), links);
     return () ->
         Optional.of(
@@ -113,6 +115,7 @@ record SubscriptionMailer(OrderMailer orders) {
                 name,
                 old,
                 next,
+                credited,
                 refunded,
                 new BookingLetters.Accounts(refunds, balance, invoices)));
   }
@@ -139,6 +142,7 @@ record SubscriptionMailer(OrderMailer orders) {
       String name,
       List<BookingPapers> old,
       List<BookingPapers> next,
+      List<BookingPapers> credited,
       List<Share> refunded,
       BookingLetters.Accounts accounts) {
     var refunds = accounts.refunds();
@@ -174,10 +178,10 @@ record SubscriptionMailer(OrderMailer orders) {
       letter.paragraph(words.say("subscription.changed.total", next.getFirst().money(minor)));
       addTickets(letter, next, refunds);
     }
-    if (old.stream().anyMatch(date -> !date.receipts().isEmpty())) {
+    if (credited.stream().anyMatch(date -> !date.receipts().isEmpty())) {
       letter
           .note(words.say("subscription.credit-notes"))
-          .attach(words.say("file.credit-notes") + ".pdf", PDF, print(old, false));
+          .attach(words.say("file.credit-notes") + ".pdf", PDF, print(credited, false));
     }
     return letter;
   }

@@ -70,11 +70,6 @@ public final class Orders {
     return order.hasOrder() && order.getState() == BookingRecord.State.STATE_CONFIRMED;
   }
 
-  /** Whether the order changes the dates of a subscription. Such an order is never paid. */
-  public static boolean isRebooking(OrderTermsOrBuilder terms) {
-    return terms.getPartsCount() > 0 && terms.getParts(0).hasRebooking();
-  }
-
   /** Buyers know an order of one part as that booking. */
   public static Optional<BookingRef> solePart(OrderTermsOrBuilder terms) {
     return terms.getPartsCount() == 1

@@ -17,6 +17,29 @@ import java.util.Optional;
 public record StoredOrder(
     BookingRecord record, Optional<PaymentAttempt> attempt, Optional<Refusal> refusal) {
 
+  /** What an order is for. Only the first two kinds are ever paid. */
+  public enum Kind {
+    /** A buyer pays it in the shop. */
+    ONLINE,
+    /** Staff sell it, at once or when its money comes. */
+    AT_COUNTER,
+    /** It turns holds into reservations. Once it has, its record is in STATE_REJECTED. */
+    RESERVING,
+    /** It changes or declines a subscription. Once it has, its record is in STATE_REJECTED. */
+    SUBSCRIPTION_CHANGE;
+
+    public static Kind of(OrderTerms terms) {
+      if (terms.getSubscriptionWrite().getChanges()
+          || (terms.getPartsCount() > 0 && terms.getParts(0).hasRebooking())) {
+        return SUBSCRIPTION_CHANGE;
+      }
+      if (terms.hasKeeping()) {
+        return RESERVING;
+      }
+      return terms.getStaffUserId().isEmpty() ? ONLINE : AT_COUNTER;
+    }
+  }
+
   /**
    * @param done the result of an {@code OrderCommand} in the order's group
    */
@@ -56,12 +79,21 @@ public record StoredOrder(
     return record.getOrder();
   }
 
+  public Kind kind() {
+    return Kind.of(terms());
+  }
+
+  /** Whether an order without money has been carried out. */
+  public boolean isKept() {
+    return terms().getKept();
+  }
+
   public boolean isOpen() {
     return attempt.isPresent();
   }
 
   public boolean waitsAtCounter() {
-    return isOpen() && !terms().getStaffUserId().isEmpty() && !Orders.isRebooking(terms());
+    return isOpen() && !terms().getStaffUserId().isEmpty() && kind() != Kind.SUBSCRIPTION_CHANGE;
   }
 
   /** Open, or committed with its capture pending. Its locks and its claims on vouchers stay. */

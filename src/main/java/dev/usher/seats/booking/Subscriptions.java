@@ -24,11 +24,12 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The price of a subscription, and the seats that it keeps. Amounts are in minor units. */
+/**
+ * The price of a subscription, and what makes a booking one of its dates. Amounts are in minor
+ * units.
+ */
 public final class Subscriptions {
   public static final int MAX_SERIES = 500;
   public static final int MAX_SERIES_BYTES = 32 << 10;
@@ -142,69 +143,16 @@ public final class Subscriptions {
     return (part.hasExchanged() ? line.setExchanged(part.getExchanged()) : line).build();
   }
 
-  /**
-   * One subscriber's dates as they count for a renewal: with the tickets that were exchanged for
-   * another event. So a subscriber who changes every night is still one, and keeps the seats,
-   * unless the other dates were given up.
-   */
-  public static List<BookingRecord> asSubscribed(List<BookingRecord> dates) {
-    boolean hasGivenUp =
-        dates.stream().noneMatch(BookingStatus::hasSeats)
-            && dates.stream().anyMatch(each -> each.getInLedger() && each.getExchangesCount() == 0);
-    return hasGivenUp ? dates : dates.stream().map(Subscriptions::asSubscribed).toList();
+  /** Whether a date was reserved with the others of its subscription, and has never been sold. */
+  public static boolean isUnsold(BookingRecord date) {
+    return date.getCounter().hasKeeping() && !date.getInLedger();
   }
 
-  private static BookingRecord asSubscribed(BookingRecord date) {
-    var changed =
-        date.getExchangesList().stream()
-            .filter(each -> !each.getNewBooking().getEventId().equals(date.getEventId()))
-            .flatMap(each -> each.getSeatIdsList().stream())
-            .toList();
-    if (changed.isEmpty()) {
-      return date;
-    }
-    var whole = date.toBuilder().setState(BookingRecord.State.STATE_CONFIRMED).clearSeatIds();
-    for (var line : whole.getLinesBuilderList()) {
-      if (!line.getReturned() || changed.contains(line.getSeatId())) {
-        whole.addSeatIds(line.clearReturned().clearGivenUp().getSeatId());
-      }
-    }
-    return whole.build();
-  }
-
-  /**
-   * The seats of one subscriber: those that it has at more than half of the dates at which it still
-   * has any. So a cancelled date changes nothing, nor does a seat for one evening.
-   *
-   * @param bookings the subscriber's, of one series
-   */
-  public static List<String> seatsOf(List<BookingRecord> bookings) {
-    var valid = currentDates(bookings);
-    long dates = valid.stream().map(BookingRecord::getEventId).distinct().count();
-    var seats =
-        valid.stream()
-            .flatMap(booking -> booking.getSeatIdsList().stream())
-            .collect(Collectors.groupingBy(id -> id, TreeMap::new, Collectors.counting()));
-    seats.values().removeIf(count -> 2 * count <= dates);
-    return List.copyOf(seats.keySet());
-  }
-
-  /**
-   * The dates that say what a subscriber has. Those that were over at the last change of the whole
-   * subscription do not count, nor do tickets that were exchanged before it.
-   */
-  public static List<BookingRecord> currentDates(List<BookingRecord> bookings) {
-    var all = asSubscribed(bookings).stream().filter(BookingStatus::hasTickets).toList();
-    int last = all.stream().mapToInt(Subscriptions::rebookings).max().orElse(0);
-    var events =
-        all.stream()
-            .filter(each -> rebookings(each) == last)
-            .map(BookingRecord::getEventId)
-            .collect(Collectors.toSet());
-    return all.stream()
-        .filter(each -> events.contains(each.getEventId()))
-        .filter(each -> rebookings(each) == last || each.getExchangesCount() == 0)
-        .toList();
+  /** Whether tickets of a date were exchanged for another event, or its reservation was moved. */
+  public static boolean hasChangedNight(BookingRecord date) {
+    return date.getCounter().hasSuccessor()
+        || date.getExchangesList().stream()
+            .anyMatch(each -> !each.getNewBooking().getEventId().equals(date.getEventId()));
   }
 
   /** How many changes of the whole subscription have led to this date's booking. */
@@ -248,19 +196,19 @@ public final class Subscriptions {
     if (seriesId.isEmpty()) {
       return "";
     }
-    boolean isUnsold = booking.getCounter().hasKeeping() && !booking.getInLedger();
+
     var digest =
         new StateDigest()
             .add(seriesId)
             .add(booking.getUserId())
-            .add(isUnsold ? booking.getCounter().getKeeping().getId() : "")
+            .add(isUnsold(booking) ? booking.getCounter().getKeeping().getId() : "")
             .finish();
     return HexFormat.of().formatHex(digest.unsafeArray(), 0, 12);
   }
 
   /** What is to be paid when these tickets replace those of a booking. A reservation pays later. */
   public static long surcharge(BookingRecord old, List<TicketLine> lines) {
-    return Reservations.isOpen(old)
+    return Reservations.isOpen(old) || isUnsold(old)
         ? 0
         : Math.max(0, TicketLines.left(lines) - TicketLines.left(Reservations.lines(old)));
   }

@@ -5,6 +5,7 @@ import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatResults;
@@ -69,7 +70,11 @@ final class OrderChecks {
         && terms.getGiftsList().stream()
             .allMatch(gift -> isAmount(gift.getAmountMinor(), 1) && !gift.getReturned())
         && isAmount(terms.getDonationMinor(), 0)
-        && (terms.getPartsCount() > 0 || Orders.totalMinor(terms) > 0);
+        && (terms.getPartsCount() > 0 || Orders.totalMinor(terms) > 0 || isChange(terms));
+  }
+
+  private static boolean isChange(OrderTerms terms) {
+    return StoredOrder.Kind.of(terms) == StoredOrder.Kind.SUBSCRIPTION_CHANGE;
   }
 
   private static boolean canBeKept(OrderTerms terms) {
@@ -78,7 +83,7 @@ final class OrderChecks {
         && !terms.getStaffUserId().isEmpty()
         && terms.getPrepaidCount() == 0
         && terms.getPartsList().stream().noneMatch(OrderPart::getReservation)
-        && (keeping.getPayByMillis() > 0 || Orders.isRebooking(terms))
+        && (keeping.getPayByMillis() > 0 || isChange(terms))
         && keeping.getGiftsMinorCount() <= Orders.MAX_GIFTS
         && keeping.getGiftsMinorList().stream().allMatch(minor -> isAmount(minor, 1))
         && isAmount(keeping.getDonationMinor(), 0);

@@ -6,6 +6,7 @@ import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
+import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.core.Bookkeeper;
 import dev.usher.seats.core.HandBacks;
@@ -17,6 +18,7 @@ import dev.usher.seats.counter.TillMoney;
 import dev.usher.seats.outbox.MailRules;
 import dev.usher.seats.outbox.MailTables;
 import dev.usher.seats.proto.AcceptHandBack;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.LedgerRecord;
@@ -31,6 +33,7 @@ import dev.usher.seats.proto.StaffAction;
 import dev.usher.seats.sale.AttemptHandler;
 import dev.usher.seats.sale.OrderCommit;
 import dev.usher.seats.sale.SaleModule;
+import dev.usher.seats.subscription.SubscriptionTable;
 import dev.usher.ticket.BookingName;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,7 +54,8 @@ record OrderHandler(
     SaleModule sale,
     SeatCore core,
     TillMoney till,
-    MailTables mail) {
+    MailTables mail,
+    SubscriptionTable subscriptions) {
   private Bookkeeper books() {
     return core.books();
   }
@@ -112,7 +116,9 @@ record OrderHandler(
     }
     return orders.isFull()
         ? Optional.of(SeatResults.groupFull("undelivered orders", OrderTable.MAX_UNDELIVERED))
-        : vouchers.check(timeMs, attempt.getTerms(), attempt.getOrder().getCurrency());
+        : vouchers
+            .check(timeMs, attempt.getTerms(), attempt.getOrder().getCurrency())
+            .or(() -> subscriptions.checkRoom(attempt.getTerms().getSubscriptionWrite()));
   }
 
   private Optional<Refusal> checkWaiting(OpenOrder command) {
@@ -162,6 +168,11 @@ record OrderHandler(
     if (open == null) {
       return current(id);
     }
+    var write = open.getTerms().getSubscriptionWrite();
+    if (subscriptions.isOutdated(write)) {
+      return refuse(index, timeMs, id, Subscriptions.changedMeanwhile());
+    }
+    subscriptions.write(index, write);
     sale.attempts()
         .put(open.toBuilder().setTerms(open.getTerms().toBuilder().setKept(true)).build());
     var name = Orders.name(id);
@@ -173,12 +184,19 @@ record OrderHandler(
             ErrorReason.NOT_RESERVED, name + " has become reservations; pay those.", "name", name));
   }
 
+  /** Writes the subscriptions of an order in the entry that makes it paid. */
+  void afterRecord(long timeMs, LedgerRecord record, BookingRecord before, BookingRecord after) {
+    if (record.getType() == LedgerRecord.Type.TYPE_ORDER) {
+      subscriptions.write(record.getRevision(), after.getOrder().getSubscriptionWrite());
+    }
+  }
+
   SeatResult pay(long index, long timeMs, String id, PayOrderAtCounter command) {
     var order =
         orders
             .find(id)
             .filter(found -> !found.terms().getStaffUserId().isEmpty())
-            .filter(found -> !Orders.isRebooking(found.terms()))
+            .filter(found -> found.kind() != StoredOrder.Kind.SUBSCRIPTION_CHANGE)
             .orElse(null);
     if (order == null) {
       return notFound(id);

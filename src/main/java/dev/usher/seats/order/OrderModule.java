@@ -16,6 +16,8 @@ import dev.usher.seats.proto.SeatCommand.CommandCase;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.refund.RefundModule;
 import dev.usher.seats.sale.SaleModule;
+import dev.usher.seats.subscription.SeriesTable;
+import dev.usher.seats.subscription.SubscriptionTable;
 
 /** Orders and vouchers (docs/internals/orders.md). */
 public record OrderModule(OrderView view) {
@@ -36,10 +38,13 @@ public record OrderModule(OrderView view) {
     var locks = new HoldLockHandler(core, holds, sale, counter.reservations(), cancellations);
     var reserved = new ReservationLockHandler(core, counter.reservations(), cancellations);
     var rebookings = new RebookingHandler(core, hold, refunds, exchanges, counter, mail);
-    var orders = new OrderHandler(table, vouchers, sale, core, counter.till(), mail);
+    var series = new SeriesTable(core.tables());
+    var subscriptions = new SubscriptionTable(core.tables(), series);
+    var orders = new OrderHandler(table, vouchers, sale, core, counter.till(), mail, subscriptions);
     var credits = new OrderCreditHandler(table, vouchers, core.books());
     cancellations.waitFor(counter.reservations()::hasLocks);
     core.books().afterChange(rebookings::afterChange);
+    core.books().afterRecord(orders::afterRecord);
     core.books()
         .afterRecord((timeMs, record, before, after) -> rebookings.afterRecord(record, before));
     on.command(
@@ -74,9 +79,11 @@ public record OrderModule(OrderView view) {
         CommandCase.PASS_ON,
         SeatCommand::getPassOn,
         new PassOnHandler(core.books(), mail, core.version())::apply);
-    var series = new SeriesTable(core.tables());
-    on.command(CommandCase.SET_SERIES, SeatCommand::getSetSeries, series::set);
-    return new OrderModule(new OrderReader(table, vouchers, locks, reserved, rebookings, series));
+    on.command(CommandCase.SET_SERIES, SeatCommand::getSetSeries, subscriptions::setSeries);
+    on.command(
+        CommandCase.EDIT_SUBSCRIPTIONS, SeatCommand::getEditSubscriptions, subscriptions::edit);
+    return new OrderModule(
+        new OrderReader(table, vouchers, locks, reserved, rebookings, series, subscriptions));
   }
 
   private static SeatResult apply(

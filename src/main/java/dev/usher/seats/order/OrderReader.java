@@ -1,6 +1,7 @@
 package dev.usher.seats.order;
 
 import dev.usher.seats.OrderView;
+import dev.usher.seats.SubscriptionView;
 import dev.usher.seats.booking.ImportPart;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.StoredOrder;
@@ -15,6 +16,7 @@ import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.SeriesRecord;
 import dev.usher.seats.proto.TicketLine;
 import dev.usher.seats.proto.VoucherRecord;
+import dev.usher.seats.subscription.SeriesTable;
 import dev.usher.ticket.BookingName;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -31,7 +33,8 @@ record OrderReader(
     HoldLockHandler holds,
     ReservationLockHandler reserved,
     RebookingHandler rebookings,
-    SeriesTable series)
+    SeriesTable series,
+    SubscriptionView subscriptions)
     implements OrderView {
   @Override
   public Optional<StoredOrder> find(String orderId) {
@@ -88,9 +91,8 @@ record OrderReader(
         .core()
         .bookings()
         .refusedOrders()
-        .filter(
-            order -> !order.getOrder().getStaffUserId().isEmpty() && !order.getOrder().hasKeeping())
-        .map(StoredOrder::ofSold);
+        .map(StoredOrder::ofSold)
+        .filter(order -> order.kind() == StoredOrder.Kind.AT_COUNTER);
   }
 
   @Override

@@ -19,6 +19,7 @@ import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.outbox.MailRules;
 import dev.usher.seats.outbox.MailTables;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.CounterTerms;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.EndHoldLock;
 import dev.usher.seats.proto.ExchangeCommand;
@@ -49,6 +50,9 @@ import java.util.stream.Stream;
  *   paid     → locked → exchanged for a new booking, or cancelled   the order is kept
  *              locked → as before                                   it has ended
  * </pre>
+ *
+ * <p>A date that has ended has nothing to set aside. {@link ReinstatementHandler} gives it a new
+ * booking.
  */
 record RebookingHandler(
     SeatCore core,
@@ -59,6 +63,9 @@ record RebookingHandler(
     MailTables mail) {
 
   SeatResult lock(long index, long timeMs, HoldLock lock) {
+    if (lock.getPart().getRebooking().getReinstates()) {
+      return new ReinstatementHandler(this).lock(index, timeMs, lock);
+    }
     return core.books()
         .withBooking(
             ReservationLockHandler.keyOf(lock.getPart()),
@@ -68,7 +75,7 @@ record RebookingHandler(
               }
               return check(timeMs, lock, booking)
                   .or(() -> checkTill(lock.getPart(), booking))
-                  .or(() -> holdFurtherSeats(index, timeMs, lock, booking))
+                  .or(() -> holdFurtherSeats(index, timeMs, lock, booking.getSeatIdsList()))
                   .map(SeatResults::refused)
                   .orElseGet(() -> SeatResults.done(setAside(index, timeMs, lock, booking)));
             });
@@ -76,6 +83,9 @@ record RebookingHandler(
 
   /** Checks the old tickets, but neither the new seats nor the till. */
   SeatResult preview(long timeMs, HoldLock lock) {
+    if (lock.getPart().getRebooking().getReinstates()) {
+      return new ReinstatementHandler(this).preview(timeMs, lock);
+    }
     return core.books()
         .withBooking(
             ReservationLockHandler.keyOf(lock.getPart()),
@@ -128,7 +138,7 @@ record RebookingHandler(
     return Optional.of(tried).filter(SeatResult::hasRefusal).map(SeatResult::getRefusal);
   }
 
-  private Optional<Refusal> checkTill(OrderPart part, BookingRecord booking) {
+  Optional<Refusal> checkTill(OrderPart part, BookingRecord booking) {
     var change = part.getRebooking();
     long dueMinor = Subscriptions.surcharge(booking, change.getLinesList());
     if (dueMinor > 0 && change.getPayLater() && change.getPaymentsCount() == 0) {
@@ -141,15 +151,14 @@ record RebookingHandler(
             .check(dueMinor, booking.getCurrency(), change.getPaymentsList(), change.getShift());
   }
 
-  private Optional<Refusal> holdFurtherSeats(
-      long index, long timeMs, HoldLock lock, BookingRecord booking) {
+  Optional<Refusal> holdFurtherSeats(long index, long timeMs, HoldLock lock, List<String> ownIds) {
     var further =
         CreateHold.newBuilder()
-            .setEventId(booking.getEventId())
+            .setEventId(lock.getPart().getBooking().getEventId())
             .setHoldId(lock.getPart().getHoldId())
             .setUserId(lock.getStaffUserId());
     lock.getPart().getRebooking().getLinesList().stream()
-        .filter(line -> !booking.getSeatIdsList().contains(line.getSeatId()))
+        .filter(line -> !ownIds.contains(line.getSeatId()))
         .forEach(line -> further.addSeatIds(line.getSeatId()).addKindIds(line.getKindId()));
     if (further.getSeatIdsCount() == 0) {
       return Optional.empty();
@@ -187,6 +196,9 @@ record RebookingHandler(
    */
   SeatResult end(long index, long timeMs, String orderId, EndHoldLock command) {
     var part = command.getPart();
+    if (part.getRebooking().getReinstates()) {
+      return new ReinstatementHandler(this).end(index, timeMs, orderId, command);
+    }
     var locked =
         core.bookings()
             .find(ReservationLockHandler.keyOf(part))
@@ -218,7 +230,7 @@ record RebookingHandler(
         : "";
   }
 
-  private void releaseFurtherSeats(long index, long timeMs, String orderId, OrderPart part) {
+  void releaseFurtherSeats(long index, long timeMs, String orderId, OrderPart part) {
     var key = HoldLockHandler.keyOf(part);
     var table = holds.holds().table();
     table
@@ -262,7 +274,13 @@ record RebookingHandler(
       after = exchange(index, timeMs, booking, change, isAwaited);
     }
     moveBlock(index, booking, change);
-    if (change.getMails() && !booking.getCounter().getNoCustomer()) {
+    tell(timeMs, orderId, after, change);
+    return after;
+  }
+
+  /** Queues the one mail about the whole change, if this is its last date. */
+  void tell(long timeMs, String orderId, BookingRecord after, Rebooking change) {
+    if (change.getMails() && !after.getCounter().getNoCustomer()) {
       mail.queueAll(
           timeMs,
           List.of(
@@ -270,10 +288,9 @@ record RebookingHandler(
                   ? MailRules.confirmation(after)
                   : MailRules.rebooking(after, orderId)));
     }
-    return after;
   }
 
-  private static LedgerRecord.Builder cause(Rebooking change) {
+  static LedgerRecord.Builder cause(Rebooking change) {
     return OrderHandler.by(change.getStaffUserId()).setRebooked(true);
   }
 
@@ -310,18 +327,9 @@ record RebookingHandler(
     giveUp(index, timeMs, given.build(), returned);
 
     var event = core.events().get(old.getEventId());
-    var draft =
-        Subscriptions.withTickets(BookingRecord.newBuilder(), change, event.priceList().getNumber())
-            .setEventId(next.getEventId())
-            .setBookingId(next.getBookingId())
-            .setUserId(old.getUserId())
-            .setCurrency(old.getCurrency())
-            .setCreateTimeMillis(timeMs)
-            .setSeriesId(Subscriptions.seriesOf(old))
-            .setNoReturn(true);
+    var draft = successorOf(old, change, timeMs);
     draft
         .getCounterBuilder()
-        .setNoCustomer(old.getCounter().getNoCustomer())
         .setSetsOff(change.getPayLater())
         .getOriginBuilder()
         .setOldBooking(Exchanges.refOf(old))
@@ -338,6 +346,20 @@ record RebookingHandler(
       TillMoney.leaveOpen(timeMs, draft, Invoices.open(old) > 0 ? Invoices.dueMs(old) : 0);
     }
     return core.books().sell(index, timeMs, draft, payments.getMoneyList(), sale);
+  }
+
+  /** Returns the draft of the booking that gets a date's new tickets. */
+  BookingRecord.Builder successorOf(BookingRecord old, Rebooking change, long timeMs) {
+    int priceList = core.events().get(old.getEventId()).priceList().getNumber();
+    return Subscriptions.withTickets(BookingRecord.newBuilder(), change, priceList)
+        .setEventId(old.getEventId())
+        .setBookingId(change.getNewBookingId())
+        .setUserId(old.getUserId())
+        .setCurrency(old.getCurrency())
+        .setCreateTimeMillis(timeMs)
+        .setSeriesId(Subscriptions.seriesOf(old))
+        .setNoReturn(true)
+        .setCounter(CounterTerms.newBuilder().setNoCustomer(old.getCounter().getNoCustomer()));
   }
 
   /**

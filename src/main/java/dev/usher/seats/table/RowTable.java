@@ -136,6 +136,11 @@ public final class RowTable<K extends Comparable<? super K>, R extends Message> 
         : encodedBytes + row.getSerializedSize() - replaced.getSerializedSize() <= limit.bytes();
   }
 
+  /** Whether the table has reached its limit, in rows or in bytes. */
+  public boolean isFull() {
+    return percent() >= 100;
+  }
+
   /** Adds a row, or replaces the one with its key. */
   public void put(R row) {
     var key = keyOf.apply(row);

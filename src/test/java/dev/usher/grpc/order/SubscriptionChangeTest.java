@@ -154,6 +154,7 @@ class SubscriptionChangeTest {
         .map(
             date ->
                 date.getLinesList().stream()
+                    .filter(line -> !line.getReturned())
                     .map(line -> line.getSold())
                     .map(
                         sold ->
@@ -612,19 +613,22 @@ class SubscriptionChangeTest {
         .isEqualTo(2);
   }
 
-  @Test
-  void aFurtherSeatAtThreeDatesCostsMoreThanTheSeriesAsksForTwo() {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          a-1 a-2 b-1 | a-2=32 b-1=24 | a-1=32 | a-1=16 a-2=16 b-1=12
+          a-2 b-1     | a-2=32        | b-1=24 | a-2=16 b-1=12
+          """)
+  void aPartyThatHasSplitOverTwoNightsHasEachSeatOnce(
+      String ids, String lear, String second, String tosca) {
     subscribe("cash");
     exchangeForTheSecondNight("a-1");
 
-    var sums =
-        scene.call(
-            SubscriptionChange.class,
-            "clerk",
-            "ChangeSubscription",
-            change("a-2 b-1", "") + " validate_only: true");
+    scene.call("clerk", "ChangeSubscription", change(ids, "") + " pay_later: true");
 
-    assertThat(sums.getPayment()).isEqualTo(eur(3600 * 3 / 2));
+    assertThat(dates()).containsExactly(lear, second, tosca);
   }
 
   @Test

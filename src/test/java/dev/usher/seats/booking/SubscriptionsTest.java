@@ -3,7 +3,6 @@ package dev.usher.seats.booking;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.seats.SeatLimits;
-import dev.usher.seats.proto.BookingRecord;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -17,25 +16,5 @@ class SubscriptionsTest {
             Subscriptions.split(
                 SeatLimits.MAX_PRICE_MINOR, List.of(0L, SeatLimits.MAX_PRICE_MINOR)))
         .containsExactly(0L, SeatLimits.MAX_PRICE_MINOR);
-  }
-
-  @Test
-  void aSubscriberKeepsTheSeatsOfMostDates() {
-    var exchanged =
-        at("d", "a-1").toBuilder().setState(BookingRecord.State.STATE_CANCELLED).build();
-
-    assertThat(
-            Subscriptions.seatsOf(
-                List.of(at("a", "a-1"), at("b", "c-9"), at("c", "a-1"), exchanged)))
-        .containsExactly("a-1");
-    assertThat(Subscriptions.seatsOf(List.of(exchanged))).isEmpty();
-  }
-
-  private static BookingRecord at(String eventId, String seatId) {
-    return BookingRecord.newBuilder()
-        .setEventId(eventId)
-        .addSeatIds(seatId)
-        .setState(BookingRecord.State.STATE_CONFIRMED)
-        .build();
   }
 }

@@ -202,6 +202,7 @@ final class RandomCommands {
                           view.orders()
                               .series("abo")
                               .orElse(SeriesRecord.newBuilder().setSeriesId("abo").build())));
+      case EDIT_SUBSCRIPTIONS -> always(orders.editSubscriptions());
       case ORDER -> orders.step();
       case ISSUE_VOUCHERS -> always(orders.issue());
       case CHANGE_VOUCHER -> orders.changeVoucher();

@@ -29,6 +29,7 @@ import dev.usher.seats.proto.RefundRef;
 import dev.usher.seats.proto.ResendRefunds;
 import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.SubscriptionRow;
 import dev.usher.seats.proto.TakeCredit;
 import dev.usher.seats.proto.VoucherRecord;
 import java.time.Duration;
@@ -56,6 +57,28 @@ record RandomOrders(SeatGroupView view, Random random, RandomChoices choose) {
             .flatMap(each -> each)
             .toList();
     return Optional.of(steps.isEmpty() || choose.oneIn(6) ? open() : choose.any(steps));
+  }
+
+  SeatCommand.Builder editSubscriptions() {
+    var command = SeatCommand.newBuilder();
+    var edit = command.getEditSubscriptionsBuilder();
+    var userId = choose.oneIn(2) ? "ann" : "bo";
+    switch (random.nextInt(6)) {
+      case 0 -> edit.setGuessedSeriesId("abo");
+      case 1 -> edit.setErasedUserId(userId);
+      case 2 -> edit.setTakenBackImportId("file");
+      case 3 -> edit.getWriteBuilder().addGuessed(subscription(userId, "older"));
+      default ->
+          edit.getWriteBuilder()
+              .addRows(subscription(userId, "i" + view.revision()).setImportId("file"));
+    }
+    return command;
+  }
+
+  private SubscriptionRow.Builder subscription(String userId, String id) {
+    var row = SubscriptionRow.newBuilder().setSeriesId("abo").setUserId(userId).setId(id);
+    row.addEventIds(EVENT).addSeatsBuilder().setSeatId("s" + random.nextInt(3)).addSharesMinor(100);
+    return row;
   }
 
   private Stream<BookingRecord> bookings() {

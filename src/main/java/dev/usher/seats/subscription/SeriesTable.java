@@ -1,4 +1,4 @@
-package dev.usher.seats.order;
+package dev.usher.seats.subscription;
 
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.booking.Subscriptions;
@@ -17,10 +17,10 @@ import java.util.Optional;
  * Stores the series. Their events may be in any seat group, so the API checks those before it
  * proposes a series.
  */
-final class SeriesTable {
+public final class SeriesTable {
   private final RowTable<String, SeriesRecord> rows;
 
-  SeriesTable(Tables tables) {
+  public SeriesTable(Tables tables) {
     rows =
         tables.declare(
             "series",
@@ -29,15 +29,15 @@ final class SeriesTable {
             Tables.Limit.ofRows(Subscriptions.MAX_SERIES));
   }
 
-  Optional<SeriesRecord> find(String id) {
+  public Optional<SeriesRecord> find(String id) {
     return rows.find(id);
   }
 
-  List<SeriesRecord> all() {
+  public List<SeriesRecord> all() {
     return List.copyOf(rows.all());
   }
 
-  SeatResult set(long index, long timeMs, SetSeries command) {
+  SeatResult set(long index, SetSeries command) {
     var series = command.getSeries();
     var refusal = SeatCommandChecks.ids("series_id", series.getSeriesId()).or(() -> check(series));
     if (refusal.isPresent()) {

@@ -1,0 +1,135 @@
+package dev.usher.grpc.order;
+
+import dev.usher.api.booking.v1.SeatMap;
+import dev.usher.api.order.v1.Subscription;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.MoneyCodec;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.booking.BalanceMessages;
+import dev.usher.grpc.booking.BookingProtoMapper;
+import dev.usher.grpc.booking.OfferedActions;
+import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.booking.Subscriptions;
+import dev.usher.seats.price.TicketPrice;
+import dev.usher.seats.proto.AgreedSeat;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.SubscriptionRow;
+import dev.usher.seats.proto.TicketLine;
+import dev.usher.seats.purchase.Purchase;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Makes the API's message of a subscription. */
+record SubscriptionMessages(HeldSubscription held, CallContext call) {
+  /**
+   * @param allowEnded as in the request
+   */
+  Subscription toProto(boolean allowEnded) {
+    var shown =
+        Subscription.newBuilder()
+            .setSeries(Subscriptions.name(held.series().getSeriesId()))
+            .setDisplayName(held.series().getDisplayName())
+            .setEtag(held.etag())
+            .setState(held.state())
+            .setUnsure(held.rows().stream().anyMatch(SubscriptionRow::getUnsure));
+    var purchases = held.purchases(call);
+    boolean isShown = allowEnded || !held.dates().isEmpty();
+    shown.addAllActions(
+        OfferedActions.ofSubscription(
+            held.bookings(),
+            isShown && held.canChange(),
+            isShown && held.canDecline(),
+            purchases,
+            call));
+    purchases.forEach(each -> shown.addPurchases(each.name()));
+    BalanceMessages.sum(purchases.stream().map(Purchase::balance)).ifPresent(shown::setBalance);
+    if (!isShown) {
+      return shown.build();
+    }
+    held.bookings()
+        .forEach(each -> shown.addBookings(BookingProtoMapper.booking(each).orElseThrow()));
+    held.ended().forEach(date -> shown.addReinstatedEvents(ResourceNames.event(date.eventId())));
+    if (!held.dates().isEmpty()) {
+      shown.setTotal(MoneyCodec.toProto(held.totalMinor(), held.currency()));
+    }
+    if (held.canChange()) {
+      shown.setMap(map()).setEvent(ResourceNames.event(held.choiceEventId()));
+    }
+    return shown
+        .addAllTickets(call.readStale(held.homeEventId(), this::tickets))
+        .setReserved(
+            held.dates().isEmpty()
+                ? Subscriptions.isUnsold(held.named())
+                : held.state() == Subscription.State.STATE_RESERVED)
+        .build();
+  }
+
+  private List<Subscription.Ticket> tickets(SeatGroupView view) {
+    var event = view.event(held.homeEventId()).orElseThrow();
+    var plan = view.planOfEvent(event.eventId()).orElseThrow().history();
+    var tickets = new ArrayList<Subscription.Ticket>();
+    for (var seat : held.seats()) {
+      var ticket =
+          Subscription.Ticket.newBuilder()
+              .setCategory(
+                  view.seat(event.eventId(), seat.getSeatId())
+                      .map(SeatGroupView.Seat::category)
+                      .orElse(seat.getCategory()))
+              .setKindId(seat.getKindId().isEmpty() ? TicketPrice.FULL : seat.getKindId())
+              .setKindDisplayName(kindName(seat, event));
+      var one = BookingRecord.newBuilder().addSeatIds(seat.getSeatId()).build();
+      OrderProtoMapper.seats(one, event.row(), plan).forEach(ticket::setSeat);
+      tickets.add(ticket.build());
+    }
+    return tickets;
+  }
+
+  /** The seat's own tickets are asked first, since an import names kinds that no event has. */
+  private String kindName(AgreedSeat seat, SeatGroupView.Event event) {
+    return held.holder().bookings().reversed().stream()
+        .flatMap(booking -> booking.getLinesList().stream())
+        .filter(
+            line ->
+                line.getSeatId().equals(seat.getSeatId())
+                    && line.getKindId().equals(seat.getKindId()))
+        .map(TicketLine::getKindDisplayName)
+        .findFirst()
+        .or(
+            () ->
+                TicketPrice.of(event.priceList(), seat.getCategory(), seat.getKindId())
+                    .map(price -> price.kind().getDisplayName()))
+        .orElse("");
+  }
+
+  /**
+   * Returns the map of the seats that the subscription can have. Its own seats count as available,
+   * even where a date has others in their place. After the last date only agreements count, and no
+   * tickets.
+   */
+  private SeatMap map() {
+    var offer = new SeriesHolds.Offer(held.series(), List.of());
+    var own = held.seats().stream().map(AgreedSeat::getSeatId).collect(Collectors.toSet());
+    if (held.changingDates().isEmpty()) {
+      var hall = SeriesHolds.Hall.read(held.homeEventId(), call);
+      var open = new HashSet<>(own);
+      hall.seats().stream()
+          .filter(seat -> offer.has(seat) || (seat.block().isEmpty() && offer.sells(seat)))
+          .forEach(seat -> open.add(seat.seatId()));
+      open.removeAll(held.ofOthers(open, call).seatIds());
+      return hall.mapOf(open);
+    }
+    var halls =
+        held.changingDates().stream()
+            .map(date -> SeriesHolds.Hall.read(date.eventId(), call))
+            .toList();
+    // The seats of a lapsed invitation are still blocked for it.
+    var kept = new SeriesHolds.Offer(held.series(), List.copyOf(own));
+    var open = new HashSet<>(SeriesHolds.Hall.inAll(halls, kept::has));
+    if (!held.dates().isEmpty()) {
+      open.addAll(own);
+    }
+    return halls.getFirst().mapOf(open);
+  }
+}

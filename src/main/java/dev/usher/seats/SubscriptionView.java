@@ -1,0 +1,20 @@
+package dev.usher.seats;
+
+import dev.usher.seats.proto.SubscriptionRow;
+import java.util.List;
+
+/**
+ * The stored subscriptions, which only the first group has. A row alone does not say whether it
+ * still counts, so most readers ask {@code SubscriptionReader}.
+ */
+public interface SubscriptionView {
+  List<SubscriptionRow> ofHolder(String seriesId, String userId);
+
+  List<SubscriptionRow> ofSeries(String seriesId);
+
+  /** Returns the next rows after this one, which need not exist. */
+  List<SubscriptionRow> pageAfter(SubscriptionRow row, int limit);
+
+  /** Whether the series' subscriptions from before cluster version 9 are stored. */
+  boolean isGuessed(String seriesId);
+}

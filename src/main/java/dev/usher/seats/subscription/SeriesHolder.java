@@ -1,0 +1,206 @@
+package dev.usher.seats.subscription;
+
+import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.Reservations;
+import dev.usher.seats.booking.Subscriptions;
+import dev.usher.seats.proto.AgreedSeat;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.ExchangeRecord;
+import dev.usher.seats.proto.SubscriptionRef;
+import dev.usher.seats.proto.SubscriptionRow;
+import dev.usher.seats.proto.SubscriptionWrite;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * What one user has in one series: the stored subscriptions, and their bookings. Whether a row
+ * still counts is the one thing that follows from the bookings, and {@link #standing} decides it.
+ *
+ * @param isGuessed whether no row is stored, so that the rows are a {@link SubscriptionGuess}
+ * @param bookings the dates in the series' order, and then other nights
+ */
+public record SeriesHolder(
+    String seriesId,
+    String userId,
+    List<SubscriptionRow> rows,
+    boolean isGuessed,
+    List<BookingRecord> bookings) {
+
+  public enum Standing {
+    /** The order is decided, and its bookings are not made yet. */
+    PENDING,
+    RESERVED,
+    /** The subscription is paid or invoiced, and a renewal offers its seats. */
+    SOLD,
+    LAPSED,
+    DECLINED,
+    /** All tickets were given back, or later subscriptions have got all seats. */
+    ENDED
+  }
+
+  public static SubscriptionRef refOf(SubscriptionRow row) {
+    return SubscriptionRef.newBuilder()
+        .setSeriesId(row.getSeriesId())
+        .setUserId(row.getUserId())
+        .setId(row.getId())
+        .setRevision(row.getRevision())
+        .build();
+  }
+
+  public Standing standing(SubscriptionRow row) {
+    var own = bookingsOf(row);
+    if (own.isEmpty()) {
+      return Standing.PENDING;
+    }
+    if (row.getDeclined()) {
+      return Standing.DECLINED;
+    }
+    if (own.stream().anyMatch(this::isKept)) {
+      return row.getSeatsList().stream().allMatch(AgreedSeat::getTaken)
+          ? Standing.ENDED
+          : Standing.SOLD;
+    }
+    if (own.stream().anyMatch(Reservations::isOpen)) {
+      return Standing.RESERVED;
+    }
+    return !isSold(row) && own.stream().anyMatch(each -> each.getCounter().getLapsed())
+        ? Standing.LAPSED
+        : Standing.ENDED;
+  }
+
+  /** Whether the holder has any ticket that was not given back, also of a date that is over. */
+  public boolean hasTickets() {
+    return bookings.stream().anyMatch(this::isKept);
+  }
+
+  /**
+   * Whether a booking's tickets were not given back. Exchanged tickets count unless the new booking
+   * is among the holder's, since another account may have got it.
+   */
+  private boolean isKept(BookingRecord booking) {
+    return BookingStatus.hasTickets(booking)
+        || booking.getExchangesList().stream()
+            .map(ExchangeRecord::getNewBooking)
+            .anyMatch(
+                next ->
+                    bookings.stream()
+                        .noneMatch(
+                            each ->
+                                Exchanges.refOf(each).equals(next)
+                                    || Orders.ref(each.getOrderId()).equals(next)));
+  }
+
+  private boolean isSold(SubscriptionRow row) {
+    return row.getKeepingId().isEmpty()
+        || bookings.stream().anyMatch(each -> each.getInLedger() && isReservedAs(row, each));
+  }
+
+  private static boolean isReservedAs(SubscriptionRow row, BookingRecord booking) {
+    return !row.getKeepingId().isEmpty()
+        && row.getKeepingId().equals(booking.getCounter().getKeeping().getId());
+  }
+
+  /**
+   * Returns the bookings that were reserved for a row. A row that is sold also has the holder's
+   * sold bookings that were reserved for no other row.
+   */
+  public List<BookingRecord> bookingsOf(SubscriptionRow row) {
+    boolean isSold = isSold(row);
+    return bookings.stream()
+        .filter(
+            each ->
+                isReservedAs(row, each)
+                    || (isSold
+                        && !Subscriptions.isUnsold(each)
+                        && rows.stream().noneMatch(other -> isReservedAs(other, each))))
+        .toList();
+  }
+
+  /**
+   * Returns the rows of the subscription that a booking belongs to. All that a holder has bought of
+   * a series is one subscription, and each reservation is another.
+   */
+  public List<SubscriptionRow> rowsOf(BookingRecord date) {
+    if (Subscriptions.isUnsold(date)) {
+      return rows.stream().filter(row -> isReservedAs(row, date)).toList();
+    }
+    return isSubscriber() ? sold() : rows.stream().filter(this::isSold).toList();
+  }
+
+  /** Returns the rows that a renewal offers again. */
+  public List<SubscriptionRow> sold() {
+    return rows.stream().filter(row -> standing(row) == Standing.SOLD).toList();
+  }
+
+  public boolean isSubscriber() {
+    return !sold().isEmpty();
+  }
+
+  /** Whether the holder has the row's seats now, or is about to get them. */
+  public boolean counts(SubscriptionRow row) {
+    return switch (standing(row)) {
+      case PENDING, RESERVED, SOLD -> true;
+      case LAPSED, DECLINED, ENDED -> false;
+    };
+  }
+
+  /** Returns a row's seats. A row that has ended shows those too that others have got since. */
+  public List<AgreedSeat> seatsOf(SubscriptionRow row) {
+    return counts(row)
+        ? row.getSeatsList().stream().filter(seat -> !seat.getTaken()).toList()
+        : row.getSeatsList();
+  }
+
+  /** Returns the kind of ticket for each seat of these rows that is the same at all dates. */
+  public SortedMap<String, String> kindsBySeat(List<SubscriptionRow> some) {
+    var kinds = new TreeMap<String, String>();
+    some.stream()
+        .flatMap(row -> seatsOf(row).stream())
+        .filter(seat -> !seat.getSeatId().isEmpty())
+        .forEach(seat -> kinds.put(seat.getSeatId(), seat.getKindId()));
+    return kinds;
+  }
+
+  /** Returns the seats that a renewal offers, in the order of their ids. */
+  public List<String> seatIds() {
+    return List.copyOf(kindsBySeat(sold()).keySet());
+  }
+
+  /** Returns how many of the sold dates still have tickets. */
+  public int dateCount() {
+    var agreed = sold().stream().flatMap(row -> row.getEventIdsList().stream());
+    var kept = bookings.stream().filter(this::isKept).map(BookingRecord::getEventId);
+    return (int) Math.min(agreed.distinct().count(), kept.distinct().count());
+  }
+
+  /** Returns the booking by which lists name a subscriber, and whose address a renewal takes. */
+  public BookingRecord firstBooking() {
+    return bookings.stream()
+        .filter(each -> BookingStatus.hasTickets(each) || Subscriptions.hasChangedNight(each))
+        .findFirst()
+        .orElse(bookings.getFirst());
+  }
+
+  /**
+   * Adds to a write that these rows go. If the holder's rows are a guess, the others are stored.
+   */
+  public void remove(List<SubscriptionRow> gone, SubscriptionWrite.Builder write) {
+    if (isGuessed) {
+      write.addAllGuessed(rows);
+    }
+    gone.forEach(row -> write.addRemoved(refOf(row)));
+  }
+
+  /**
+   * Adds a new subscription of this holder to a write. It replaces the rows that count for nothing,
+   * because the new tickets would otherwise make them count again.
+   */
+  public void add(SubscriptionRow row, SubscriptionWrite.Builder write) {
+    var ended = rows.stream().filter(each -> !counts(each)).toList();
+    remove(ended, write);
+    write.addRows(row.toBuilder().setSeriesId(seriesId).setUserId(userId));
+  }
+}

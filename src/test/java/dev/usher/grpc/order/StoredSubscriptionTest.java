@@ -1,0 +1,205 @@
+package dev.usher.grpc.order;
+
+import static dev.usher.grpc.order.SubscriptionOffice.euros;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.api.order.v1.Subscriber.Renewal;
+import dev.usher.api.order.v1.Subscription;
+import dev.usher.booking.recovery.SetOffRecovery;
+import dev.usher.booking.recovery.SubscriptionErasure;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.grpc.testing.Interruption;
+import dev.usher.mail.outbox.TestOutbox;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** What a stored subscription makes possible; see {@link SubscriptionOffice} for the series. */
+class StoredSubscriptionTest {
+  @AutoClose private static final EdgeFixture edge = new EdgeFixture();
+  private static TestOutbox outbox;
+
+  private static final String SEASON = "begin 1; begin 2; begin 3; begin 4";
+
+  private SubscriptionOffice office = new SubscriptionOffice(edge);
+
+  @BeforeAll
+  static void prepare() {
+    SubscriptionOffice.prepare(edge);
+    outbox = new TestOutbox(edge);
+  }
+
+  /** Returns what a customer has to pay in euros; it is negative if the customer is owed money. */
+  private long balance(String who) {
+    while (!new SetOffRecovery(edge.seats).find(Set.of()).toCompletableFuture().join().isEmpty()) {
+      SubscriptionOffice.run(new SetOffRecovery(edge.seats));
+    }
+    return office.subscription(who).getBalance().getToSettle().getUnits();
+  }
+
+  private List<String> newMails(String who) {
+    outbox.send();
+    return edge.inbox.to(office.email(who)).stream()
+        .map(each -> edge.inbox.take(office.email(who)).text())
+        .toList();
+  }
+
+  @Test
+  void aChangeAfterTheLastDateMovesNoMoneyAndNeedsItsFlag() {
+    office.play("sell A a-1; sell B a-2;" + SEASON);
+    newMails("A");
+    var old = office.change("A", List.of("b-1")).replace("allow_ended: true", "");
+
+    assertThat(office.scene.reason("clerk", "ChangeSubscription", old + office.requestId()))
+        .isEqualTo("NOT_RESERVED");
+    assertThat(office.attempt("change A a-2")).isEqualTo("SEAT_UNAVAILABLE");
+    assertThat(office.attempt("change A b-1:child")).isEqualTo("KIND_NOT_SOLD");
+    office.play("change A b-1 a-3:child");
+
+    var changed = office.subscription("A");
+    assertThat(changed.getState()).isEqualTo(Subscription.State.STATE_SOLD);
+    assertThat(changed.getTicketsList())
+        .map(Subscription.Ticket::getKindDisplayName)
+        .containsExactly("", "Child");
+    assertThat(BitSet.valueOf(changed.getMap().getBooked().toByteArray()).cardinality())
+        .as("the seat of B")
+        .isOne();
+    assertThat(balance("A")).isZero();
+    assertThat(newMails("A")).isEmpty();
+    office.renew();
+    office.turnToRenewal("A");
+    assertThat(office.dates("A")).containsExactly("a-3=20 b-1=40", "a-3=20 b-1=40");
+  }
+
+  @Test
+  void aSeatThatIsFreeForTheLastEveningStaysItsSubscribers() {
+    office.play("sell A a-1; sell B a-2; begin 1; begin 2; begin 3; return A 4");
+
+    assertThat(office.attempt("change B a-1")).isEqualTo("SEAT_UNAVAILABLE");
+    office.play("decline A; change B a-1");
+
+    assertThat(office.attempt("change A a-1")).isEqualTo("SEAT_UNAVAILABLE");
+    assertThat(office.subscribers()).isEqualTo("B a-1");
+  }
+
+  @Test
+  void ofTwoChangesAfterTheLastDateOneWins() {
+    Interruption.atEachStep(
+        step -> {
+          office = new SubscriptionOffice(edge).play("sell A a-1;" + SEASON);
+          var etag = " etag: '" + office.subscription("A").getEtag() + "'";
+          var one = office.change("A", List.of("a-2")) + etag + office.requestId();
+          var other = office.change("A", List.of("a-3")) + etag + office.requestId();
+
+          var reasons =
+              step.race(
+                  edge.groups(),
+                  () -> office.scene.reason("clerk", "ChangeSubscription", one),
+                  () -> office.scene.reason("clerk", "ChangeSubscription", other));
+
+          assertThat(reasons.hasOneWinner()).isTrue();
+          assertThat(office.subscribers())
+              .isEqualTo(reasons.procedure().isEmpty() ? "A a-2" : "A a-3");
+        });
+  }
+
+  @Test
+  void aDeclineIsTakenBackOnceWithTheRefundThatWasNotPaidOut() {
+    Interruption.atEachStep(
+        step -> {
+          office = new SubscriptionOffice(edge).play("sell A a-1 a-2; begin 1; begin 2; decline A");
+          assertThat(balance("A")).isEqualTo(-120);
+          assertThat(office.subscription("A").getState())
+              .isEqualTo(Subscription.State.STATE_DECLINED);
+          newMails("A");
+          var request = office.change("A", List.of("a-1", "a-2")) + office.requestId();
+
+          step.breakOffAndRepeat(
+              edge.groups(), () -> office.scene.reason("clerk", "ChangeSubscription", request));
+
+          assertThat(office.dates("A")).containsExactly("a-1=30 a-2=30", "a-1=30 a-2=30");
+          assertThat(newMails("A"))
+              .singleElement()
+              .asString()
+              .contains("your new tickets")
+              .doesNotContain("collect", "transfer");
+          assertThat(balance("A")).isZero();
+        });
+    office.assertBooksAgree();
+  }
+
+  @Test
+  void aDeclineIsTakenBackAtTheAgreedSharesIfTheSeatsAreFree() {
+    office.play("sell A a-1 a-2; sell B a-3; begin 1; decline A; change B a-2");
+    office.scene.call(
+        "clerk",
+        "Settle",
+        "name: '%s' expected_balance %s $cash".formatted(office.booking("A"), euros(-180))
+            + office.requestId());
+
+    assertThat(office.attempt("change A a-1 a-2")).isEqualTo("SEAT_UNAVAILABLE");
+    office.play("change A a-1 b-1");
+
+    assertThat(office.dates("A")).hasSize(3).containsOnly("a-1=30 b-1=20");
+    assertThat(balance("A")).isEqualTo(150);
+    office.play("decline A");
+    assertThat(balance("A")).isZero();
+    office.assertBooksAgree();
+  }
+
+  @Test
+  void aDeclinedInvitationComesBackWithItsDeadline() {
+    office.play("sell A a-1 a-2:child");
+    office.renew();
+    office.turnToRenewal("A");
+    var deadline = office.subscription("A").getBookings(0).getCounter().getPayByTime();
+    office.play("decline A");
+    assertThat(office.renewals().getFirst().getRenewal()).isEqualTo(Renewal.RENEWAL_ENDED);
+    newMails("A");
+
+    office.play("change A a-1 a-2:child");
+
+    assertThat(office.renewals().getFirst().getRenewal()).isEqualTo(Renewal.RENEWAL_OPEN);
+    assertThat(office.dates("A")).containsExactly("a-1=60 a-2=20", "a-1=60 a-2=20");
+    assertThat(office.subscription("A").getBookingsList())
+        .allMatch(each -> each.getCounter().getPayByTime().equals(deadline));
+    assertThat(newMails("A")).singleElement().asString().contains("160.00");
+    office.play("pay A");
+    assertThat(office.renewals().getFirst().getRenewal()).isEqualTo(Renewal.RENEWAL_RENEWED);
+  }
+
+  @Test
+  void theRowFollowsTheReservationsThatACustomerPaysForADuplicate() {
+    office.play("reserve A a-1; reserve B b-1");
+    office.scene.call(
+        "clerk",
+        "MergeCustomer",
+        "name: '%s' other: '%s'".formatted(office.user("A"), office.user("B")));
+
+    office.play("pay A B");
+
+    assertThat(office.subscribers()).isEqualTo("A a-1 b-1");
+    assertThat(office.rows())
+        .hasSize(2)
+        .allMatch(row -> office.user("A").endsWith(row.getUserId()));
+  }
+
+  @Test
+  void theRowGoesWithItsHolderAndWithASeriesThatIsOver() {
+    office.play("sell A a-1; sell B a-2;" + SEASON);
+
+    office.scene.call("OPERATOR", "EraseCustomer", "name: '%s'".formatted(office.user("A")));
+    SubscriptionOffice.run(
+        new SubscriptionErasure(new AccountDirectoryClient(edge.system), edge.seats));
+
+    assertThat(office.rows())
+        .singleElement()
+        .matches(row -> office.user("B").endsWith(row.getUserId()));
+    office.scene.call("ORGANIZER", "DeleteSeries", "name: 'series/s$n'");
+    assertThat(office.rows()).isEmpty();
+  }
+}

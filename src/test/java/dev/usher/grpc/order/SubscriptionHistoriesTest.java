@@ -1,0 +1,145 @@
+package dev.usher.grpc.order;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.booking.recovery.SubscriptionUpgrade;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.replica.ClusterVersion;
+import java.util.LinkedHashMap;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/**
+ * Who subscribes to which seats after all that can happen in a season; see {@link
+ * SubscriptionOffice}.
+ */
+class SubscriptionHistoriesTest {
+  @AutoClose private static final EdgeFixture edge = new EdgeFixture();
+
+  /**
+   * A history, whom the renewal invites, and what is guessed if the history lies before cluster
+   * version 9. The last is left out if it is the same, and is a dash if the history needs version
+   * 9.
+   */
+  private static final String HISTORIES =
+      """
+      sell A a-1 a-2:child; reserve B b-1                                       | A a-1 a-2
+      reserve A a-1; change A a-2; pay A                                        | A a-2
+      sell A a-1; sell A a-2                                                    | A a-1 a-2
+      sell A a-1; sell B a-2; begin 1; decline A; change B a-1                  | B a-1
+      sell A a-1; begin 1; begin 2; begin 3; decline A                          |
+      sell A a-1; decline A; sell A a-3                                         | A a-3
+      sell A a-1; begin 1; change A a-2; begin 2; begin 3; change A b-1         | A b-1
+      sell A a-1 a-2; return A 3 a-2; return A 4 a-2                            | A a-1 a-2 | A a-1 a-2?
+      sell A a-1; begin 1; begin 2; begin 3; return A 4                         | A a-1     | A a-1?
+      sell A a-1; move A 3 a-1 a-5; move A 4 a-1 a-5                            | A a-1     | A a-1?
+      sell A a-1; move A 1 a-1 a-5; move A 2 a-1 a-5; move A 3 a-1 a-5          | A a-1     | A a-5?
+      sell A a-1; matinee A a-4                                                 | A a-1
+      sell A a-1; matinee A a-4; cancel 1; cancel 3; cancel 4                   | A a-1
+      sell A a-1; matinee A a-4; change A a-2                                   | A a-2
+      sell A a-1; begin 1; matinee A a-4; decline A                             |
+      sell A a-1; matinee A a-4; return A 1; return A 3; return A 4; return A m |
+      sell A a-1; cancel 1; cancel 2; cancel 3; cancel 4                        |
+      sell A a-1; return A 1; return A 2; return A 3; return A 4; sell A a-3    | A a-3
+      sell A a-1; sell B a-2; begin 1; begin 2; begin 3; begin 4; decline A     | B a-2     | -
+      sell A a-1; begin 1; begin 2; begin 3; begin 4; change A b-1 b-2          | A b-1 b-2 | -
+      sell A a-1; begin 1; begin 2; begin 3; begin 4; decline A; change A a-1   | A a-1     | -
+      sell A a-1; begin 1; decline A; change A a-1                              | A a-1     | -
+      """;
+
+  private record History(String orders, String invited, String guessed) {}
+
+  static Stream<History> histories() {
+    return HISTORIES
+        .lines()
+        .map(line -> line.split("\\|", -1))
+        .map(
+            cells ->
+                new History(cells[0].strip(), cells[1].strip(), cells[cells.length - 1].strip()));
+  }
+
+  @BeforeAll
+  static void prepare() {
+    SubscriptionOffice.prepare(edge);
+  }
+
+  @ParameterizedTest
+  @MethodSource("histories")
+  void theRenewalOffersWhatWasAgreed(History history) {
+    var office = new SubscriptionOffice(edge).play(history.orders());
+
+    assertThat(office.subscribers()).isEqualTo(history.invited());
+    assertThat(office.renew()).isEqualTo(history.invited());
+    assertThat(office.rows())
+        .as("nothing is guessed")
+        .isNotEmpty()
+        .allMatch(row -> row.getRevision() > 0);
+  }
+
+  @Test
+  void olderSubscriptionsAreGuessedAlikeBeforeAndAfterTheyAreStored() {
+    try (var older = new EdgeFixture(ClusterVersion.V8)) {
+      SubscriptionOffice.prepare(older);
+      var guesses = new LinkedHashMap<SubscriptionOffice, History>();
+      histories()
+          .filter(history -> !history.guessed().equals("-"))
+          .forEach(
+              history ->
+                  guesses.put(new SubscriptionOffice(older).play(history.orders()), history));
+      // Releases before 85fe96c7 could end a subscription only date by date.
+      var orders = "sell A a-1; sell B a-2; begin 1; begin 2; return A 3; return A 4; change B a-1";
+      guesses.put(new SubscriptionOffice(older).play(orders), new History(orders, "", "B a-1"));
+      Runnable check =
+          () ->
+              guesses.forEach(
+                  (office, history) ->
+                      assertThat(office.subscribers())
+                          .as(history.orders())
+                          .isEqualTo(history.guessed()));
+      check.run();
+
+      upgrade(older);
+
+      check.run();
+      assertThat(upgradeOf(older).find(Set.of()).toCompletableFuture().join()).isEmpty();
+    }
+  }
+
+  private static SubscriptionUpgrade upgradeOf(EdgeFixture older) {
+    return new SubscriptionUpgrade(new AccountDirectoryClient(older.system), older.seats);
+  }
+
+  private static void upgrade(EdgeFixture older) {
+    older.groups().forEach(group -> group.raiseClusterVersion(ClusterVersion.V9));
+    assertThat(SubscriptionOffice.run(upgradeOf(older))).isTrue();
+  }
+
+  @Test
+  void aStoredGuessStaysUntilStaffCorrectIt() {
+    try (var older = new EdgeFixture(ClusterVersion.V8)) {
+      SubscriptionOffice.prepare(older);
+      var office =
+          new SubscriptionOffice(older)
+              .play(
+                  "sell A a-1 a-2; sell B b-1; sell C a-6; sell D b-6; return A 4 a-2; begin 1;"
+                      + " begin 2; begin 3");
+      older.groups().forEach(group -> group.raiseClusterVersion(ClusterVersion.V9));
+      // These writes come before the guess is stored, and must keep what is older.
+      office.play("change C a-5 a-6; sell D b-5");
+
+      upgrade(older);
+      office.play("move B 4 b-1 b-3");
+
+      assertThat(office.subscribers()).isEqualTo("A a-1 a-2?, B b-1, C a-5 a-6, D b-5 b-6");
+      office.play("change A a-1");
+      assertThat(office.renew()).isEqualTo("A a-1, B b-1, C a-5 a-6, D b-5 b-6");
+      assertThat(office.subscribers()).doesNotContain("?");
+    }
+  }
+}

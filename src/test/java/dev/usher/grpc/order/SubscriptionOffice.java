@@ -1,0 +1,387 @@
+package dev.usher.grpc.order;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.order.v1.ListSubscribersResponse;
+import dev.usher.api.order.v1.Order;
+import dev.usher.api.order.v1.Subscriber;
+import dev.usher.api.order.v1.Subscription;
+import dev.usher.api.payment.v1.ReconcilePaymentsResponse;
+import dev.usher.booking.recovery.RecoveryTask;
+import dev.usher.grpc.testing.ApiScene;
+import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Reservations;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.SubscriptionRow;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A series of four dates, and a clerk who follows short orders such as {@code sell A a-1 a-2}. A
+ * seat costs 120 in the stalls (row a), 80 in the circle (row b) and 40 for a child, in equal
+ * shares. A single ticket costs 40 or 30. Each date is a run of its own, and the event {@code m} is
+ * a matinee of the second date at half the price.
+ */
+final class SubscriptionOffice {
+  final EdgeFixture edge;
+  final ApiScene scene;
+  private final Map<String, String> users = new TreeMap<>();
+  private final Map<String, String> firstBookings = new HashMap<>();
+  private final Set<String> published = new HashSet<>();
+  private int requests;
+
+  /** Call it once for each fixture. */
+  static void prepare(EdgeFixture edge) {
+    ApiScene.prepare(edge);
+    var plan = new StringBuilder("section,row,seat,category");
+    for (int seat = 1; seat <= 6; seat++) {
+      plan.append("\\nHall,a,%1$d,stalls\\nHall,b,%1$d,circle".formatted(seat));
+    }
+    var scene = new ApiScene(edge);
+    scene.call("OPERATOR", "UpdateHouse", "house { bank_account: 'IBAN 1' }");
+    scene.call(
+        "ORGANIZER",
+        "CreateVenue",
+        "venue_id: 'two' venue { display_name: 'Two' } seating_plan: '" + plan + "'");
+  }
+
+  SubscriptionOffice(EdgeFixture edge) {
+    this.edge = edge;
+    scene = new ApiScene(edge);
+    saveSeries("s", "1", "2", "3", "4");
+  }
+
+  String seriesId() {
+    return scene.fill("s$n");
+  }
+
+  private void saveSeries(String id, String... dates) {
+    scene.call(
+        "ORGANIZER",
+        "SaveSeries",
+        """
+        series { name: 'series/%s$n' display_name: 'Classics' same_seat: true events: %s
+          %s %s prices { category: 'stalls' kind_id: 'child' price %s } }
+        """
+            .formatted(
+                id,
+                Stream.of(dates).map(date -> "'" + event(date) + "'").toList(),
+                price("stalls", 120),
+                price("circle", 80),
+                euros(40)));
+  }
+
+  static String euros(long amount) {
+    return "{ currency_code: 'EUR' units: %d }".formatted(amount);
+  }
+
+  private static String price(String category, int amount) {
+    return "prices { category: '%s' price %s }".formatted(category, euros(amount));
+  }
+
+  /** Returns the name of a date, which is published when it is first named. */
+  String event(String date) {
+    var name = scene.fill("events/d$n-" + date);
+    if (published.add(date)) {
+      boolean isMatinee = date.equals("m");
+      int week = isMatinee ? 2 : Integer.parseInt(date);
+      scene.call(
+          "ORGANIZER",
+          "CreateEvent",
+          """
+          event_id: 'd$n-%s' event { display_name: 'Play %d' run: 'play-$n-%2$d' venue: 'venues/two'
+            start_time { seconds: %d } %s %s
+            ticket_kinds { kind_id: 'child' display_name: 'Child' %s } }
+          """
+              .formatted(
+                  date,
+                  week,
+                  edge.first.time() / 1000
+                      + Duration.ofDays(30 + 7 * week + (isMatinee ? 1 : 0)).toSeconds(),
+                  price("stalls", isMatinee ? 20 : 40),
+                  price("circle", isMatinee ? 15 : 30),
+                  price("stalls", 10)));
+      scene.call("ORGANIZER", "PublishEvent", "name: '" + name + "'");
+    }
+    return name;
+  }
+
+  /** Writes seats such as {@code a-1} and {@code a-2:child} as a choice. */
+  String choice(String event, List<String> seats) {
+    var kinds = seats.stream().map(each -> each.endsWith(":child") ? "'child'" : "'full'");
+    return seats(event, "seats", seats) + " kind_ids: " + kinds.toList();
+  }
+
+  private static String seats(String event, String field, List<String> seats) {
+    return seats.stream()
+        .map(id -> "%s: '%s/seats/hall-%s'".formatted(field, event, id.replace(":child", "")))
+        .collect(Collectors.joining(" "));
+  }
+
+  String requestId() {
+    return " request_id: 'r$n-" + requests++ + "'";
+  }
+
+  /** Follows orders that are separated by semicolons. */
+  SubscriptionOffice play(String orders) {
+    for (var order : orders.split(";", -1)) {
+      var words = List.of(order.strip().split(" +", -1));
+      assertThat(follow(words.getFirst(), words.get(1), words.subList(2, words.size())))
+          .as(order)
+          .isEmpty();
+    }
+    return this;
+  }
+
+  /** Follows one order, and returns the reason of its refusal. */
+  String attempt(String order) {
+    var words = List.of(order.split(" ", -1));
+    return follow(words.getFirst(), words.get(1), words.subList(2, words.size()));
+  }
+
+  private String follow(String verb, String who, List<String> rest) {
+    var more = rest.isEmpty() ? rest : rest.subList(1, rest.size());
+    return switch (verb) {
+      case "sell" -> sell(who, rest, "", "SellOrder", "$cash");
+      case "reserve" -> sell(who, rest, "", "ReserveOrder", "pay_by_time { $soon }");
+      case "pay" -> pay(Stream.concat(Stream.of(who), rest.stream()));
+      case "begin" -> {
+        long nowMs = edge.first.time();
+        yield scene.reason(
+            "ORGANIZER",
+            "UpdateEvent",
+            "event { name: '%s' start_time { seconds: %d nanos: %d } }"
+                .formatted(event(who), nowMs / 1000, nowMs % 1000 * 1_000_000));
+      }
+      case "cancel" -> {
+        var reason =
+            scene.reason(
+                "ORGANIZER", "CancelEvent", "name: '%s' reason: 'Storm'".formatted(event(who)));
+        // The bookings are credited in the following entries.
+        edge.groups().forEach(group -> group.advanceTime(Duration.ofSeconds(1)));
+        yield reason;
+      }
+      case "decline" ->
+          clerk("DeclineSubscription", "name: '%s' allow_ended: true".formatted(booking(who)));
+      case "change" -> clerk("ChangeSubscription", change(who, rest));
+      case "return" -> {
+        var event = event(rest.getFirst());
+        yield clerk(
+            "ReturnTickets",
+            "name: '%s' %s reason: 'Away'"
+                .formatted(ticketsOf(who, event), seats(event, "seats", more)));
+      }
+      case "move" -> {
+        var event = event(rest.getFirst());
+        yield clerk(
+            "MoveTicket",
+            "name: '%s' %s %s"
+                .formatted(
+                    ticketsOf(who, event),
+                    seats(event, "seats", more.subList(0, 1)),
+                    seats(event, "new_seats", more.subList(1, 2))));
+      }
+      case "matinee" ->
+          clerk(
+              "ExchangeTickets",
+              "name: '%s' new_event: '%s' choice { %s }"
+                  .formatted(ticketsOf(who, event("2")), event("m"), choice(event("m"), rest)));
+      default -> throw new AssertionError(verb);
+    };
+  }
+
+  String change(String who, List<String> seats) {
+    var shown = subscription(who);
+    var event = shown.getEvent().isEmpty() ? event("4") : shown.getEvent();
+    return "name: '%s' allow_ended: true pay_later: true choice { %s }"
+        .formatted(booking(who), choice(event, seats));
+  }
+
+  private String clerk(String method, String request) {
+    return scene.reason("clerk", method, request + requestId());
+  }
+
+  private String sell(String who, List<String> seats, String holding, String method, String terms) {
+    var request =
+        "name: 'series/s$n' at_counter: true %s choices { %s }"
+                .formatted(holding, choice(event("1"), seats))
+            + requestId();
+    var refusal = scene.reason("clerk", "HoldSeries", request);
+    if (!refusal.isEmpty()) {
+      return refusal;
+    }
+    var holds =
+        scene.call(Order.class, "clerk", "HoldSeries", request).getPartsList().stream()
+            .map(part -> "'" + part.getHold() + "'");
+    firstBookings.put(
+        who,
+        scene.field(
+            "clerk",
+            method + (method.equals("SellOrder") ? " parts.booking" : " reservations.booking.name"),
+            "items { holds: %s } customer { user: '%s' } %s"
+                    .formatted(holds.toList(), user(who), terms)
+                + requestId()));
+    return "";
+  }
+
+  /** Pays the open reservations of these customers in one order. */
+  private String pay(Stream<String> customers) {
+    var names =
+        customers
+            .flatMap(who -> stored(who).stream())
+            .filter(Reservations::isOpen)
+            .map(each -> "'" + Exchanges.name(Exchanges.refOf(each)) + "'");
+    return clerk("SellOrder", "items { reservations: %s } $cash".formatted(names.toList()));
+  }
+
+  String user(String who) {
+    return users.computeIfAbsent(
+        who,
+        name ->
+            scene.field(
+                "clerk",
+                "SaveCustomer name",
+                "customer { display_name: '%s' email: '%s' }".formatted(name, email(name))
+                    + requestId()));
+  }
+
+  String email(String who) {
+    return scene.fill(who.toLowerCase(Locale.ROOT) + "-$n@example.org");
+  }
+
+  String booking(String who) {
+    return Objects.requireNonNull(firstBookings.get(who));
+  }
+
+  List<BookingRecord> stored(String who) {
+    var query = UserBookingsQuery.oldest(user(who).substring("users/".length()), 100);
+    return edge.seats
+        .readAll(
+            view -> view.bookingsOf(query),
+            UserBookingsQuery.Order.OLDEST_FIRST,
+            EdgeFixture.TIMEOUT)
+        .toCompletableFuture()
+        .join();
+  }
+
+  /** Returns the name of a customer's booking that has seats at an event. */
+  String ticketsOf(String who, String event) {
+    return stored(who).stream()
+        .filter(each -> event.equals("events/" + each.getEventId()) && BookingStatus.hasSeats(each))
+        .map(each -> Exchanges.name(Exchanges.refOf(each)))
+        .findFirst()
+        .orElseThrow();
+  }
+
+  Subscription subscription(String who) {
+    return scene.call(
+        Subscription.class,
+        "clerk",
+        "GetSubscription",
+        "name: '%s' allow_ended: true".formatted(booking(who)));
+  }
+
+  /** Returns each date to come as its seats with their prices in euros. */
+  List<String> dates(String who) {
+    return subscription(who).getBookingsList().stream().map(SubscriptionOffice::prices).toList();
+  }
+
+  private static String prices(Booking date) {
+    return date.getLinesList().stream()
+        .filter(line -> !line.getReturned())
+        .map(
+            line ->
+                line.getSold().getSeat().replaceFirst(".*hall-", "")
+                    + "="
+                    + line.getSold().getPrice().getUnits())
+        .sorted()
+        .collect(Collectors.joining(" "));
+  }
+
+  List<SubscriptionRow> rows() {
+    return edge.first
+        .readStale(view -> view.orders().subscriptions().ofSeries(seriesId()))
+        .toCompletableFuture()
+        .join();
+  }
+
+  List<Subscriber> list(String more) {
+    return scene
+        .call(
+            ListSubscribersResponse.class, "clerk", "ListSubscribers", "name: 'series/s$n' " + more)
+        .getSubscribersList();
+  }
+
+  /**
+   * Returns the list of subscribers, such as {@code A a-1 a-2, B b-1?}. A question mark says
+   * unsure.
+   */
+  String subscribers() {
+    return describe(list(""), each -> brief(each.getSeatIdsList()) + (each.getUnsure() ? "?" : ""));
+  }
+
+  /** Invites to a series of the dates 5 and 6, and returns who has which seats reserved there. */
+  String renew() {
+    if (!published.contains("5")) {
+      saveSeries("next", "5", "6");
+    }
+    scene.call(
+        "clerk",
+        "RenewSeries",
+        "name: 'series/next$n' renewed_series: 'series/s$n' reserve: true renew_end_time { $later }"
+            + requestId());
+    return describe(renewals(), each -> brief(each.getRenewalSeatIdsList()));
+  }
+
+  List<Subscriber> renewals() {
+    return list("renewing_series: 'series/next$n'");
+  }
+
+  /** From now on, a customer's name means the subscription that renews the first one. */
+  void turnToRenewal(String who) {
+    renewals().stream()
+        .filter(each -> each.getUser().equals(user(who)))
+        .forEach(each -> firstBookings.put(who, each.getRenewalBooking()));
+  }
+
+  private static String describe(List<Subscriber> all, Function<Subscriber, String> seats) {
+    return all.stream()
+        .map(each -> each.getDisplayName() + " " + seats.apply(each))
+        .sorted()
+        .collect(Collectors.joining(", "));
+  }
+
+  private static String brief(List<String> seatIds) {
+    return String.join(" ", seatIds).replace("hall-", "");
+  }
+
+  /** Does all that a recovery task finds, and returns whether it has completed it. */
+  static <T> boolean run(RecoveryTask<T> task) {
+    var results =
+        task.find(Set.of()).toCompletableFuture().join().stream()
+            .map(item -> task.complete(item).toCompletableFuture().join());
+    return !results.toList().contains(false);
+  }
+
+  void assertBooksAgree() {
+    assertThat(
+            scene
+                .call(ReconcilePaymentsResponse.class, "FINANCE", "ReconcilePayments", "")
+                .getDifferencesList())
+        .isEmpty();
+  }
+}
