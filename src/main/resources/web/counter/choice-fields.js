@@ -5,6 +5,7 @@ import { Note } from '../shared/parts.js';
 import { html, useEffect, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
 import { describeSeats, sum, w } from '../shared/words.js';
+import { NotKept } from '../shop/not-kept.js';
 import { api } from '../staff/api.js';
 import { NumberField, SelectField, TextField } from '../staff/fields.js';
 import { Problem } from '../staff/notice.js';
@@ -34,11 +35,12 @@ export function ChoiceFields({ sale, choice }) {
       choice.isBest &&
       categories.length > 1 &&
       html`<${SelectField} label=${t.category} name="category" value=${choice.category} onChange=${choice.setCategory}
-        options=${[['', t.anyCategory], ...categories.map((name) => [name, name])]} />`
+        options=${[['', choice.isFollowing ? t.sameCategory : t.anyCategory], ...categories.map((name) => [name, name])]} />`
     }
     ${areas.length > 0 && html`<${BlockField} sale=${sale} choice=${choice} />`}
     <${CodeField} choice=${choice} />
-    ${choice.isBest && !choice.near && choice.quote && !choice.quote.adjacent && html`<p class="hint">${t.apart}</p>`}
+    <${NotKept} terms=${choice.quote?.notKept} />
+    ${choice.isBest && choice.near.length === 0 && choice.quote && !choice.quote.adjacent && html`<p class="hint">${t.apart}</p>`}
     ${choice.places > MAX_PLACES && html`<${Note} title=${t.tooMany(MAX_PLACES)} />`}`;
 }
 

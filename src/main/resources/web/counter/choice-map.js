@@ -62,7 +62,7 @@ function useReservedAndBlocked(sale) {
 
 /** @param {{ sale: Sale, choice: Choice }} props */
 export function ChoiceMap({ sale, choice }) {
-  const [party] = useState(() => new Map(choice.near?.map((seat) => [seat, 'booked'])));
+  const [party] = useState(() => new Map(choice.near.map((seat) => [seat, 'booked'])));
   const { seats, wish } = choice;
   const special = useReservedAndBlocked(sale);
   const [offersBlocked, setOffersBlocked] = useState(false);

@@ -23,9 +23,8 @@ import { ChoiceMap } from './choice-map.js';
 import { onOffer } from './events-page.js';
 import { UnlessUnanswered } from './frame.js';
 import { useSurcharge, useWayFocus } from './money-form.js';
-import { categoryOf, wishOf } from './old-wish.js';
 import { nameOfSeat, ReasonField } from './parts.js';
-import { restOfParty, usualTicket, wishBeside } from './party.js';
+import { oneMore, restOfParty } from './party.js';
 import { PrintButton } from './print.js';
 import { useCounterSale, useSeatChoice } from './seat-choice.js';
 import { COUNTER, counterPath, EXCHANGE, hasUnanswered, send } from './till.js';
@@ -38,10 +37,9 @@ import { t } from './words.js';
 /** @import { Sale } from '../shared/sale.js' */
 /** @import { Money } from '../shared/words.js' */
 /** @import { FactRows } from '../staff/layout.js' */
-/** @import { Wish } from './seat-choice.js' */
 
 /**
- * @typedef {{ name?: string, seats: string[], newEvent: string, keepTerms?: boolean, payLater?: boolean, add?: boolean }} Order
+ * @typedef {{ name?: string, seats: string[], newEvent: string, keepTerms?: boolean, freeChange?: boolean, payLater?: boolean, add?: boolean }} Order
  * @typedef {{ sold: BookingJson, sums: ExchangeSumsJson, waives: boolean, change?: Money }} Result
  */
 
@@ -150,7 +148,6 @@ export function ExchangePage({ id, booking }) {
       events,
       moved,
       others: await restOfParty(old, `events/${id}`),
-      category: await categoryOf(old, `events/${id}`),
     };
   }, [id, booking]);
   return html`
@@ -165,8 +162,8 @@ const LeftBehind = ({ others, moved }) =>
   others.length > 0 &&
   html`<${Note} title=${x.leftBehind}>${others.map((each) => html`<p><a href="${counterPath(each)}/exchange${moved ? `?beside=${moved.name}` : ''}">${x.title(each.number)}</a> · ${w.seatCount(each.seats?.length ?? 0)}</p>`)}<//>`;
 
-/** @param {{ old: BookingJson, others: BookingJson[], moved?: BookingJson, events: EventJson[], category?: string, parent: string }} props `moved` is the part of the party that has its new seats already */
-function Exchange({ old, others, moved, events, category, parent }) {
+/** @param {{ old: BookingJson, others: BookingJson[], moved?: BookingJson, events: EventJson[], parent: string }} props `moved` is the part of the party that has its new seats already */
+function Exchange({ old, others, moved, events, parent }) {
   const seatOf = (/** @type {TicketJson} */ ticket) => `${parent}/seats/${lastPart(ticket.name)}`;
   const kindOf = (/** @type {TicketJson} */ ticket) =>
     old.lines?.find(({ sold }) => sold?.seat === seatOf(ticket))?.sold?.kindDisplayName;
@@ -184,15 +181,13 @@ function Exchange({ old, others, moved, events, category, parent }) {
     each.name,
     `${each.displayName} · ${when(each.startTime, each.timeZone)}`,
   ]);
-  const lines = add ? usualTicket(old) : (old.lines ?? []).filter(({ sold }) => seats.includes(sold?.seat ?? ''));
-  const kindIds = lines.map(({ sold }) => sold?.kindId);
-  const party = add ? [old, ...others].flatMap((each) => each.seats ?? []) : newEvent === movedTo && moved?.seats;
-  // A subscriber's other night begins with the same seats, or the best of their category.
-  const propose =
-    party || (old.subscription && newEvent !== parent)
-      ? (/** @type {Sale} */ sale) => (party ? wishBeside(lines, party, sale) : wishOf({ lines }, sale, true, category))
-      : undefined;
-  const order = { name: old.name, newEvent, ...(add ? { add, seats: [] } : { seats, keepTerms, payLater: true }) };
+  const besideMoved = newEvent === movedTo ? moved?.seats : undefined;
+  const beside = add ? [old, ...others].flatMap((each) => each.seats ?? []) : besideMoved;
+  const order = {
+    name: old.name,
+    newEvent,
+    ...(add ? { add, seats: [] } : { seats, keepTerms, freeChange: true, payLater: true }),
+  };
   const oldTickets = html`
     <${Card} title=${x.title(old.number)} text=${event && `${event.displayName} · ${dateAndTime(event.startTime ?? 0, event.timeZone)}`}
       actions=${html`<a href=${counterPath(old)}>${t.showBooking}</a>`}>
@@ -208,26 +203,31 @@ function Exchange({ old, others, moved, events, category, parent }) {
   return html`
     <div class="selling exchanging">
       ${oldTickets}
-      ${newEvent && html`<${NewEvent} key=${add || newEvent} ...${{ order, kindIds, propose }} code=${add && keepTerms ? old.promoCode : ''} isExchangeOnly=${old.returnTerms?.rule === 'RULE_EXCHANGE_ONLY'} isOpen=${Boolean(old.balance?.toSettle)} onDone=${setResult} />`}
+      ${newEvent && html`<${NewEvent} key=${add || newEvent} ...${{ order, old, beside }} code=${add && keepTerms ? old.promoCode : ''} isExchangeOnly=${old.returnTerms?.rule === 'RULE_EXCHANGE_ONLY'} isOpen=${Boolean(old.balance?.toSettle)} onDone=${setResult} />`}
     </div>`;
 }
 
-/** @typedef {{ order: Order, code: string, kindIds: string[], propose?: (sale: Sale) => Wish, isExchangeOnly: boolean, isOpen: boolean, onDone: (result: Result) => void }} Props */
+/** @typedef {{ order: Order, code: string, old: BookingJson, beside?: string[], isExchangeOnly: boolean, isOpen: boolean, onDone: (result: Result) => void }} Props */
 
 /** @param {Props} props */
 function NewEvent(props) {
-  return html`<${Loaded} state=${useCounterSale(props.order.newEvent)}>${(/** @type {Sale} */ sale) => html`<${NewSeats} key=${props.propose && props.order.seats.join()} ...${props} sale=${sale} />`}<//>`;
+  return html`<${Loaded} state=${useCounterSale(props.order.newEvent)}>${(/** @type {Sale} */ sale) => html`<${NewSeats} key=${props.order.seats.join()} ...${props} sale=${sale} />`}<//>`;
 }
 
 /** @param {Props & { sale: Sale }} props */
 function NewSeats({ sale, ...props }) {
-  const choice = useSeatChoice(sale, props.propose?.(sale));
-  useLayoutEffect(() => choice.askFor(props.kindIds), [props.kindIds.join()]);
+  const { name, add, seats } = props.order;
+  // `keepTerms` carries the discount of a code.
+  const follows = seats.length > 0 ? { booking: name, seats, withoutPromoCode: true } : undefined;
+  const choice = useSeatChoice(sale, {
+    first: add ? oneMore(props.old, sale) : undefined,
+    follows,
+    beside: props.beside,
+  });
   useLayoutEffect(() => {
     choice.typeCode(props.code);
     choice.applyCode();
   }, [props.code]);
-  const { add, seats } = props.order;
   const request = choice.quote && (add || seats.length > 0) ? { ...props.order, choice: choice.request } : undefined;
   const key = JSON.stringify([request, choice.quote?.total]);
   const preview = useLoaded(
@@ -266,7 +266,7 @@ function rowsOf({ oldValue, newTotal, payment, refund, offInvoice, freeChange },
     !isFree(payment) && [waives ? (freeChange ? x.freeChange : x.waived) : x.toPay, exactMoney(payment)],
     !isFree(refund) && [x.refund, exactMoney(refund)],
     offInvoice && [x.offInvoice, exactMoney(offInvoice)],
-    isFree(payment) && isFree(refund) && !offInvoice && [x.even, exactMoney(payment)],
+    isFree(payment) && isFree(refund) && !offInvoice && [freeChange ? x.freeChange : x.even, exactMoney(payment)],
   ];
 }
 

@@ -1,8 +1,8 @@
 /** Keeps together a party whose tickets are in several bookings of one purchase. */
 import { api } from '../staff/api.js';
-import { wishOf } from './old-wish.js';
+import { FULL } from './kind-counts.js';
 
-/** @import { BookingJson, BookingLineJson } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { Sale } from '../shared/sale.js' */
 /** @import { Wish } from './seat-choice.js' */
 
@@ -13,18 +13,13 @@ export async function restOfParty(old, event) {
   return all.filter(({ actions }) => actions?.includes('ACTION_EXCHANGE_PAY_LATER'));
 }
 
-/** Returns one line of the booking's most frequent kind, as a list. @param {BookingJson} booking */
-export function usualTicket({ lines = [] }) {
-  const valid = lines.filter(({ returned }) => !returned);
-  const count = (kindId = '') => valid.filter(({ sold }) => sold?.kindId === kindId).length;
-  return [...valid].sort((a, b) => count(b.sold?.kindId) - count(a.sold?.kindId)).slice(0, 1);
-}
-
-/** Asks for tickets like these lines, beside a party's seats. @type {(lines: BookingLineJson[], party: string[], sale: Sale) => Wish} */
-export function wishBeside(lines, party, sale) {
-  const wish = wishOf({ lines }, sale, true);
-  const near = sale.indexesOf(party).filter((/** @type {number} */ seat) => seat < sale.plan.numbered);
-  return near.length > 0 ? { counts: wish.counts, seats: [], standing: {}, near } : wish;
+/** Asks for one more ticket of a booking's most frequent kind. @type {(booking: BookingJson, sale: Sale) => Wish} */
+export function oneMore({ lines = [] }, sale) {
+  const valid = lines.filter(({ returned }) => !returned).map(({ sold = {} }) => sold);
+  const count = (kindId = '') => valid.filter((sold) => sold.kindId === kindId).length;
+  const [{ seat = '', kindId = FULL } = {}] = [...valid].sort((a, b) => count(b.kindId) - count(a.kindId));
+  const area = sale.seatsOf([seat])[0]?.standingArea;
+  return { counts: { [kindId]: 1 }, seats: [], standing: area ? { [area]: 1 } : {} };
 }
 
 /** Returns the free ordinary seats of a category, or else at a party's prices, from the closest. Its rows are preferred. @type {(sale: Sale, party: number[], category: string) => number[]} */

@@ -20,7 +20,6 @@ import { ChoiceFields, ChoiceTotal } from './choice-fields.js';
 import { ChoiceMap } from './choice-map.js';
 import { onOffer } from './events-page.js';
 import { UnlessUnanswered } from './frame.js';
-import { categoryOf, wishOf } from './old-wish.js';
 import { useCounterSale, useSeatChoice } from './seat-choice.js';
 import { counterPath, send } from './till.js';
 import { t } from './words.js';
@@ -36,7 +35,7 @@ export function ReservationPage({ id, booking }) {
       api('booking.BookingService', 'GetBooking', { name: bookingName(id, booking) }),
       listEvents({}),
     ]);
-    return { old, events, category: await categoryOf(old, `events/${id}`) };
+    return { old, events };
   }, [id, booking]);
   return html`
     <${UnlessUnanswered}>
@@ -44,8 +43,8 @@ export function ReservationPage({ id, booking }) {
     <//>`;
 }
 
-/** @param {{ old: BookingJson, events: EventJson[], parent: string, category?: string }} props `category` is that of a subscription's date */
-function Change({ old, events, parent, category }) {
+/** @param {{ old: BookingJson, events: EventJson[], parent: string }} props */
+function Change({ old, events, parent }) {
   const [event, setEvent] = useState(parent);
   const sale = useCounterSale(event);
   const own = events.filter(({ name }) => name === parent);
@@ -62,17 +61,14 @@ function Change({ old, events, parent, category }) {
       <${Card} title=${r.before(old.seats?.length, exactMoney(old.counter?.paymentDue ?? old.total))}>
         <${SelectField} label=${r.date} name="newEvent" value=${event} onChange=${setEvent} options=${options} />
       <//>
-      <${Loaded} state=${sale}>${(/** @type {Sale} */ live) => html`<${Seats} key=${live.name} old=${old} category=${category} sale=${live} moves=${live.name !== parent} />`}<//>
+      <${Loaded} state=${sale}>${(/** @type {Sale} */ live) => html`<${Seats} key=${live.name} old=${old} sale=${live} moves=${live.name !== parent} />`}<//>
     </div>`;
 }
 
-/** @param {{ old: BookingJson, sale: Sale, moves: boolean, category?: string }} props */
-function Seats({ old, sale, moves, category }) {
-  const choice = useSeatChoice(
-    sale,
-    wishOf(old, sale, moves, category),
-    moves && !old.subscription ? undefined : old.name,
-  );
+/** @param {{ old: BookingJson, sale: Sale, moves: boolean }} props */
+function Seats({ old, sale, moves }) {
+  const reservation = moves && !old.subscription ? undefined : old.name;
+  const choice = useSeatChoice(sale, { follows: { booking: old.name }, reservation });
   const needsAllDates = Object(choice.error).reason === 'SUBSCRIPTION_INCOMPLETE';
   const { values, field } = useValues({ payByTime: /** @type {string | undefined} */ (undefined) });
   const save = async () => {
@@ -82,7 +78,7 @@ function Seats({ old, sale, moves, category }) {
   };
   const deadline = html`
     <${TimeField} label=${t.payBy} hint=${old.subscription ? subscriptionWords.deadlineHint : t.payByHint} zone=${sale.event.timeZone ?? houseZone()} ...${field('payByTime')} />
-    <p class="hint">${old.subscription ? subscriptionWords.moveHint : r.moveHint} ${old.promoCode && r.codeHint(old.promoCode)}</p>`;
+    <p class="hint">${old.subscription ? subscriptionWords.moveHint : r.moveHint}</p>`;
   return html`
     <${Card}>
       <${Performance} event=${sale.event} />

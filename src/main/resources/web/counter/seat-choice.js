@@ -8,14 +8,14 @@ import { assignKinds, FULL } from './kind-counts.js';
 import { freeSeatsNear } from './party.js';
 import { COUNTER } from './till.js';
 
+/** @import { FollowsJson, HoldJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { SeatChoiceJson } from '@api/counter/v1/counter_service_pb.js' */
 
 /**
  * `counts` are by the id of the kind, and `standing` places by that of their area. Without places, the counts ask for the
- * best seats. `kinds` are those that seats had before. Standing places come from `block` if it is set. The best seats
- * are first sought in `category`. With `near`, they are the free seats closest to those.
+ * best seats. `kinds` are those that the server has proposed for seats. Standing places come from `block` if it is set.
  *
- * @typedef {{ counts: Record<string, number | undefined>, seats: number[], standing: Record<string, number>, kinds?: Map<number, string>, block?: string, category?: string, near?: number[] }} Wish
+ * @typedef {{ counts: Record<string, number | undefined>, seats: number[], standing: Record<string, number>, kinds?: Map<number, string>, block?: string }} Wish
  * @typedef {ReturnType<typeof useSeatChoice>} Choice
  * @typedef {{ areaId: string, displayName: string, seats: number[] }} Area
  */
@@ -46,13 +46,41 @@ export function useCounterSale(name) {
 }
 
 /**
- * @param {Sale} sale
- * @param {Wish} [first]
- * @param {string} [reservation] the name of the one that is being changed or moved; at its own event it has the first seats
+ * Returns the wish that asks for a quote's tickets.
+ *
+ * @type {(quote: HoldJson, sale: Sale, isNamed: boolean) => Wish}
  */
-export function useSeatChoice(sale, first = NOTHING, reservation = undefined) {
-  const [wish, setWish] = useState(first);
-  const [category, setCategory] = useState(first.category ?? '');
+function asWish({ ticketPrices = [] }, sale, isNamed) {
+  /** @type {Wish} */
+  const wish = { counts: {}, seats: [], standing: {}, kinds: new Map() };
+  for (const { seat = '', kindId = FULL } of ticketPrices) {
+    const [index] = sale.indexesOf([seat]);
+    const area = sale.plan.seats[index].standingArea;
+    wish.counts[kindId] = (wish.counts[kindId] ?? 0) + 1;
+    if (area) wish.standing[area] = (wish.standing[area] ?? 0) + 1;
+    else wish.seats.push(index);
+    wish.kinds?.set(index, kindId);
+  }
+  return isNamed || wish.seats.length < ticketPrices.length ? wish : { ...wish, seats: [] };
+}
+
+/**
+ * @param {Sale} sale
+ * @param {object} [start]
+ * @param {Wish} [start.first]
+ * @param {FollowsJson} [start.follows] the earlier seats, for which the server proposes the first wish
+ * @param {string} [start.reservation] the name of the one that is being changed or moved
+ * @param {string[]} [start.beside] the names of seats; the best seats are then the free ones closest to them
+ */
+export function useSeatChoice(sale, { first = NOTHING, follows, reservation, beside = [] } = {}) {
+  /** @param {SeatChoiceJson} choice */
+  const quoteOf = (choice) => api(COUNTER, 'QuoteSeats', { parent: sale.name, choice, reservation, follows });
+  const proposal = useLoaded(async () => follows && quoteOf({}), []);
+  const staysHere = Boolean(reservation?.startsWith(`${sale.name}/`));
+  const proposed = useMemo(() => proposal.value && asWish(proposal.value, sale, staysHere), [proposal.value]);
+  const [edited, setWish] = useState(/** @type {Wish | undefined} */ (undefined));
+  const wish = edited ?? proposed ?? first;
+  const [category, setCategory] = useState('');
   // A code is quoted when it is complete, not while it is typed.
   const [{ typedCode, promoCode }, setCode] = useState(NO_CODE);
   const standing = Object.entries(wish.standing).flatMap(([areaId, count]) =>
@@ -74,7 +102,7 @@ export function useSeatChoice(sale, first = NOTHING, reservation = undefined) {
     isBest
       ? Array(places).fill(undefined)
       : [...wish.seats, ...standing.flatMap(placesIn)].map((seat) => plan.seats[seat].category);
-  const kindIds = isValid
+  const askedKinds = isValid
     ? assignKinds(
         categories(),
         sale.event.ticketKinds ?? [],
@@ -82,22 +110,32 @@ export function useSeatChoice(sale, first = NOTHING, reservation = undefined) {
         wish.seats.map((seat) => wish.kinds?.get(seat)),
       )
     : [];
-  const nearest = useMemo(() => (first.near ? freeSeatsNear(sale, first.near, category) : []), [category]);
+  // Without counts, the server gives the seats the kinds of those that they follow.
+  const sentKinds = follows && Object.keys(wish.counts).length === 0 ? [] : askedKinds;
+  const near = useMemo(() => sale.indexesOf(beside).filter((seat) => seat < plan.numbered), []);
+  const needsAccess = [...(proposed?.kinds?.keys() ?? [])].some((seat) => plan.seats[seat].access);
+  const nearest = useMemo(
+    () => (near.length > 0 && !needsAccess ? freeSeatsNear(sale, near, category) : []),
+    [category, needsAccess],
+  );
   const wanted = isBest ? nearest.slice(0, places) : wish.seats;
   /** @type {SeatChoiceJson} */
   const asked =
     isBest && wanted.length < places
-      ? { bestAvailable: { count: places, category, allowSplit: true }, kindIds, promoCode }
-      : { seats: wanted.map((seat) => sale.seatName(seat)), standing, kindIds, promoCode };
+      ? { bestAvailable: { count: places, category, allowSplit: true }, kindIds: sentKinds, promoCode }
+      : { seats: wanted.map((seat) => sale.seatName(seat)), standing, kindIds: sentKinds, promoCode };
   const key = JSON.stringify(asked);
   const loaded = useLoaded(
     async () => ({
       key,
-      quote: isValid ? await api(COUNTER, 'QuoteSeats', { parent: sale.name, choice: asked, reservation }) : undefined,
+      quote: isValid ? await quoteOf(asked) : undefined,
     }),
     [key],
   );
   const quote = loaded.value?.key === key ? loaded.value.quote : undefined;
+  const kindIds = (follows && quote?.ticketPrices?.map(({ kindId = FULL }) => kindId)) || askedKinds;
+  // A reservation keeps its code at its own event without naming it.
+  const carriedCode = (follows && !staysHere && quote?.promoCode) || '';
   const seats = useMemo(
     () => (isBest ? (quote?.seats ?? []).flatMap((name) => sale.indexesOf([name])) : wish.seats),
     [wish, quote],
@@ -115,14 +153,15 @@ export function useSeatChoice(sale, first = NOTHING, reservation = undefined) {
       kindIds,
       quote,
       seats,
-      error: loaded.error,
+      error: loaded.error ?? (edited ? undefined : proposal.error),
       reload: loaded.reload,
     },
-    own: reservation?.startsWith(`${sale.name}/`) ? first.seats : [],
-    near: first.near,
+    own: (staysHere && proposed?.seats) || [],
+    near,
+    isFollowing: Boolean(follows),
     canSell: isValid && !loaded.error,
     /** What was quoted: the best seats are named, so that no others are sold. */
-    request: isBest ? { seats: quote?.seats, kindIds, promoCode } : asked,
+    request: { ...(isBest ? { seats: quote?.seats } : asked), kindIds, promoCode: promoCode || carriedCode },
     clear: () => {
       setWish(NOTHING);
       setCode(NO_CODE);
@@ -132,14 +171,6 @@ export function useSeatChoice(sale, first = NOTHING, reservation = undefined) {
     /** @param {string} text */
     typeCode: (text) => setCode({ typedCode: text, promoCode }),
     applyCode: () => setCode((code) => ({ ...code, promoCode: code.typedCode.trim() })),
-    /** One ticket for each of these kinds; at the full price if the event has no such kind. @param {string[]} wanted */
-    askFor: (wanted) => {
-      const known = wanted.map((id) => (sale.event.ticketKinds?.some(({ kindId }) => kindId === id) ? id : FULL));
-      setWish({
-        ...wish,
-        counts: Object.fromEntries(known.map((id) => [id, known.filter((each) => each === id).length])),
-      });
-    },
     /** @type {(kindId: string, count?: number) => void} */
     setCount: (kindId, count) => setWish({ ...wish, counts: { ...wish.counts, [kindId]: count && whole(count) } }),
     /** @param {number} seat a free or a chosen one */

@@ -65,5 +65,5 @@ function Selling({ all, series, dates }) {
   return html`
     ${old && renewal}
     ${subscriber?.renewal === 'RENEWAL_OPEN' && html`<p>${t.isReserved} <a href=${counterPath({ name: subscriber.renewalBooking })}>${t.showRenewal}</a></p>`}
-    <${SeriesChoice} key=${values.user} ...${{ series, dates, onHold, Hall }} atCounter theirs=${subscriber?.seatIds ?? []}>${() => html`<h2><bdi>${series.displayName}</bdi></h2>`}<//>`;
+    <${SeriesChoice} key=${values.user} ...${{ series, dates, onHold, Hall }} atCounter theirs=${subscriber?.seatIds ?? []} follows=${subscriber && { subscription: subscriber.booking }}>${() => html`<h2><bdi>${series.displayName}</bdi></h2>`}<//>`;
 }

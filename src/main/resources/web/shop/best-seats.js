@@ -5,11 +5,11 @@
 import { html, useEffect, useRef, useState } from '../shared/preact.js';
 import { t } from '../shared/map-words.js';
 import { ownWords } from '../shared/own-words.js';
+import { Lazy } from '../shared/page-loader.js';
 import { Refusal } from '../shared/parts.js';
 import { WHEELCHAIR } from '../shared/plan.js';
 import { call } from '../shared/rpc.js';
 import { describeSeats, isFree, money, price, sum, w } from '../shared/words.js';
-import { oldKinds } from './extras.js';
 import { priceWith } from './promo-code.js';
 
 const words = ownWords({
@@ -48,15 +48,18 @@ const REFRESH_MS = 3_000;
 /** The limit of SuggestSeats. */
 const MAX_EXCLUDED = 500;
 
+const suggest = (request) => call('booking.BookingService', 'SuggestSeats', request);
+
 /**
- * Returns the offers, the best first: `{ seats: [index], adjacent }`.
+ * Returns the offers, the best first: `{ seats: [index], adjacent, notKept }`.
  *
  * @param wish count; upTo: the category with the highest price; together: side by side; accessible: with a
- *   wheelchair space; near: a seat to be near to, instead of the stage; except: seats not to offer
+ *   wheelchair space; near: a seat to be near to, instead of the stage; except: seats not to offer;
+ *   follows: the earlier seats that the first offer is to be like
  */
-export async function findOffers(sale, { count, upTo, together = true, accessible, near, except = [] }) {
+export async function findOffers(sale, { count, upTo, together = true, accessible, near, except = [], follows }) {
   const idOf = (seat) => sale.plan.seats[seat]?.seatId;
-  const { offers = [] } = await call('booking.BookingService', 'SuggestSeats', {
+  const { offers = [] } = await suggest({
     parent: sale.name,
     count,
     allowSplit: !together,
@@ -64,35 +67,29 @@ export async function findOffers(sale, { count, upTo, together = true, accessibl
     maxPriceCategory: upTo,
     nearSeatId: idOf(near),
     excludedSeatIds: except.slice(-MAX_EXCLUDED).map(idOf),
+    follows,
   });
-  return offers.map(({ seats, adjacent }) => ({ seats: sale.indexesOf(seats.map(({ name }) => name)), adjacent }));
+  return offers.map((offer) => ({ ...offer, seats: sale.indexesOf(offer.seats.map(({ name }) => name)) }));
 }
 
-export function BestSeats({ sale, limit, chosen, isQuiet, promo, onFound, onUnmet }) {
+export function BestSeats({ sale, limit, chosen, isQuiet, promo, follows, onFound, onUnmet }) {
   // Companions' seats have a price of their own, but nobody can ask for it.
   const prices = sale.prices.filter(({ isForAll }) => isForAll);
-  // An exchange starts with the number and the category of its old tickets.
-  const traded = oldKinds();
-  const oldCategory = traded[0]?.category;
-  const [wish, setWish] = useState({
-    count: Math.min(traded.length || 2, limit),
-    upTo: prices.slice(1).find(({ categories }) => categories.includes(oldCategory))?.categories[0] ?? '',
-    together: true,
-    accessible: false,
-  });
+  const [wish, setWish] = useState({ count: Math.min(2, limit), upTo: '', together: true, accessible: false });
   /** The offers, and the seats of earlier ones for the same wish. */
   const [{ offers, except, hint, error }, setFound] = useState({ offers: [], except: [] });
   const asked = useRef(0);
   const list = useRef(null);
+  const party = useRef();
   const picked = offers.findIndex(({ seats }) => String(seats) === String(chosen));
   const { count, upTo, together, accessible } = wish;
 
   const ask = async (next, shown) => {
     const turn = ++asked.current;
     try {
-      let found = await findOffers(sale, { ...next, except: shown });
+      let found = await findOffers(sale, { ...next, follows, except: shown });
       const isAtEnd = found.length === 0 && shown.length > 0;
-      if (isAtEnd) found = await findOffers(sale, next);
+      if (isAtEnd) found = await findOffers(sale, { ...next, follows });
       if (turn !== asked.current) return;
       const reason = next.accessible ? words.noWheelchairSpace : words.noneFound(next.count, next.together);
       const none = sale.isSoldOut() && !next.accessible ? words.soldOutHint : reason;
@@ -100,8 +97,7 @@ export function BestSeats({ sale, limit, chosen, isQuiet, promo, onFound, onUnme
       onUnmet(found.length === 0 ? next : undefined);
       // Stays with the price that the buyer has picked.
       const same = picked > 0 && found.find(({ seats }) => sale.plan.kind[seats[0]] === sale.plan.kind[chosen[0]]);
-      const asBefore = picked < 0 && found.find(({ seats }) => sale.plan.seats[seats[0]].category === oldCategory);
-      if (found.length > 0) onFound((same || asBefore || found[0]).seats);
+      if (found.length > 0) onFound((same || found[0]).seats);
       else if (picked >= 0) onFound([]);
       if (offers.length === 0) requestAnimationFrame(() => reveal(list.current));
     } catch (failure) {
@@ -109,6 +105,7 @@ export function BestSeats({ sale, limit, chosen, isQuiet, promo, onFound, onUnme
     }
   };
   const change = (part) => {
+    party.current = undefined;
     setWish({ ...wish, ...part });
     // Seats that were chosen by hand stay.
     if (picked >= 0 || (asked.current > 0 && chosen.length === 0)) {
@@ -118,10 +115,25 @@ export function BestSeats({ sale, limit, chosen, isQuiet, promo, onFound, onUnme
       setFound({ offers: [], except: [] });
     }
   };
-  const submit = (event) => {
+  const submit = async (event) => {
     event.preventDefault();
-    ask(wish, picked < 0 ? [] : [...except, ...offers.flatMap(({ seats }) => seats)]);
+    ask({ ...wish, ...(await party.current) }, picked < 0 ? [] : [...except, ...offers.flatMap(({ seats }) => seats)]);
   };
+
+  // Until the buyer changes the wish, it is that of the party whose seats these follow.
+  useEffect(() => {
+    const read =
+      follows &&
+      suggest({ parent: sale.name, follows }).then(
+        (found) => {
+          const own = { count: Math.min(found.count, limit), accessible: Boolean(found.accessible) };
+          if (party.current === read) setWish((now) => ({ ...now, ...own }));
+          return own;
+        },
+        () => {},
+      );
+    party.current = read;
+  }, [JSON.stringify(follows)]);
 
   useEffect(() => {
     let timer;
@@ -129,7 +141,7 @@ export function BestSeats({ sale, limit, chosen, isQuiet, promo, onFound, onUnme
     const isGone = ({ seats }) => !seats.every((seat) => sale.isFree(seat));
     const refresh = async () => {
       const turn = asked.current;
-      const found = await findOffers(sale, { ...wish, except }).catch(() => []);
+      const found = await findOffers(sale, { ...wish, follows, except }).catch(() => []);
       if (!isCurrent || turn !== asked.current) return;
       const kept = offers.filter((offer) => !isGone(offer));
       const isNew = ({ seats }) => !kept.some((offer) => offer.seats.some((seat) => seats.includes(seat)));
@@ -201,6 +213,7 @@ export function BestSeats({ sale, limit, chosen, isQuiet, promo, onFound, onUnme
           )}
         </div>`
       }
+      ${offers[picked]?.notKept && html`<${Lazy} module="not-kept.js" component="NotKept" props=${{ terms: offers[picked].notKept }} />`}
     </form>`;
 }
 

@@ -81,13 +81,16 @@ export function BookingCredit({ copy: { booking }, source, isLive }) {
 }
 
 /** @param {{ booking: BookingJson }} props */
-export const NewBookings = ({ booking: { exchanges = [] } }) =>
-  exchanges.map(({ locked, seats = [], newBooking }) =>
-    newBooking?.startsWith('orders/')
-      ? html`<p>${locked ? `${w.refusals.TICKET_LOCKED.title}.` : t.exchangedOnline(seats.length)} <a href="/${newBooking}">${t.openExchange}</a></p>`
-      : !locked &&
-        html`<p>${t.exchangedText(seats.length)} ${user.value ? html`<a href="/${newBooking}">${t.openNew}</a>` : t.whereNew}</p>`,
-  );
+export function NewBookings({ booking: { exchanges = [], user: buyer } }) {
+  // The link of the old booking does not open what it was exchanged for; only the buyer's session does.
+  const isBuyer = user.value && (user.value.name === buyer || !location.hash);
+  return exchanges.map(({ locked, seats = [], newBooking }) => {
+    const isOnline = newBooking?.startsWith('orders/');
+    const link = isBuyer && html`<a href="/${newBooking}">${isOnline ? t.openExchange : t.openNew}</a>`;
+    if (locked) return isOnline && html`<p>${w.refusals.TICKET_LOCKED.title}. ${link}</p>`;
+    return html`<p>${(isOnline ? t.exchangedOnline : t.exchangedText)(seats.length)} ${link || t.whereNew}</p>`;
+  });
+}
 
 /** @param {{ source: BookingSource, look: string, children: unknown }} props */
 function PdfButton({ source, look, children }) {

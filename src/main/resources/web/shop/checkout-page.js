@@ -15,7 +15,7 @@ import { useLoaded, useStore } from '../shared/store.js';
 import { duration, isFree, price, translated, w } from '../shared/words.js';
 import { t } from './checkout-words.js';
 import { EventFacts, shownStarts, useNewDate, useSale } from './event-facts.js';
-import { refreshReservations, timeLeftMs, useTimeLeft } from './holds.js';
+import { holdSeats, refreshReservations, timeLeftMs, useTimeLeft } from './holds.js';
 import { setPromoCode } from './kept-code.js';
 import { asQuoted, OrderForm, ResumedOrder } from './order-form.js';
 import { RefusedPayment, UnansweredOrder, UnfinishedPayment } from './payment-status.js';
@@ -170,9 +170,9 @@ function Ended({ sale, hold }) {
   const areFree = seats.length > 0 && seats.every((seat) => sale.isFree(seat));
   const mayBePaidLate = useLoaded(loadConfig, []).value?.waysToPay?.some(({ paysFirst = false }) => paysFirst);
   const again = useAction(async () => {
-    const { promoCode } = hold;
-    const request = { parent: sale.name, hold: { seats: hold.seats }, promoCode, requestId: newRequestId() };
-    const next = await withBuyer(() => call('booking.BookingService', 'CreateHold', request));
+    const follows = { hold: hold.name };
+    const request = { parent: sale.name, hold: { seats: hold.seats }, follows, requestId: newRequestId() };
+    const next = await withBuyer(() => holdSeats(request));
     navigate(`/${next.name}`, { replace: true });
   });
   return html`

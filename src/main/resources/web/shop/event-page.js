@@ -8,6 +8,7 @@ import { setChoice, useChoice, useOwnHold } from './choice.js';
 import { useSale } from './event-facts.js';
 import { EventFrame } from './event-intro.js';
 import { ClosedSale, isOnSale } from './event-status.js';
+import { tradedIn, useExtras } from './extras.js';
 import { NotFound } from './pages.js';
 import { eventOf, refreshReservations, reservations } from './holds.js';
 import { spreadCode } from './code-field.js';
@@ -76,6 +77,8 @@ function Choosing({ sale, promo, held }) {
   // Beside a full hold, more seats get one of their own.
   const joins = !replaces && held?.seats.length < most;
   const limit = most - (joins ? held.seats.length : 0);
+  const traded = tradedIn(useExtras());
+  const follows = replaces ? { hold: replaces } : joins ? undefined : traded;
 
   // In a crowd, only those who choose seats get a stream.
   useEffect(() => {
@@ -149,7 +152,7 @@ function Choosing({ sale, promo, held }) {
         ${
           hasSeats &&
           html`<${BestSeats} sale=${sale} limit=${Math.max(1, limit - count + chosen.length)} chosen=${chosen}
-            isQuiet=${count > 0 || sale.isSoldOut()} promo=${promo.offer} onFound=${(seats) => choose(seats, seats)} onUnmet=${setUnmet} />`
+            isQuiet=${count > 0 || sale.isSoldOut()} promo=${promo.offer} follows=${follows} onFound=${(seats) => choose(seats, seats)} onUnmet=${setUnmet} />`
         }
         <${StandingAreas} sale=${sale} standing=${standing} placesLeft=${placesLeft} onCount=${countPlaces} />
         <${Waitlist} sale=${sale} unmet=${unmet} />
@@ -160,7 +163,7 @@ function Choosing({ sale, promo, held }) {
         html`<${Hall} sale=${sale} chosen=${chosen} standing=${standing} own=${own} focus=${focus} onToggle=${toggle}
           onAddPlace=${(area) => countPlaces(area, (standing[area.areaId] ?? 0) + 1)} />`
       }
-      <${Choice} sale=${sale} chosen=${chosen} standing=${standing} count=${count} old=${replaces || joins ? held : undefined} joins=${joins} promo=${promo}
+      <${Choice} sale=${sale} chosen=${chosen} standing=${standing} count=${count} old=${replaces || joins ? held : undefined} joins=${joins} follows=${traded} promo=${promo}
         isReserving=${isReserving} onRemove=${toggle} onRemoveArea=${(area) => countPlaces(area, 0)} onLost=${lose} />
       ${asked && html`<${WheelchairQuestion} space=${nameOf(asked[0])} withCompanion=${asked.length > 1} onAnswer=${answer} />`}
     </div>`;
@@ -222,7 +225,7 @@ function Problem({ sale, problem: { title, text, offer = [], receipt }, onTake }
     <//>`;
 }
 
-function Choice({ sale, chosen, standing, count, old, joins, promo, isReserving, onRemove, onRemoveArea, onLost }) {
+function Choice({ sale, chosen, standing, count, old, joins, follows, promo, isReserving, onRemove, onRemoveArea, onLost }) {
   const [isBusy, setBusy] = useState(false);
   const [error, setError] = useState(null);
   const requestId = useRef('');
@@ -239,7 +242,7 @@ function Choice({ sale, chosen, standing, count, old, joins, promo, isReserving,
       isReserving.current = true;
       const seats = lines.flatMap((line) => line.seats).map((seat) => sale.seatName(seat));
       const promoCode = promo.offer?.promoCode;
-      const { name } = await reserve(sale, { seats, old, joins, promoCode, requestId: requestId.current });
+      const { name } = await reserve(sale, { seats, old, joins, follows, promoCode, requestId: requestId.current });
       if (promoCode) await spreadCode(promoCode, reservations.value.filter((hold) => eventOf(hold) !== sale.name));
       setChoice(null);
       const isAdded = reservations.value.some((hold) => eventOf(hold) !== sale.name && hold.state !== 'STATE_PAYING');

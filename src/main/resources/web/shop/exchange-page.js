@@ -1,4 +1,4 @@
-/** A subscriber's change of night, and the first step of any other exchange: which tickets are to pay for new ones. */
+/** An exchange: for another night of the production, or as the first step to any seats, which tickets are to pay. */
 import { useAction } from '../shared/action.js';
 import { can } from '../shared/booking-status.js';
 import { bookingName, lastPart } from '../shared/ids.js';
@@ -10,8 +10,7 @@ import { askForLogin, isAccount, loadUser, user } from '../shared/session.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { describeSeats, translated, w } from '../shared/words.js';
 import { EventFacts } from './event-facts.js';
-import { changeExtras } from './extras.js';
-import { Nights } from './night-change.js';
+import { Nights, tradeIn } from './night-change.js';
 import { t } from './order-words.js';
 import { t as programmeWords } from './programme-words.js';
 import { keepWayBack } from './way-back.js';
@@ -30,15 +29,16 @@ export function ExchangePage({ id, booking: bookingId }) {
   const { value, error, reload } = useLoaded(load, [reader?.name, reader?.emailConfirmed]);
   const [isOrdinary, setOrdinary] = useState(false);
   const [booking, event] = value ?? [];
-  const isFree = booking?.returnTerms?.freeChange && !isOrdinary;
+  const hasNights = event?.run && !isOrdinary;
+  const isFree = hasNights && booking?.returnTerms?.freeChange;
   let content = html`<${error ? Refusal : Waiting} error=${error} retry=${reload} />`;
   if (['unauthenticated', 'not_found'].includes(error?.code ?? '')) content = html`<${Entry} />`;
   else if (booking && !can(booking, 'ACTION_EXCHANGE_ONLINE')) content = html`<p>${t.noExchange}</p>`;
   else if (booking && event) {
-    content = isFree
+    content = hasNights
       ? html`
       <div><h2><bdi>${translated(event.displayName)}</bdi></h2><${EventFacts} event=${event} /></div>
-      <${Nights} name=${booking.name} from=${event} />
+      <${Nights} booking=${booking} from=${event} onNone=${() => setOrdinary(true)} />
       <p class="aside"><button class="link" onClick=${() => setOrdinary(true)}>${t.otherExchange}</button></p>`
       : html`<${OldTickets} booking=${booking} event=${event} />`;
   }
@@ -75,17 +75,14 @@ function Entry() {
 }
 
 /** @param {{ booking: BookingJson, event: EventJson }} props */
-function OldTickets({ booking: { name = '', tickets = [], lines = [], returnTerms }, event }) {
+function OldTickets({ booking, event }) {
+  const { tickets = [], returnTerms } = booking;
   const unspent = tickets.filter(({ redeemTime, transferred }) => !redeemTime && !transferred);
   const [chosen, setChosen] = useState(unspent);
   const isExchangeOnly = returnTerms?.rule === 'RULE_EXCHANGE_ONLY';
   const begin = () => {
     const seats = chosen.map((ticket) => `${event.name}/seats/${lastPart(ticket.name)}`);
-    const kinds = chosen.map(({ seat }, i) => ({
-      category: seat?.category,
-      kindId: lines.find(({ sold }) => sold?.seat === seats[i])?.sold?.kindId,
-    }));
-    changeExtras({ exchange: { booking: name, seats, kinds, isExchangeOnly, title: event.displayName } });
+    tradeIn(booking, event, seats);
     navigate(event.run ? `/productions/${event.run}` : '/');
   };
   const boxes = unspent.map((ticket) => {

@@ -15,7 +15,6 @@ import { Store, useStore } from '../shared/store.js';
  * @typedef {object} Exchange
  * @property {string} booking
  * @property {string[]} seats
- * @property {{ category?: string, kindId?: string }[]} [kinds] one for each seat; the new tickets start with them
  * @property {boolean} [isExchangeOnly] the new tickets cannot be returned either
  * @property {string} [title]
  */
@@ -36,7 +35,8 @@ const untaken = (extras) => (extras.order ? {} : extras);
 
 export const useExtras = () => untaken(useStore(stored));
 
-export const oldKinds = () => untaken(stored.value).exchange?.kinds ?? [];
+/** The tickets that are traded in, as the `follows` of a request for new seats. @param {Extras} extras */
+export const tradedIn = ({ exchange }) => exchange && { booking: exchange.booking, seats: exchange.seats };
 
 /** @param {Extras} change */
 export const changeExtras = (change) => store({ ...untaken(stored.value), ...change });

@@ -4,7 +4,7 @@ import { call, serverNow } from '../shared/rpc.js';
 import { user, withSession } from '../shared/session.js';
 import { Store } from '../shared/store.js';
 
-/** @import { BookingJson, HoldJson } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { BookingJson, CreateHoldRequestJson, HoldJson } from '@api/booking/v1/booking_service_pb.js' */
 
 const SERVICE = 'booking.BookingService';
 const POLL_MS = 15_000;
@@ -39,6 +39,16 @@ export function useTimeLeft(hold) {
  * @returns {Promise<HoldJson>} also one that is booked or has ended
  */
 export const readHold = (name) => withSession(() => call(SERVICE, 'GetHold', { name, showEnded: true }));
+
+/** The newest hold as it was made. Only that answer says what it has not kept. @type {Store<HoldJson>} */
+export const newHold = new Store({});
+
+/** @param {CreateHoldRequestJson} request */
+export async function holdSeats(request) {
+  const hold = await call(SERVICE, 'CreateHold', request);
+  newHold.set(hold);
+  return hold;
+}
 
 /**
  * Frees the seats of a hold, unless it was booked meanwhile.

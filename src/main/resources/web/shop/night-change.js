@@ -1,15 +1,19 @@
-/** A subscriber's free change: the other nights of the production, and the seats that the server offers at each. */
+/** The other nights of a production, with the seats that the server offers at each and what the change costs. */
 import { useAction } from '../shared/action.js';
 import { newRequestId } from '../shared/ids.js';
 import { ownWords } from '../shared/own-words.js';
 import { Refusal, Waiting } from '../shared/parts.js';
-import { html, useMemo, useRef, useState } from '../shared/preact.js';
+import { html, useEffect, useMemo, useRef, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { call } from '../shared/rpc.js';
 import { withSession } from '../shared/session.js';
 import { useLoaded } from '../shared/store.js';
-import { dateAndTime, describeSeats, translated, w } from '../shared/words.js';
+import { dateAndTime, describeSeats, difference, money, nanos, translated, w } from '../shared/words.js';
+import { changeExtras } from './extras.js';
+import { holdSeats, refreshReservations } from './holds.js';
+import { NotKept } from './not-kept.js';
 
+/** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { NightJson } from '@api/order/v1/series_service_pb.js' */
 
@@ -18,25 +22,33 @@ const SERIES = 'order.SeriesService';
 const t = ownWords({
   en: {
     choose: 'Choose another night',
-    none: 'This production has no other night.',
     usualSeats: 'Your usual seats',
     sameSeats: 'The same seats',
     otherSeats: 'Other seats in your category',
+    unlike: 'Other seats',
     noSeats: 'No seats like yours are on offer',
     notOnSale: 'Not on sale',
     free: 'Nothing to pay',
+    more: (amount = '') => `${amount} to pay`,
+    less: (amount = '') => `${amount} back as a voucher`,
+    reserve: 'Reserve these seats',
+    later: 'Your old tickets stay valid until you confirm the exchange on the next page.',
     confirm: 'Change to this night',
     terms: 'Your old tickets then stop working. The new ones can be changed again, but not returned.',
   },
   de: {
     choose: 'Wählen Sie einen anderen Termin',
-    none: 'Diese Produktion hat keinen anderen Termin.',
     usualSeats: 'Ihre gewohnten Plätze',
     sameSeats: 'Dieselben Plätze',
     otherSeats: 'Andere Plätze Ihrer Kategorie',
+    unlike: 'Andere Plätze',
     noSeats: 'Keine Plätze wie Ihre im Angebot',
     notOnSale: 'Nicht im Verkauf',
     free: 'Nichts zu zahlen',
+    more: (amount = '') => `${amount} zu zahlen`,
+    less: (amount = '') => `${amount} zurück als Gutschein`,
+    reserve: 'Diese Plätze reservieren',
+    later: 'Ihre alten Karten gelten, bis Sie den Umtausch auf der nächsten Seite bestätigen.',
     confirm: 'Auf diesen Termin tauschen',
     terms: 'Ihre alten Karten gelten dann nicht mehr. Die neuen lassen sich wieder tauschen, aber nicht zurückgeben.',
   },
@@ -44,16 +56,34 @@ const t = ownWords({
 
 /** @param {string} name the booking's */
 async function load(name) {
-  const { nights = [] } = await call(SERIES, 'ListNights', { name });
+  const { nights = [] } = await call(SERIES, 'ListNights', { name, withDifferences: true });
   const events = await Promise.all(
     nights.map(({ event }) => call('catalog.CatalogService', 'GetEvent', { name: event })),
   );
   return nights.map((night, i) => ({ night, event: events[i] }));
 }
 
-/** @param {{ name: string, from: EventJson }} props the booking, and its event */
-export function Nights({ name, from }) {
+/** Makes these seats of a booking pay at the checkout. @type {(booking: BookingJson, event: EventJson, seats: string[]) => void} */
+export function tradeIn({ name = '', returnTerms }, { displayName }, seats) {
+  const isExchangeOnly = returnTerms?.rule === 'RULE_EXCHANGE_ONLY';
+  changeExtras({ exchange: { booking: name, seats, isExchangeOnly, title: displayName } });
+}
+
+/** @param {NightJson} night */
+function costOf({ difference: amount = {} }) {
+  if (nanos(amount) === 0) return t.free;
+  return nanos(amount) > 0
+    ? t.more(money(amount))
+    : t.less(money(difference({ currencyCode: amount.currencyCode }, amount)));
+}
+
+/** @param {{ booking: BookingJson, from: EventJson, onNone: () => void }} props `from` is the booking's event */
+export function Nights({ booking, from, onNone }) {
+  const { name = '' } = booking;
   const loaded = useLoaded(() => load(name), []);
+  useEffect(() => {
+    if (loaded.value?.length === 0) onNone();
+  }, [loaded.value]);
   const [picked, setPicked] = useState('');
   const [tried, setTried] = useState('');
   // The list stays while it is read again after a refusal.
@@ -62,27 +92,37 @@ export function Nights({ name, from }) {
   const offer = last.current?.find(({ night }) => night.event === picked)?.night;
   // A call without an answer is repeated under its id. A refusal brings new offers, and with them a new id.
   const requestId = useMemo(newRequestId, [offer]);
+  const changeFreely = async () => {
+    const order = await call(SERIES, 'ChangeNight', { name, night: offer, requestId });
+    navigate(`/${order.name}`, { replace: true });
+  };
+  const reserve = async () => {
+    const { event, tickets = [] } = offer ?? {};
+    const old = tickets.map(({ oldSeatId }) => `${from.name}/seats/${oldSeatId}`);
+    const seats = tickets.map(({ seat }) => `${event}/seats/${seat?.seatId}`);
+    const request = { parent: event, hold: { seats }, follows: { booking: name, seats: old }, requestId };
+    const hold = await holdSeats(request).finally(refreshReservations);
+    tradeIn(booking, from, old);
+    navigate(`/${hold.name}`);
+  };
   const change = useAction(async () => {
     setTried(picked);
-    const order = await withSession(() => call(SERIES, 'ChangeNight', { name, night: offer, requestId })).catch(
-      (error) => {
-        if (['failed_precondition', 'aborted', 'already_exists', 'not_found'].includes(error.code)) loaded.reload();
-        throw error;
-      },
-    );
-    navigate(`/${order.name}`, { replace: true });
+    await withSession(offer?.freeChange ? changeFreely : reserve).catch((error) => {
+      if (['failed_precondition', 'aborted', 'already_exists', 'not_found'].includes(error.code)) loaded.reload();
+      throw error;
+    });
   });
   if (loaded.error) return html`<${Refusal} error=${loaded.error} retry=${loaded.reload} />`;
-  if (!last.current) return html`<${Waiting} lines=${4} />`;
-  if (last.current.length === 0) return html`<p>${t.none}</p>`;
+  if (!last.current?.length) return html`<${Waiting} lines=${4} />`;
 
   /** @param {{ night: NightJson, event: EventJson }} each */
   const row = ({ night, event }) => {
     const { tickets, startTime = '', onSale } = night;
     const isHere = event.venue === from.venue;
     const isSame = isHere && tickets?.every(({ oldSeatId, seat }) => oldSeatId === seat?.seatId);
-    const seats = night.usualSeats ? t.usualSeats : isSame ? t.sameSeats : t.otherSeats;
-    const what = tickets ? seats : onSale ? t.noSeats : t.notOnSale;
+    const others = night.notKept ? t.unlike : t.otherSeats;
+    const seats = night.usualSeats ? t.usualSeats : isSame ? t.sameSeats : others;
+    const what = tickets ? `${seats} · ${costOf(night)}` : onSale ? t.noSeats : t.notOnSale;
     const isPicked = night === offer;
     return html`
       <div key=${night.event} class="basket-part">
@@ -92,17 +132,18 @@ export function Nights({ name, from }) {
           <span>${dateAndTime(startTime, event.timeZone)}<br /><small class="hint">${!isHere && `${translated(event.venueDisplayName)} · `}${what}</small></span>
         </label>
         ${isPicked && picked === tried && change.error && html`<${Refusal} error=${change.error} />`}
-        ${isPicked && tickets && html`<${Offer} tickets=${tickets} isBusy=${change.isBusy || !loaded.value} onConfirm=${() => change.run()} />`}
+        ${isPicked && tickets && html`<${Offer} night=${night} isBusy=${change.isBusy || !loaded.value} onConfirm=${() => change.run()} />`}
       </div>`;
   };
-  return html`<section class="order" role="radiogroup" aria-label=${t.choose}><h2>${t.choose}</h2>${last.current.map(row)}</section>`;
+  return html`<div class="order" role="radiogroup" aria-label=${t.choose}><h2>${t.choose}</h2>${last.current.map(row)}</div>`;
 }
 
-/** @param {{ tickets: NonNullable<NightJson['tickets']>, isBusy: boolean, onConfirm: () => void }} props */
-const Offer = ({ tickets, isBusy, onConfirm }) => html`
+/** @param {{ night: NightJson, isBusy: boolean, onConfirm: () => void }} props */
+const Offer = ({ night, isBusy, onConfirm }) => html`
   <ul class="kinds">
-    ${tickets.map(({ seat = {}, kindDisplayName }) => html`<li><span>${describeSeats([seat])}</span><span>${translated(kindDisplayName) || w.fullPrice}</span></li>`)}
+    ${night.tickets?.map(({ seat = {}, kindDisplayName }) => html`<li><span>${describeSeats([seat])}</span><span>${translated(kindDisplayName) || w.fullPrice}</span></li>`)}
   </ul>
-  <p><strong>${t.free}</strong></p>
-  <button class="primary" disabled=${isBusy} onClick=${onConfirm}>${t.confirm}</button>
-  <p class="hint">${t.terms}</p>`;
+  <${NotKept} terms=${night.notKept} />
+  <p><strong>${costOf(night)}</strong></p>
+  <button class="primary" disabled=${isBusy} onClick=${onConfirm}>${night.freeChange ? t.confirm : t.reserve}</button>
+  <p class="hint">${night.freeChange ? t.terms : t.later}</p>`;

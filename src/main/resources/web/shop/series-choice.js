@@ -10,9 +10,10 @@ import { dateCount, loadSeats, obstacleOf, SERIES } from '../shared/series.js';
 import { user } from '../shared/session.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { dateAndTime, describeSeats, price, shortDate, sum, translated, w } from '../shared/words.js';
+import { NotKept } from './not-kept.js';
 import { t } from './series-words.js';
 
-/** @import { SeatMapJson } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { FollowsJson, SeatMapJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { HoldSeriesRequestJson, SeriesJson, Series_PriceJson } from '@api/order/v1/series_service_pb.js' */
 /** @import { CallError } from '../shared/rpc.js' */
@@ -45,11 +46,23 @@ const kindAt = ({ ticketKinds }, kindId) => ticketKinds?.find((kind) => kind.kin
  * @param {(request: HoldSeriesRequestJson, seats: string[]) => Promise<void>} props.onHold
  * @param {boolean} [props.atCounter]
  * @param {string[]} [props.theirs] at the counter, the seats of the subscriber who renews
+ * @param {FollowsJson} [props.follows] at the counter, the subscription whose kinds the chosen seats keep
  * @param {Changing} [props.changing]
  * @param {boolean} [props.isClosed] only kept seats can be taken
  * @param {(hasKept: boolean) => unknown} props.children
  */
-export function SeriesChoice({ series, dates, Hall, onHold, atCounter, theirs, changing, isClosed, children }) {
+export function SeriesChoice({
+  series,
+  dates,
+  Hall,
+  onHold,
+  atCounter,
+  theirs,
+  follows,
+  changing,
+  isClosed,
+  children,
+}) {
   const [wish, setWish] = useState(/** @type {Wish} */ (changing?.wish ?? history.state?.wish ?? {}));
   /** A buyer's survives a reload and Back. @param {Wish} changes */
   const change = (changes) => {
@@ -111,10 +124,20 @@ export function SeriesChoice({ series, dates, Hall, onHold, atCounter, theirs, c
     setFocus(found);
     requestAnimationFrame(() => document.querySelector('.subscribing .choice')?.scrollIntoView({ block: 'nearest' }));
   });
+  // In the shop, the server knows which subscription the buyer renews.
+  const isFollowing = chosen.length > 0 && Boolean(follows || (!atCounter && kept.length > 0));
+  const carried = useLoaded(
+    async () =>
+      isFollowing
+        ? call(SERIES, 'GetSeriesSeats', { name: series.name, events, seatIds: chosen.map(idOf), follows })
+        : undefined,
+    [isFollowing, chosen.join()],
+  );
   const added = chosen.map(idOf).filter((id) => !kept.includes(id));
   const givenUp = kept.filter((id) => !chosen.map(idOf).includes(id));
   /** In a change, a new seat first has the kind of the seat that it replaces. @param {string} key */
-  const kindOf = (key) => wish.kinds?.[key] ?? changing?.wish.kinds?.[givenUp[added.indexOf(key)]];
+  const kindOf = (key) =>
+    wish.kinds?.[key] ?? carried.value?.kindIds?.[key] ?? changing?.wish.kinds?.[givenUp[added.indexOf(key)]];
   /** @type {(key: string, name: string, of?: string) => Line} */
   const line = (key, name, of) => {
     const offered = prices.filter((each) => each.category === of);
@@ -153,7 +176,9 @@ export function SeriesChoice({ series, dates, Hall, onHold, atCounter, theirs, c
     <div class="choice">
       <h2>${w.yourSeats}</h2>
       <ul>${lines.map((each) => html`<${SeatLine} ...${each} date=${dates[0]} hasPrice=${!changing} onKind=${(kindId = '') => change({ kinds: { ...wish.kinds, [each.key]: kindId } })} />`)}</ul>
-      <button class="primary" disabled=${hold.isBusy || (isClosed && !isRenewal)} onClick=${hold.run}>
+      <${NotKept} terms=${carried.value?.notKept} />
+      ${carried.error && html`<${Refusal} error=${carried.error} retry=${carried.reload} />`}
+      <button class="primary" disabled=${hold.isBusy || (isFollowing && !carried.value) || (isClosed && !isRenewal)} onClick=${hold.run}>
         ${changing?.label ?? (isRenewal ? t.renew : t.reserve)(price(sum(lines.map((each) => each.chosen.price ?? {}))))}
       </button>
     </div>`;

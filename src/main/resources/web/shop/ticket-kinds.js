@@ -1,12 +1,15 @@
 /** The tickets of a reservation with their prices, and the choice of a reduced or other kind for each. */
 import { useAction } from '../shared/action.js';
+import { Lazy } from '../shared/page-loader.js';
 import { Refusal } from '../shared/parts.js';
 import { html } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
 import { withSession } from '../shared/session.js';
+import { useStore } from '../shared/store.js';
 import { describeSeats, isFree, money, number, price, sum, translated, w } from '../shared/words.js';
 import { t } from './checkout-words.js';
 import { AppliedCode, setCodeOf } from './code-field.js';
+import { newHold } from './holds.js';
 import { setPromoCode } from './kept-code.js';
 
 /** @import { HoldJson } from '@api/booking/v1/booking_service_pb.js' */
@@ -31,6 +34,9 @@ export function HeldTickets({ sale, hold, isLocked, onChange }) {
       onChange,
     );
   });
+  const made = useStore(newHold);
+  // The buyer has just chosen the number and the category, and needs no warning about them.
+  const lost = made.notKept?.filter(({ term }) => term !== 'TERM_NUMBER' && term !== 'TERM_CATEGORY');
   if (tickets.length !== seats.length)
     return html`<ul>${describeSeats(seats).map((text) => html`<li>${text}</li>`)}</ul>`;
   const lines = seats.map((seat, index) => {
@@ -61,6 +67,7 @@ export function HeldTickets({ sale, hold, isLocked, onChange }) {
   });
   return html`
     <ul class="kinds">${lines}</ul>
+    ${made.name === hold.name && made.revision === hold.revision && lost?.[0] && html`<${Lazy} module="not-kept.js" component="NotKept" props=${{ terms: lost }} />`}
     ${choose.error && html`<${Refusal} error=${choose.error} />`}`;
 }
 

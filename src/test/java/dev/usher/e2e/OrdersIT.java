@@ -258,6 +258,8 @@ class OrdersIT {
     PlaywrightAssertions.assertThat(tab.locator(".facts time")).not().hasText(shown);
     assertThat(charges()).isEmpty();
     click(tab, "Pay €");
+    tab.getByText("Exchange for another date").waitFor();
+    var bought = tab.url();
     tab.getByText("Exchange for another date").click();
     tab.locator(".order [type=checkbox]").first().uncheck();
     click(tab, "Choose new seats");
@@ -284,6 +286,30 @@ class OrdersIT {
     tab.getByLabel("Voucher code").fill(code);
     click(tab, "Check");
     assertShowsOnly(tab.locator(".worth b"), euros(ticketMinor));
+
+    try {
+      setRun(fixture, "basket");
+      tab.navigate(bought);
+      tab.getByText("Exchange for another date").click();
+      tab.getByLabel("The same seats · Nothing to pay").check();
+      assertThat(Chromium.barriers(tab)).isEmpty();
+      click(tab, "Reserve these seats");
+      tab.getByText("Your seats are reserved").waitFor();
+      tab.locator(".payment .primary:enabled").click();
+      tab.getByText("came from your old tickets").waitFor();
+      assertThat(charges()).hasSize(2);
+    } finally {
+      setRun(fixture, "");
+    }
+  }
+
+  private static void setRun(EndToEndFixture fixture, String run) {
+    for (var name : List.of(first, second)) {
+      var request = UpdateEventRequest.newBuilder();
+      request.getEventBuilder().setName(name).setRun(run);
+      request.getUpdateMaskBuilder().addPaths("run");
+      fixture.sale().operator().call(CatalogServiceGrpc.getUpdateEventMethod(), request.build());
+    }
   }
 
   @Test

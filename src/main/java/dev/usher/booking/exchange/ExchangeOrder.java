@@ -42,9 +42,17 @@ public record ExchangeOrder(ExchangeCommand lock, SellTickets terms) {
     }
     if (terms.getExchange().getKeepTerms()) {
       sale.getExchangeBuilder().setPromoSpelling(locked.getPromoSpelling());
-      keepKinds(sale.getSeatsBuilder(), sale.getExchange().getLinesList());
     }
-    return sale.build();
+    return sale.setSeats(seatsFor(sale.getExchange().getLinesList())).build();
+  }
+
+  /** Returns the new seats with the kinds that they have in an exchange of these old tickets. */
+  public CreateHold seatsFor(List<TicketLine> old) {
+    var seats = terms.getSeats().toBuilder();
+    if (terms.getExchange().getKeepTerms()) {
+      keepKinds(seats, old);
+    }
+    return seats.build();
   }
 
   /** Returns the sale that only adds tickets to the old booking's purchase. It needs no lock. */

@@ -67,25 +67,36 @@ public final class FreeChange {
         .toList();
   }
 
+  /** A new ticket, and the old one that pays for it in full. */
+  public record Pair(TicketLine line, TicketLine old) {}
+
   /**
-   * Returns the prices of those new tickets that an unused old ticket covers, and marks these old
-   * tickets as used.
+   * Returns those new tickets that an unused old ticket covers, and marks these old tickets as
+   * used.
    */
-  public List<SeatShare> take(List<Ticket> wanted) {
-    var shares = new ArrayList<SeatShare>();
+  public List<Pair> pair(List<Ticket> wanted) {
+    var pairs = new ArrayList<Pair>();
     for (var ticket : wanted) {
       var old = unused.stream().filter(each -> covers(each, ticket)).findFirst().orElse(null);
       if (old != null) {
         unused.remove(old);
-        shares.add(
-            SeatShare.newBuilder()
-                .setSeatId(ticket.line().getSeatId())
-                .setListedMinor(ticket.line().getPriceMinor())
-                .setAmountMinor(TicketLines.left(old.line()))
-                .build());
+        pairs.add(new Pair(ticket.line(), old.line()));
       }
     }
-    return shares;
+    return pairs;
+  }
+
+  /** Returns the prices of the tickets that {@link #pair} finds. */
+  public List<SeatShare> take(List<Ticket> wanted) {
+    return pair(wanted).stream()
+        .map(
+            pair ->
+                SeatShare.newBuilder()
+                    .setSeatId(pair.line().getSeatId())
+                    .setListedMinor(pair.line().getPriceMinor())
+                    .setAmountMinor(TicketLines.left(pair.old()))
+                    .build())
+        .toList();
   }
 
   /**

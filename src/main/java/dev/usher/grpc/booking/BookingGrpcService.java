@@ -66,7 +66,7 @@ public final class BookingGrpcService {
       LinkMailer mails,
       PdfRpcHandler pdfs,
       Environment environment) {
-    var offers = new SeatOfferRpcHandler();
+    var offers = new SeatOfferRpcHandler(buyers.parties());
     var blocks = new BlockRpcHandler();
     var promoCodes = new PromoCodeRpcHandler(buyers, environment);
     var holds = new HoldRpcHandler(buyers);

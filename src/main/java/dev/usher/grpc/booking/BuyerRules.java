@@ -19,6 +19,7 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.account.BookingAccess;
 import dev.usher.grpc.account.BuyerLimits;
 import dev.usher.grpc.limit.CallLimiter;
+import dev.usher.grpc.party.Parties;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.BookingRecord;
@@ -36,16 +37,16 @@ public final class BuyerRules {
   private final LinkSigners signers;
   private final TurnCheck turns;
   private final BuyerLimits unproved;
-  private final BookingAccess access;
+  private final Parties parties;
 
   public BuyerRules(
       CallLimiter limits,
       BuyerLimits unproved,
-      BookingAccess access,
+      Parties parties,
       LinkSigners signers,
       TurnCheck turns) {
     this.unproved = unproved;
-    this.access = access;
+    this.parties = parties;
     this.limits = limits;
     this.signers = signers;
     this.turns = turns;
@@ -56,7 +57,11 @@ public final class BuyerRules {
   }
 
   public BookingAccess access() {
-    return access;
+    return parties.access();
+  }
+
+  public Parties parties() {
+    return parties;
   }
 
   /** Whether the caller's holds count as those of a guest. */

@@ -11,6 +11,7 @@ import dev.usher.api.booking.v1.GetHoldRequest;
 import dev.usher.api.booking.v1.Hold;
 import dev.usher.api.booking.v1.ListHoldsRequest;
 import dev.usher.api.booking.v1.ListHoldsResponse;
+import dev.usher.api.booking.v1.LostTerm;
 import dev.usher.api.booking.v1.UpdateHoldRequest;
 import dev.usher.api.counter.v1.SeatChoice;
 import dev.usher.auth.Role;
@@ -22,11 +23,13 @@ import dev.usher.grpc.Violations;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView.HoldStatus;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.hold.HoldHandler;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.DeleteHold;
 import dev.usher.seats.proto.ExtendHold;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.UpdateHold;
+import java.util.List;
 
 /** Creates, changes and reads the caller's holds. */
 record HoldRpcHandler(BuyerRules buyers) {
@@ -67,7 +70,11 @@ record HoldRpcHandler(BuyerRules buyers) {
     if (in.hasBestAvailable()) {
       choice.setBestAvailable(in.getBestAvailable());
     }
-    int seatCount = SeatRequests.parse(choice.build(), "hold.seats", hold, call.fields());
+    if (in.hasFollows()) {
+      SeatRequests.parseFollowing(choice.build(), "hold.seats", hold, call.fields());
+    } else {
+      SeatRequests.parse(choice.build(), "hold.seats", hold, call.fields());
+    }
     hold.setTtlMillis(parseTtl(in.hasTtl(), in.getTtl(), call.fields()));
     hold.setPromoKey(PromoCodeRpcHandler.key(in.getPromoCode(), call.fields()));
     var requestId = call.requestId();
@@ -77,10 +84,19 @@ record HoldRpcHandler(BuyerRules buyers) {
     hold.setByStaff(hasLines && call.has(Role.BOX_OFFICE));
     hold.setHoldId(ResourceIds.holdId(call.userId(), requestId));
     var spelled = SeatRequests.spell(hold, call).toBuilder();
-    return buyers.tryCode(
-        spelled.getPromoKey(),
-        call,
-        () -> buyers.hold(spelled, seatCount, call, marked -> propose(marked, call)));
+    var parties = buyers.parties();
+    var notKept =
+        in.hasFollows()
+            ? parties.follow(parties.read(in.getFollows(), call), spelled, to -> to, call)
+            : List.<LostTerm>of();
+    int seatCount = HoldHandler.wantedSeats(spelled.build());
+    // A code that the party brings along is no guess.
+    var held =
+        buyers.tryCode(
+            PromoCodeRpcHandler.key(in.getPromoCode(), call.fields()),
+            call,
+            () -> buyers.hold(spelled, seatCount, call, marked -> propose(marked, call)));
+    return held.toBuilder().addAllNotKept(notKept).build();
   }
 
   private Hold propose(CreateHold hold, CallContext call) {

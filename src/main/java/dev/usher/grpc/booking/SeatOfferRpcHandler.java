@@ -2,29 +2,40 @@ package dev.usher.grpc.booking;
 
 import dev.usher.api.booking.v1.SuggestSeatsRequest;
 import dev.usher.api.booking.v1.SuggestSeatsResponse;
+import dev.usher.auth.Role;
 import dev.usher.error.ErrorReason;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.party.Destination;
+import dev.usher.grpc.party.Parties;
+import dev.usher.grpc.party.Party;
 import dev.usher.seats.EventSeatList;
+import dev.usher.seats.PreferredSeatChooser;
+import dev.usher.seats.PreferredSeatChooser.Chosen;
 import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.SeatGroupView.Price;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.SeatOffers;
 import dev.usher.seats.proto.BestSeats;
+import dev.usher.seats.proto.CreateHold;
 import dev.usher.text.Names;
+import java.util.Collections;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** {@code SuggestSeats}: chooses from a copy of the seats on this node. */
-final class SeatOfferRpcHandler {
+record SeatOfferRpcHandler(Parties parties) {
   static final int MAX_EXCLUDED_SEATS = 500;
 
   private record Reading(Event event, EventSeatList seats) {}
 
   SuggestSeatsResponse suggest(SuggestSeatsRequest in, CallContext call) {
     var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
-    if (in.getCount() < 1 || in.getCount() > SeatLimits.MAX_SEATS_PER_BOOKING) {
+    if (in.getCount() < (in.hasFollows() ? 0 : 1)
+        || in.getCount() > SeatLimits.MAX_SEATS_PER_BOOKING) {
       call.fields()
           .add(
               "count",
@@ -42,6 +53,9 @@ final class SeatOfferRpcHandler {
               MAX_EXCLUDED_SEATS);
     }
     call.check();
+    if (in.hasFollows()) {
+      return following(in, eventId, call);
+    }
     boolean withDrafts = call.canSeeDrafts();
     var read =
         call.readStale(
@@ -50,10 +64,70 @@ final class SeatOfferRpcHandler {
                 view.event(eventId)
                     .filter(event -> event.published() || withDrafts)
                     .map(event -> new Reading(event, view.seats(eventId))));
-    return offers(in, read.orElseThrow(() -> ApiErrors.notFound(in.getParent())));
+    var found = read.orElseThrow(() -> ApiErrors.notFound(in.getParent()));
+    var response = SuggestSeatsResponse.newBuilder();
+    offers(in, found).forEach(each -> response.addOffers(toProto(each, found.event())));
+    return response.build();
   }
 
-  private static SuggestSeatsResponse offers(SuggestSeatsRequest in, Reading read) {
+  /**
+   * Offers the seats that are most like the party's first, if they meet the rest of the request.
+   */
+  private SuggestSeatsResponse following(
+      SuggestSeatsRequest given, String eventId, CallContext call) {
+    var party = parties.read(given.getFollows(), call);
+    var in =
+        given.getCount() > 0
+            ? given
+            : given.toBuilder()
+                .setCount(party.members().size())
+                .setAccessible(party.hasWheelchair())
+                .build();
+    boolean byStaff = call.has(Role.BOX_OFFICE);
+    var to =
+        Destination.require(
+            call.readStale(
+                eventId,
+                view -> Destination.of(eventId, party, byStaff, parties.nowMs(view), view)),
+            eventId,
+            call);
+    long maxMinor = maxPriceMinor(in, to.event());
+    var excluded = Set.copyOf(in.getExcludedSeatIdsList());
+    var allowed =
+        to.isOpen()
+            .and(seat -> !seat.isStanding() && seat.priceMinor() <= maxMinor)
+            .and(seat -> !excluded.contains(seat.seatId()));
+    var asked = CreateHold.newBuilder().setBest(BestSeats.newBuilder().setCount(in.getCount()));
+    var chooser = new PreferredSeatChooser(to.hall());
+    // Only a party of one category can sit side by side.
+    boolean isMixed = party.members().stream().map(Party.Member::category).distinct().count() > 1;
+    var own =
+        party
+            .carry(to.withOpen(allowed), asked.build())
+            .map(found -> new Chosen(found.seats(), chooser.areAdjacent(found.seats())))
+            .filter(
+                found -> found.adjacent() || in.getAllowSplit() || isMixed || given.getCount() == 0)
+            .filter(
+                found ->
+                    in.getAccessible() == party.hasWheelchair() && in.getNearSeatId().isEmpty());
+    var others =
+        offers(in, new Reading(to.event(), to.hall())).stream()
+            .filter(
+                other ->
+                    own.stream()
+                        .allMatch(first -> Collections.disjoint(first.seats(), other.seats())));
+    var response =
+        SuggestSeatsResponse.newBuilder().setCount(in.getCount()).setAccessible(in.getAccessible());
+    for (var offer : Stream.concat(own.stream(), others).limit(SeatOffers.MAX_OFFERS).toList()) {
+      var named = CreateHold.newBuilder();
+      offer.seats().forEach(seat -> named.addSeatIds(seat.seatId()));
+      var notKept = party.carry(to, named.build()).orElseThrow().notKept();
+      response.addOffers(toProto(offer, to.event()).addAllNotKept(notKept));
+    }
+    return response.build();
+  }
+
+  private static List<Chosen> offers(SuggestSeatsRequest in, Reading read) {
     var best =
         BestSeats.newBuilder()
             .setCount(in.getCount())
@@ -65,15 +139,15 @@ final class SeatOfferRpcHandler {
             maxPriceMinor(in, read.event()),
             Set.copyOf(in.getExcludedSeatIdsList()),
             in.getNearSeatId());
-    var response = SuggestSeatsResponse.newBuilder();
-    for (var found : SeatOffers.find(read.seats(), wish)) {
-      var offer = response.addOffersBuilder().setAdjacent(found.adjacent());
-      for (var seat : found.seats()) {
-        offer.addSeats(
-            BookingProtoMapper.seat(read.event().eventId(), read.event().currency(), seat));
-      }
+    return SeatOffers.find(read.seats(), wish);
+  }
+
+  private static SuggestSeatsResponse.Offer.Builder toProto(Chosen found, Event event) {
+    var offer = SuggestSeatsResponse.Offer.newBuilder().setAdjacent(found.adjacent());
+    for (var seat : found.seats()) {
+      offer.addSeats(BookingProtoMapper.seat(event.eventId(), event.currency(), seat));
     }
-    return response.build();
+    return offer;
   }
 
   private static long maxPriceMinor(SuggestSeatsRequest in, Event event) {

@@ -10,6 +10,7 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.proto.BestSeats;
 import dev.usher.seats.proto.CreateHold;
+import java.util.Collections;
 
 /** Reads which seats a hold or a sale at the counter asks for, and their kinds. */
 public final class SeatRequests {
@@ -37,6 +38,23 @@ public final class SeatRequests {
             : choice.getSeatsCount() + StandingRequests.count(standing);
     hold.addAllKindIds(TicketKinds.parse(choice.getKindIdsList(), count, violations));
     return count;
+  }
+
+  /**
+   * Reads a choice that follows earlier seats. It need not name any seats, and keeps kinds that are
+   * all {@code full}, which would otherwise give way to the earlier ones.
+   */
+  public static void parseFollowing(
+      SeatChoice choice, String seatsField, CreateHold.Builder hold, Violations violations) {
+    if (choice.hasBestAvailable() || choice.getSeatsCount() + choice.getStandingCount() > 0) {
+      parse(choice, seatsField, hold, violations);
+    } else if (choice.getKindIdsCount() > 0) {
+      violations.add("kind_ids", "must be empty when the request names no seats");
+    }
+    if (hold.getKindIdsCount() == 0) {
+      hold.addAllKindIds(Collections.nCopies(choice.getKindIdsCount(), ""));
+    }
+    hold.setPromoKey(PromoCodeRpcHandler.key(choice.getPromoCode(), violations));
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.account.LinkMailer;
 import dev.usher.grpc.booking.TicketCodeService;
+import dev.usher.grpc.party.Parties;
 import dev.usher.replica.ClusterFeature;
 import java.time.Clock;
 
@@ -18,12 +19,13 @@ public final class CounterGrpcService {
   public static void register(
       RpcRegistry all,
       LinkMailer links,
+      Parties parties,
       TicketCodeService ticketCodes,
       Clock clock,
       BookingCoordinator bookings,
       Environment environment) {
     var log = new CounterLog(ticketCodes);
-    var sales = new CounterSaleRpcHandler(log, links::isUnproved);
+    var sales = new CounterSaleRpcHandler(log, links::isUnproved, parties);
     var open = new OpenBookingRpcHandler(log, clock);
     var shifts = new ShiftRpcHandler();
     var rpcs = all.requiring(CounterGrpcService::requireCounter);

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.Hold;
+import dev.usher.api.booking.v1.LostTerm;
 import dev.usher.api.counter.v1.HoldSeatsRequest;
 import dev.usher.api.counter.v1.QuoteSeatsRequest;
 import dev.usher.api.counter.v1.ReleaseSeatsRequest;
@@ -21,26 +22,56 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.grpc.booking.ReservationLinks;
 import dev.usher.grpc.booking.SeatRequests;
+import dev.usher.grpc.party.Parties;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SellTickets;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** Quotes, holds, sells and reserves seats at the counter. */
-record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved) {
+record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved, Parties parties) {
 
   Hold quote(QuoteSeatsRequest in, CallContext call) {
-    var seats = parseChoice(in.getParent(), in.getChoice(), call);
+    var seats = parseChoice(in.getParent(), in.getChoice(), in.hasFollows(), call);
     var changed =
         in.getReservation().isEmpty()
             ? null
             : ResourceNames.parseEventResource(
                 in.getReservation(), "bookings", "reservation", call.fields());
     call.check();
-    var spelled = SeatRequests.spell(seats, call);
+    var spelled = SeatRequests.spell(seats, call).toBuilder();
+    var notKept = List.<LostTerm>of();
+    if (in.hasFollows()) {
+      var party = parties.read(in.getFollows(), call);
+      var own =
+          Optional.ofNullable(changed)
+              .filter(name -> name.eventId().equals(spelled.getEventId()))
+              .flatMap(name -> call.readBooking(Exchanges.ref(name.eventId(), name.id())));
+      // At its own event, a reservation has its seats and keeps its code.
+      var seatIds = own.map(BookingRecord::getSeatIdsList).map(List::copyOf).orElse(List.of());
+      var moving = own.isPresent() ? party.withoutCode() : party;
+      notKept = parties.follow(moving, spelled, to -> to.withOwn(seatIds), call);
+    }
+    return quote(in, changed, spelled.build(), call).toBuilder().addAllNotKept(notKept).build();
+  }
+
+  /**
+   * @param changed the reservation that gets the seats
+   */
+  private static Hold quote(
+      QuoteSeatsRequest in,
+      ResourceNames.@Nullable EventResource changed,
+      CreateHold spelled,
+      CallContext call) {
     if (changed != null && !changed.eventId().equals(spelled.getEventId())) {
       var old =
           call.read(changed.eventId(), view -> view.booking(changed.eventId(), changed.id()))
@@ -70,13 +101,17 @@ record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved) {
   }
 
   Hold hold(HoldSeatsRequest in, CallContext call) {
-    var seats = parseChoice(in.getParent(), in.getChoice(), call);
+    var seats = parseChoice(in.getParent(), in.getChoice(), in.hasFollows(), call);
     call.checkWithRequestId();
 
     seats.setHoldId(ResourceIds.holdId(call.userId(), call.requestKey()));
-    var spelled = SeatRequests.spell(seats, call);
+    var spelled = SeatRequests.spell(seats, call).toBuilder();
+    var notKept =
+        in.hasFollows()
+            ? parties.follow(parties.read(in.getFollows(), call), spelled, to -> to, call)
+            : List.<LostTerm>of();
     var done = call.propose(SeatCommand.newBuilder().setHoldAtCounter(spelled).build());
-    return BookingProtoMapper.hold(done.getHold());
+    return BookingProtoMapper.hold(done.getHold()).toBuilder().addAllNotKept(notKept).build();
   }
 
   Empty release(ReleaseSeatsRequest in, CallContext call) {
@@ -175,9 +210,16 @@ record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved) {
   }
 
   private static CreateHold.Builder parseChoice(
-      String parent, SeatChoice choice, CallContext call) {
+      String parent, SeatChoice choice, boolean follows, CallContext call) {
     var eventId = ResourceNames.parse(parent, "events", "parent", call.fields());
-    return SeatRequests.ofSale(eventId, choice, "", call);
+    if (!follows) {
+      return SeatRequests.ofSale(eventId, choice, "", call);
+    }
+    // An older node would apply the hold without its code.
+    ApiErrors.requireSupported(ClusterFeature.TILL.isOn(call.seats().all()));
+    var seats = CreateHold.newBuilder().setEventId(eventId).setUserId(call.userId());
+    SeatRequests.parseFollowing(choice, "choice.seats", seats, call.fields());
+    return seats;
   }
 
   private SeatCommand.Builder complete(

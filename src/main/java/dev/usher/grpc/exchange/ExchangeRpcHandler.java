@@ -36,6 +36,7 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.exchange.ExchangePrice;
 import dev.usher.seats.exchange.ExchangeSale;
@@ -87,6 +88,9 @@ public record ExchangeRpcHandler(
     if (in.getAdd()) {
       return add(in, order, call);
     }
+    if (in.getFreeChange() && ClusterFeature.FREE_CHANGE_AT_COUNTER.isOn(call.seats().all())) {
+      order = withFreeSeats(order, call);
+    }
     if (in.getValidateOnly()) {
       return preview(order, call);
     }
@@ -95,6 +99,51 @@ public record ExchangeRpcHandler(
       NewInvoice.passBuyerOn(order.oldBooking(), order.newBooking(), call);
     }
     return run(order, call);
+  }
+
+  /**
+   * Names the new seats that the subscriber's free change covers. The sale takes their prices from
+   * the locked tickets.
+   */
+  private static ExchangeOrder withFreeSeats(ExchangeOrder order, CallContext call) {
+    var old = call.readBooking(order.oldBooking()).orElse(null);
+    if (old == null || !old.getNoReturn()) {
+      return order;
+    }
+    var named = order.lock().getLock().getSeatIdsList();
+    var given =
+        Reservations.lines(old).stream()
+            .filter(line -> named.isEmpty() || named.contains(line.getSeatId()))
+            .toList();
+    var seats = order.seatsFor(given);
+    var eventId = seats.getEventId();
+    var quote =
+        call.read(eventId, view -> view.counter().quote(seats, view.revision(), view.timeMs()));
+    if (quote.hasRefusal()) {
+      // A repeated call finds its seats sold, and has the outcome of the first.
+      if (call.readBooking(order.newBooking()).isPresent()) {
+        return order;
+      }
+      throw ApiErrors.refusal(quote.getRefusal());
+    }
+    var hold = quote.getDone().getHold();
+    var terms = order.terms().toBuilder();
+    for (var pair : freePairs(old, given, eventId, hold.getLinesList(), call)) {
+      terms
+          .getExchangeBuilder()
+          .addFreeSeatsBuilder()
+          .setSeatId(pair.line().getSeatId())
+          .setOldSeatId(pair.old().getSeatId());
+    }
+    if (seats.hasBest() || seats.getStandingCount() > 0) {
+      terms
+          .getSeatsBuilder()
+          .clearBest()
+          .clearStanding()
+          .clearSeatIds()
+          .addAllSeatIds(hold.getSeatIdsList());
+    }
+    return new ExchangeOrder(order.lock(), terms.build());
   }
 
   private ExchangeTicketsResponse add(
@@ -234,7 +283,10 @@ public record ExchangeRpcHandler(
     var eventId = order.newBooking().getEventId();
     var price = quote(command, call);
     var sums = sums(price, eventId, old, laterPayout(old, price));
-    boolean isFree = isFreeChange(old, command.getExchange().getLinesList(), eventId, price, call);
+    var given = command.getExchange().getLinesList();
+    boolean isFree =
+        price.lines().size() == given.size()
+            && freePairs(old, given, eventId, price.lines(), call).size() == given.size();
     return ExchangeTicketsResponse.newBuilder()
         .setSums(sums.toBuilder().setFreeChange(isFree))
         .build();
@@ -258,18 +310,17 @@ public record ExchangeRpcHandler(
     }
   }
 
-  /** The preview has just read both groups linearizably. */
-  private static boolean isFreeChange(
+  /** The caller has just read both groups linearizably. */
+  private static List<FreeChange.Pair> freePairs(
       BookingRecord old,
       List<TicketLine> given,
       String eventId,
-      ExchangePrice price,
+      List<TicketLine> lines,
       CallContext call) {
     var switchedOff = call.read(BookingName.ORDERS, FreeChange::switchedOff);
     var change =
         call.readStale(old.getEventId(), view -> new FreeChange(old, given, switchedOff, view));
-    var wanted = call.readStale(eventId, view -> FreeChange.tickets(eventId, price.lines(), view));
-    return wanted.size() == given.size() && change.take(wanted).size() == given.size();
+    return change.pair(call.readStale(eventId, view -> FreeChange.tickets(eventId, lines, view)));
   }
 
   private Done read(String eventId, Function<SeatGroupView, SeatResult> query, CallContext call) {

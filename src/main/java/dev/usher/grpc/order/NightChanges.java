@@ -22,40 +22,35 @@ import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.BuyerRules;
+import dev.usher.grpc.party.Destination;
+import dev.usher.grpc.party.Party;
 import dev.usher.raft.Bytes;
-import dev.usher.seats.EventSeatList;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.Event;
-import dev.usher.seats.SeatGroupView.Seat;
-import dev.usher.seats.SeatOffers;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.ScannedTickets;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.event.EventRows;
-import dev.usher.seats.price.TicketPrice;
-import dev.usher.seats.proto.BestSeats;
+import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateHold;
-import dev.usher.seats.proto.SeatAccess;
+import dev.usher.seats.proto.OrderPart;
+import dev.usher.seats.proto.SeatShare;
 import dev.usher.seats.proto.TicketLine;
 import dev.usher.ticket.BookingName;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.stream.Collectors;
 
 /**
- * Offers a subscriber the other nights of a production, and makes the change as an order that the
- * old tickets pay. An account that reaches the booking by its confirmed address acts as the
- * booking's user, so the new tickets stay that subscriber's.
+ * Offers a party the other nights of a production, and makes a subscriber's free change as an order
+ * that the old tickets pay. An account that reaches the booking by its confirmed address acts as
+ * the booking's user, so the new tickets stay that subscriber's.
  *
  * @param ordering makes an order as CreateOrder does
  */
@@ -74,11 +69,17 @@ record NightChanges(
   /**
    * The booking that changes.
    *
-   * @param run empty if the booking has no free change at this time
+   * @param run empty if the booking cannot be exchanged online at this time
+   * @param isFree whether the booking has the subscriber's free change
+   * @param lines the tickets that are neither scanned nor sent on
    */
-  private record Old(BookingRecord booking, String run, String venueId, List<Ticket> tickets) {}
-
-  private record Ticket(TicketLine line, Seat seat) {}
+  private record Old(
+      BookingRecord booking,
+      String run,
+      boolean isFree,
+      List<TicketLine> lines,
+      Party party,
+      Set<String> switchedOff) {}
 
   private Old read(String name, CallContext owner) {
     var ids = ResourceNames.parseEventResource(name, "bookings", "name", owner.fields());
@@ -95,20 +96,20 @@ record NightChanges(
 
   private Old describe(BookingStatus status, Set<String> switchedOff, SeatGroupView view) {
     var booking = status.booking();
-    boolean isFree =
-        FreeChange.applies(booking, status.event(), switchedOff)
-            && status.allows(Action.ACTION_EXCHANGE_ONLINE, nowMs(view));
-    var tickets = new ArrayList<Ticket>();
-    for (var line : booking.getLinesList()) {
-      var id = line.getSeatId();
-      if (!line.getReturned()
-          && !TicketHolders.isTransferred(booking, id)
-          && ScannedTickets.redemption(booking, id).isEmpty()) {
-        view.seat(booking.getEventId(), id).ifPresent(seat -> tickets.add(new Ticket(line, seat)));
-      }
-    }
-    var event = status.event();
-    return new Old(booking, isFree ? event.getRun() : "", event.getVenueId(), tickets);
+    var lines =
+        Reservations.lines(booking).stream()
+            .filter(line -> !TicketHolders.isTransferred(booking, line.getSeatId()))
+            .filter(line -> ScannedTickets.redemption(booking, line.getSeatId()).isEmpty())
+            .toList();
+    var run =
+        status.allows(Action.ACTION_EXCHANGE_ONLINE, nowMs(view)) ? status.event().getRun() : "";
+    return new Old(
+        booking,
+        run,
+        !run.isEmpty() && FreeChange.applies(booking, status.event(), switchedOff),
+        lines,
+        Party.of(booking, lines, view),
+        switchedOff);
   }
 
   private long nowMs(SeatGroupView view) {
@@ -117,153 +118,99 @@ record NightChanges(
 
   ListNightsResponse list(ListNightsRequest in, CallContext call) {
     var old = read(in.getName(), await(buyers.access().identify(call, "", in.getName())));
+    if (old.run().isEmpty() || !(old.isFree() || in.getWithDifferences())) {
+      return ListNightsResponse.getDefaultInstance();
+    }
     var others =
         call.readAllStale(
             view ->
                 view.events().stream()
-                    .filter(event -> !old.run().isEmpty() && event.row().getRun().equals(old.run()))
+                    .filter(event -> event.row().getRun().equals(old.run()))
                     .filter(event -> !event.eventId().equals(old.booking().getEventId()))
                     .filter(event -> event.published() && !event.row().hasCancellation())
                     .filter(event -> event.startTimeMs() > nowMs(view))
                     .toList());
-    var usual = others.isEmpty() ? List.<String>of() : usualSeatIds(in.getName(), old, call);
+    var agreed =
+        others.isEmpty() || Subscriptions.seriesOf(old.booking()).isEmpty()
+            ? old.party().with(List.of())
+            : SeriesRpcHandler.agreedParty(in.getName(), call);
     var answer = ListNightsResponse.newBuilder();
     others.stream()
         .sorted(Comparator.comparingLong(Event::startTimeMs))
         .limit(MAX_NIGHTS)
-        .forEach(event -> answer.addNights(night(old, usual, event, call)));
+        .forEach(event -> answer.addNights(night(in, old, agreed, event, call)));
     return answer.build();
   }
 
   /**
-   * The seats that the subscriber has at most dates to come; none for a ticket of no known series.
+   * @param agreed has the subscription's seats; none for tickets of no known series
    */
-  private static List<String> usualSeatIds(String name, Old old, CallContext call) {
-    return Optional.of(old.booking())
-        .filter(booking -> !Subscriptions.seriesOf(booking).isEmpty())
-        .map(booking -> HeldSubscription.read(name, call))
-        .filter(held -> !held.dates().isEmpty())
-        .map(HeldSubscription::usual)
-        .filter(date -> date.event().venueId().equals(old.venueId()))
-        .map(HeldSubscription.Date::seatIds)
-        .orElse(List.of());
-  }
-
-  private Night night(Old old, List<String> usual, Event event, CallContext call) {
+  private Night night(ListNightsRequest in, Old old, Party agreed, Event event, CallContext call) {
     var id = event.eventId();
     var night =
         Night.newBuilder()
             .setEvent(ResourceNames.event(id))
             .setStartTime(Timestamps.fromMillis(event.startTimeMs()))
             .setOnSale(event.saleState(reads.clock().millis()) == EventRows.SaleState.OPEN);
-    if (!night.getOnSale() || !old.tickets().stream().allMatch(each -> sells(event, each))) {
+    var party = old.party();
+    var to =
+        night.getOnSale() && event.currency().equals(old.booking().getCurrency())
+            ? call.readStale(id, view -> Destination.of(id, party, false, nowMs(view), view))
+                .orElse(null)
+            : null;
+    if (to == null) {
       return night.build();
     }
-    var hall = call.readStale(id, view -> view.seats(id));
-    boolean isHere = event.venueId().equals(old.venueId());
-    var offer = isHere ? namedSeats(old, usual, hall) : Map.<Ticket, Seat>of();
-    night.setUsualSeats(offer.size() == old.tickets().size());
-    if (isHere && offer.size() < old.tickets().size()) {
-      offer =
-          namedSeats(old, old.tickets().stream().map(each -> each.seat().seatId()).toList(), hall);
+    var usual =
+        agreed.venueId().equals(event.venueId())
+            ? party.fitting(agreed.seatIds(), to)
+            : List.<String>of();
+    var offer = party.carry(to, CreateHold.newBuilder().addAllSeatIds(usual).build()).orElse(null);
+    if (offer == null) {
+      return night.build();
     }
-    if (offer.size() < old.tickets().size()) {
-      offer = bestSeats(old, hall);
+    var lines = offer.lines(to);
+    var shares = freeShares(old, id, lines, call);
+    boolean isFree = shares.size() == lines.size();
+    if (in.getWithDifferences()) {
+      var part = OrderPart.newBuilder().addAllShares(shares).build();
+      long price =
+          TicketLines.left(lines.stream().map(line -> Subscriptions.lineOf(part, line)).toList());
+      night
+          .setFreeChange(isFree)
+          .setDifference(
+              MoneyCodec.toProto(price - TicketLines.left(old.lines()), event.currency()))
+          .addAllNotKept(offer.notKept());
+    } else if (!isFree) {
+      return night.build();
     }
-    if (offer.size() == old.tickets().size()) {
-      for (var ticket : old.tickets()) {
-        var seat = Objects.requireNonNull(offer.get(ticket));
-        night
-            .addTicketsBuilder()
-            .setOldSeatId(ticket.line().getSeatId())
-            .setKindDisplayName(ticket.line().getKindDisplayName())
-            .getSeatBuilder()
-            .setSeatId(seat.seatId())
-            .setSection(seat.section())
-            .setRow(seat.row())
-            .setNumber(seat.number())
-            .setRowLabel(seat.rowLabel())
-            .setSeatLabel(seat.seatLabel());
-      }
+    for (int i = 0; i < lines.size(); i++) {
+      var place = offer.places().get(i);
+      var seat = place.seat();
+      night
+          .addTicketsBuilder()
+          .setOldSeatId(place.member().orElseThrow().seat().seatId())
+          .setKindDisplayName(lines.get(i).getKindDisplayName())
+          .getSeatBuilder()
+          .setSeatId(seat.seatId())
+          .setSection(seat.section())
+          .setRow(seat.row())
+          .setNumber(seat.number())
+          .setRowLabel(seat.rowLabel())
+          .setSeatLabel(seat.seatLabel())
+          .setStandingArea(seat.standingAreaId());
     }
-    return night.build();
+    return night.setUsualSeats(!usual.isEmpty()).build();
   }
 
-  private static boolean sells(Event event, Ticket ticket) {
-    return TicketPrice.of(event.priceList(), ticket.seat().category(), ticket.line().getKindId())
-        .filter(price -> !price.kind().getStaffOnly())
-        .isPresent();
-  }
-
-  /**
-   * Offers each ticket one of the named seats that are free. A ticket keeps its own seat if that is
-   * named, and otherwise takes a seat of its category and kind of access.
-   */
-  private static Map<Ticket, Seat> namedSeats(Old old, List<String> seatIds, EventSeatList hall) {
-    var free = new ArrayList<Seat>();
-    for (var seat : hall) {
-      if (seatIds.contains(seat.seatId())
-          && seat.state() == SeatGroupView.SeatState.FREE
-          && seat.block().isEmpty()
-          && !seat.isStanding()) {
-        free.add(seat);
-      }
-    }
-    var offer = new HashMap<Ticket, Seat>();
-    var keepersFirst =
-        Comparator.comparing((Ticket each) -> !seatIds.contains(each.seat().seatId()));
-    for (var ticket : old.tickets().stream().sorted(keepersFirst).toList()) {
-      var own = ticket.seat();
-      free.stream()
-          .filter(seat -> seat.category().equals(own.category()))
-          .filter(
-              seat ->
-                  seatIds.contains(own.seatId())
-                      ? seat.seatId().equals(own.seatId())
-                      : seat.access() == own.access())
-          .findFirst()
-          .ifPresent(seat -> offer.put(ticket, seat));
-      free.removeAll(offer.values());
-    }
-    return offer;
-  }
-
-  /**
-   * Offers the best free seats of each ticket's category: side by side if possible, and with a
-   * wheelchair space if the old seats have one.
-   */
-  private static Map<Ticket, Seat> bestSeats(Old old, EventSeatList hall) {
-    var offer = new HashMap<Ticket, Seat>();
-    var byCategory =
-        old.tickets().stream().collect(Collectors.groupingBy(t -> t.seat().category()));
-    byCategory.forEach(
-        (category, tickets) -> {
-          var wish =
-              BestSeats.newBuilder()
-                  .setCount(tickets.size())
-                  .setAllowSplit(true)
-                  .setCompact(true)
-                  .setAccessible(
-                      tickets.stream()
-                          .anyMatch(t -> t.seat().access() == SeatAccess.SEAT_ACCESS_WHEELCHAIR));
-          var free =
-              hall.withFree(
-                  seat ->
-                      seat.state() == SeatGroupView.SeatState.FREE
-                          && seat.block().isEmpty()
-                          && seat.category().equals(category));
-          var found =
-              SeatOffers.find(
-                  free, new SeatOffers.Wish(wish.build(), Long.MAX_VALUE, Set.of(), ""));
-          // A kind such as a companion's stays with its sort of seat.
-          var byAccess = Comparator.comparing(Seat::access);
-          var seats =
-              found.stream().limit(1).flatMap(best -> best.seats().stream()).sorted(byAccess);
-          var takers =
-              tickets.stream().sorted(Comparator.comparing(Ticket::seat, byAccess)).iterator();
-          seats.forEachOrdered(seat -> offer.put(takers.next(), seat));
-        });
-    return offer;
+  /** Returns the prices of the new tickets that the free change covers, as an order finds them. */
+  private static List<SeatShare> freeShares(
+      Old old, String eventId, List<TicketLine> lines, CallContext call) {
+    var change =
+        call.readStale(
+            old.booking().getEventId(),
+            view -> new FreeChange(old.booking(), old.lines(), old.switchedOff(), view));
+    return change.take(call.readStale(eventId, view -> FreeChange.tickets(eventId, lines, view)));
   }
 
   Order change(ChangeNightRequest in, CallContext call) {
@@ -332,7 +279,7 @@ record NightChanges(
           "These tickets cannot be changed, because their payment is disputed or refunded.",
           Map.of("name", name));
     }
-    if (old.run().isEmpty()) {
+    if (!old.isFree()) {
       throw ApiErrors.of(
           ErrorReason.PRICE_CHANGED,
           "These tickets cannot be changed to another date free of charge; read the booking"

@@ -4,7 +4,9 @@ import static dev.usher.environment.Waiting.await;
 
 import com.google.protobuf.ByteString;
 import com.google.rpc.Code;
+import dev.usher.api.booking.v1.LostTerm;
 import dev.usher.api.booking.v1.SeatMap;
+import dev.usher.api.counter.v1.SeatChoice;
 import dev.usher.api.order.v1.GetSeriesSeatsRequest;
 import dev.usher.api.order.v1.HoldSeriesRequest;
 import dev.usher.api.order.v1.Order;
@@ -17,11 +19,14 @@ import dev.usher.error.ErrorReason;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
+import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.account.BookingAccess;
 import dev.usher.grpc.booking.BuyerRules;
 import dev.usher.grpc.booking.SeatRequests;
 import dev.usher.grpc.catalog.VisibleSeries;
+import dev.usher.grpc.party.Destination;
+import dev.usher.grpc.party.Party;
 import dev.usher.seats.EventSeatList;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
@@ -31,24 +36,30 @@ import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
+import dev.usher.seats.hold.HoldHandler;
+import dev.usher.seats.price.TicketPrice;
 import dev.usher.seats.proto.BestSeats;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateHold;
+import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.OrderTerms;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeriesRecord;
-import dev.usher.seats.proto.StandingRequest;
 import dev.usher.ticket.BookingName;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -56,6 +67,10 @@ import java.util.stream.Stream;
 record SeriesHolds(BuyerRules buyers, OrderReads reads) {
   /** The most bookings of one subscriber that are read at one event. */
   private static final int MAX_BOOKINGS = 100;
+
+  /** The refusals of a request whose holds another copy has made, and the buyer may be using. */
+  private static final Set<ErrorReason> AFTER_ANOTHER_COPY =
+      Set.of(ErrorReason.REQUEST_ID_REUSED, ErrorReason.HOLD_PAYING, ErrorReason.HOLD_EXPIRED);
 
   /** The series, and the seats that it keeps for the caller. */
   record Offer(SeriesRecord series, List<String> kept) {
@@ -72,12 +87,20 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
     }
   }
 
-  private Offer offer(String name, CallContext call) {
-    var series = VisibleSeries.find(name, "name", call);
-    return new Offer(series, keptSeats(series, call));
+  /**
+   * A subscription that the caller can renew.
+   *
+   * @param name the booking of one of its dates
+   */
+  private record Renewable(String name, List<String> seatIds) {}
+
+  private static Offer offer(SeriesRecord series, List<Renewable> own) {
+    var kept = own.stream().flatMap(each -> each.seatIds().stream());
+    return new Offer(series, kept.distinct().sorted().toList());
   }
 
-  private List<String> keptSeats(SeriesRecord series, CallContext call) {
+  /** Returns the caller's subscriptions whose seats the series keeps at this time. */
+  private List<Renewable> renewable(SeriesRecord series, CallContext call) {
     var oldId = series.getRenewedSeriesId();
     long endMs = Subscriptions.renewalBlockEndMs(series);
     // The log's time releases the block, and may be ahead of this node's clock.
@@ -96,9 +119,12 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
         .collect(Collectors.groupingBy(BookingRecord::getUserId))
         .values()
         .stream()
-        .flatMap(own -> Subscriptions.seatsOf(own).stream())
-        .distinct()
-        .sorted()
+        .filter(own -> !Subscriptions.seatsOf(own).isEmpty())
+        .map(
+            own ->
+                new Renewable(
+                    Exchanges.name(Exchanges.refOf(Subscriptions.currentDates(own).getLast())),
+                    Subscriptions.seatsOf(own)))
         .toList();
   }
 
@@ -132,8 +158,13 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
     if (in.getBestCount() < 0 || in.getBestCount() > most) {
       call.fields().add("best_count", "must be 0 to " + most, ViolationCode.OUT_OF_RANGE, 0, most);
     }
-    var offer = offer(in.getName(), call);
-    var eventIds = chosen(in.getEventsList(), offer.series(), call);
+    if (in.getSeatIdsCount() > most) {
+      call.fields().add("seat_ids", "must be at most " + most, ViolationCode.TOO_MANY, most);
+    }
+    var series = VisibleSeries.find(in.getName(), "name", call);
+    var own = renewable(series, call);
+    var offer = offer(series, own);
+    var eventIds = chosen(in.getEventsList(), series, call);
     var halls = eventIds.stream().map(id -> Hall.read(id, call)).toList();
     var open = Hall.inAll(halls, offer::has);
     var answer =
@@ -146,7 +177,43 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
     if (in.getBestCount() > 0) {
       answer.addAllBestSeatIds(best(in, halls.getFirst(), open));
     }
+    if (in.getSeatIdsCount() > 0 && (in.hasFollows() || !own.isEmpty())) {
+      var party =
+          in.hasFollows() ? buyers.parties().read(in.getFollows(), call) : partyOf(own, call);
+      var hold =
+          CreateHold.newBuilder()
+              .setEventId(eventIds.getFirst())
+              .addAllSeatIds(
+                  in.getSeatIdsList().stream().distinct().filter(halls.getFirst()::has).toList());
+      if (hold.getSeatIdsCount() > 0) {
+        var inSeries = within(offer, halls, call.has(Role.BOX_OFFICE));
+        answer.addAllNotKept(buyers.parties().follow(party, hold, inSeries, call));
+      }
+      for (int i = 0; i < hold.getSeatIdsCount(); i++) {
+        var kindId = hold.getKindIdsCount() == 0 ? "" : hold.getKindIds(i);
+        answer.putKindIds(hold.getSeatIds(i), kindId.isEmpty() ? TicketPrice.FULL : kindId);
+      }
+    }
     return answer.build();
+  }
+
+  private static Party partyOf(List<Renewable> own, CallContext call) {
+    var all = own.stream().map(each -> SeriesRpcHandler.agreedParty(each.name(), call)).toList();
+    return all.getFirst().with(all.stream().flatMap(each -> each.members().stream()).toList());
+  }
+
+  /** Limits what an event has for a party to what the series has at all these dates. */
+  private static UnaryOperator<Destination> within(Offer offer, List<Hall> halls, boolean byStaff) {
+    var open = Hall.inAll(halls, offer::has);
+    BiPredicate<String, String> isSold =
+        (category, kindId) ->
+            Subscriptions.priceOf(offer.series(), category, kindId).isPresent()
+                && halls.stream()
+                    .allMatch(hall -> Destination.sells(hall.event(), category, kindId, byStaff));
+    return to ->
+        to.withOpen(seat -> open.contains(seat.seatId()))
+            .withOnly(isSold)
+            .withCode(Destination.Code.NONE);
   }
 
   /**
@@ -199,6 +266,10 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
       return found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.event(eventId)));
     }
 
+    boolean has(String seatId) {
+      return seats.stream().anyMatch(seat -> seat.seatId().equals(seatId));
+    }
+
     /**
      * Returns a seat map in which only these seats are free, and all others are shown as booked.
      */
@@ -235,39 +306,62 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
               + " CUSTOMER.",
           Map.of("roles", role.name()));
     }
-    var offer = offer(in.getName(), call);
-    var holds = parse(in, offer, call);
-    if (!in.getAtCounter()) {
-      requireOnSale(offer, holds);
-    }
-    int heldSeats = 0;
-    try {
-      for (var hold : holds) {
-        propose(hold, in.getAtCounter(), call);
-        heldSeats += seatCount(hold);
+    var series = VisibleSeries.find(in.getName(), "name", call);
+    var offer = offer(series, renewable(series, call));
+    var wanted = parse(in, offer, call);
+    var notKept = in.hasFollows() ? follow(in, wanted, offer, call) : List.<LostTerm>of();
+    var holds = wanted.stream().map(hold -> SeatRequests.spell(hold, call)).toList();
+    var quote =
+        holds.stream().allMatch(hold -> isHeld(hold, call))
+            ? quote(holds, in.getAtCounter(), call)
+            : holdAll(offer, holds, in.getAtCounter(), call);
+    return quote.toBuilder().addAllNotKept(notKept).build();
+  }
+
+  /** Whether an earlier copy of the request has made this hold. */
+  private static boolean isHeld(CreateHold hold, CallContext call) {
+    return call.read(hold.getEventId(), view -> view.hold(hold.getEventId(), hold.getHoldId()))
+        .filter(held -> held.getSeatIdsCount() == HoldHandler.wantedSeats(hold))
+        .filter(held -> held.getSeatIdsList().containsAll(hold.getSeatIdsList()))
+        .filter(held -> held.getAtCounter() || held.getBest().equals(hold.getBest()))
+        .isPresent();
+  }
+
+  private List<LostTerm> follow(
+      HoldSeriesRequest in, List<CreateHold.Builder> holds, Offer offer, CallContext call) {
+    var party = buyers.parties().read(in.getFollows(), call);
+    var halls = holds.stream().map(hold -> Hall.read(hold.getEventId(), call)).toList();
+    var notKept = new LinkedHashSet<LostTerm>();
+    boolean sameSeat = offer.series().getSameSeat();
+    var atAll = within(offer, halls, in.getAtCounter());
+    for (int i = 0; i < holds.size(); i++) {
+      var hold = holds.get(i);
+      if (sameSeat && i > 0 && hold.getSeatIdsCount() == 0) {
+        hold.addAllSeatIds(holds.getFirst().getSeatIdsList());
       }
-      return quote(holds, in.getAtCounter(), call);
-    } catch (ApiErrors.CallException error) {
-      // A call that is to be repeated keeps its holds.
-      if (error.reason().code() != Code.UNAVAILABLE) {
-        giveBack(holds, heldSeats, call);
-      }
-      throw error;
+      var inSeries = sameSeat ? atAll : within(offer, List.of(halls.get(i)), in.getAtCounter());
+      notKept.addAll(buyers.parties().follow(party, hold, inSeries, call));
     }
+    return List.copyOf(notKept);
   }
 
   /**
    * Returns one hold for each date, in the order of the series. Two buyers who want the same seats
    * then meet at the first date, and one of them gets all dates.
    */
-  private static List<CreateHold> parse(HoldSeriesRequest in, Offer offer, CallContext call) {
+  private static List<CreateHold.Builder> parse(
+      HoldSeriesRequest in, Offer offer, CallContext call) {
     var series = offer.series();
     var eventIds = chosen(in.getEventsList(), series, call);
     if (eventIds.size() != Subscriptions.dateCount(series)) {
       call.fields()
           .add("events", "must be " + Subscriptions.dateCount(series) + " of the series' events");
     }
-    if (in.getChoicesCount() != 1 && in.getChoicesCount() != eventIds.size()) {
+    var choices =
+        in.hasFollows() && in.getChoicesCount() == 0
+            ? List.of(SeatChoice.getDefaultInstance())
+            : in.getChoicesList();
+    if (choices.size() != 1 && choices.size() != eventIds.size()) {
       call.fields().add("choices", "must have one choice for all events, or one for each event");
     }
     if (in.getChoicesList().stream()
@@ -280,12 +374,17 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
               "choices",
               "must have no promo code, and must name their seats if the series has same_seat");
     }
-    var holds = new ArrayList<CreateHold>();
+    var holds = new ArrayList<CreateHold.Builder>();
     for (var eventId : eventIds) {
       call.check();
-      int own = in.getChoicesCount() == 1 ? 0 : holds.size();
+      int own = choices.size() == 1 ? 0 : holds.size();
       var hold = CreateHold.newBuilder().setEventId(eventIds.get(own));
-      SeatRequests.parse(in.getChoices(own), "choices[" + own + "].seats", hold, call.fields());
+      var field = "choices[" + own + "].seats";
+      if (in.hasFollows()) {
+        SeatRequests.parseFollowing(choices.get(own), field, hold, call.fields());
+      } else {
+        SeatRequests.parse(choices.get(own), field, hold, call.fields());
+      }
       hold.getSeriesBuilder()
           .setSeriesId(series.getSeriesId())
           .setBlock(series.getBlock())
@@ -293,8 +392,7 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
       holds.add(
           hold.setEventId(eventId)
               .setUserId(call.userId())
-              .setHoldId(ResourceIds.holdId(call.userId(), call.requestKey() + "/" + eventId))
-              .build());
+              .setHoldId(ResourceIds.holdId(call.userId(), call.requestKey() + "/" + eventId)));
     }
     call.check();
     holds.sort(
@@ -328,22 +426,60 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
   }
 
   /**
-   * Proposes one hold. It needs no request key: a live hold is found by its id, and one that was
-   * given back is made anew.
+   * Holds all dates, or gives back what it has held.
+   *
+   * <p>Copies of a request may run at the same time, and must not free each other's holds. The
+   * first date needs no request key: its live hold is found by its id, and one that was given back
+   * is made anew. Its revision then names the attempt. All later steps have keys with that
+   * revision, so every copy of an attempt gets the same outcome at each date, and each hold is
+   * given back only once.
    */
-  private void propose(CreateHold hold, boolean atCounter, CallContext call) {
-    var spelled = SeatRequests.spell(hold.toBuilder(), call);
-    if (atCounter) {
-      var command = SeatCommand.newBuilder().setHoldAtCounter(spelled).build();
-      requireHeld(hold, await(call.seats().propose("", command, call.timeout())), call);
-    } else {
-      buyers.hold(
-          spelled.toBuilder(),
-          seatCount(hold),
-          call,
-          marked ->
-              requireHeld(hold, await(buyers.turns().hold("", marked, call.timeout())), call));
+  private Order holdAll(Offer offer, List<CreateHold> holds, boolean atCounter, CallContext call) {
+    if (!atCounter) {
+      requireOnSale(offer, holds);
     }
+    var marked = new ArrayList<CreateHold>();
+    var attempt = OptionalLong.empty();
+    try {
+      // A guest's seats are counted first, since only the log gives all copies the same answer.
+      for (var hold : holds) {
+        int count = HoldHandler.wantedSeats(hold);
+        marked.add(atCounter ? hold : buyers.hold(hold.toBuilder(), count, call, each -> each));
+      }
+      long revision = propose("", marked.getFirst(), atCounter, call).getRevision();
+      attempt = OptionalLong.of(revision);
+      for (var hold : marked.subList(1, marked.size())) {
+        propose(keyOf("HoldSeries", hold, revision), hold, atCounter, call);
+      }
+      return quote(holds, atCounter, call);
+    } catch (ApiErrors.CallException error) {
+      if (!atCounter && error.reason().code() != Code.UNAVAILABLE) {
+        marked.forEach(hold -> buyers.seatsRefused(HoldHandler.wantedSeats(hold), call));
+      }
+      // A call that is to be repeated keeps its holds.
+      if (attempt.isPresent()
+          && error.reason().code() != Code.UNAVAILABLE
+          && !AFTER_ANOTHER_COPY.contains(error.reason())) {
+        // The first date goes last, because a new attempt can begin as soon as it is free.
+        for (var hold : holds.reversed()) {
+          giveBack(keyOf("ReleaseSeries", hold, attempt.getAsLong()), hold, call);
+        }
+      }
+      throw error;
+    }
+  }
+
+  private static String keyOf(String step, CreateHold hold, long attempt) {
+    return RequestIds.idempotencyKey(hold.getUserId(), step, hold.getHoldId() + "/" + attempt);
+  }
+
+  private HoldRecord propose(String key, CreateHold hold, boolean atCounter, CallContext call) {
+    var command = SeatCommand.newBuilder().setHoldAtCounter(hold).build();
+    var outcome =
+        atCounter
+            ? call.seats().propose(key, command, call.timeout())
+            : buyers.turns().hold(key, hold, call.timeout());
+    return requireHeld(hold, await(outcome), call).done().getHold();
   }
 
   private static SeatOutcome.Applied requireHeld(
@@ -352,12 +488,6 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
       throw ApiErrors.refusal(OrderSaga.naming(partOf(hold), refused.refusal()));
     }
     return ApiErrors.requireApplied(outcome, call.seats().groupOf(hold.getEventId()).leader());
-  }
-
-  private static int seatCount(CreateHold hold) {
-    return hold.getSeatIdsCount()
-        + hold.getBest().getCount()
-        + hold.getStandingList().stream().mapToInt(StandingRequest::getCount).sum();
   }
 
   private static OrderPart partOf(CreateHold hold) {
@@ -379,22 +509,17 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
    * Releases the holds of a call that has failed. A hold that cannot be released now expires by
    * itself.
    */
-  private void giveBack(List<CreateHold> holds, int heldSeats, CallContext call) {
-    if (heldSeats > 0) {
-      buyers.seatsRefused(heldSeats, call);
-    }
-    giveBack(holds, call);
+  static void giveBack(List<CreateHold> holds, CallContext call) {
+    holds.forEach(hold -> giveBack("", hold, call));
   }
 
-  static void giveBack(List<CreateHold> holds, CallContext call) {
-    for (var hold : holds) {
-      var command = SeatCommand.newBuilder();
-      command
-          .getDeleteHoldBuilder()
-          .setEventId(hold.getEventId())
-          .setHoldId(hold.getHoldId())
-          .setUserId(hold.getUserId());
-      await(call.seats().propose("", command.build(), call.timeout()));
-    }
+  private static void giveBack(String key, CreateHold hold, CallContext call) {
+    var command = SeatCommand.newBuilder();
+    command
+        .getDeleteHoldBuilder()
+        .setEventId(hold.getEventId())
+        .setHoldId(hold.getHoldId())
+        .setUserId(hold.getUserId());
+    await(call.seats().propose(key, command.build(), call.timeout()));
   }
 }

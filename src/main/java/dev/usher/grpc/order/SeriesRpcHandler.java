@@ -15,6 +15,8 @@ import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.booking.BuyerRules;
 import dev.usher.grpc.catalog.VisibleSeries;
 import dev.usher.grpc.ledger.ScanPool;
+import dev.usher.grpc.party.Parties;
+import dev.usher.grpc.party.Party;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeriesRecord;
@@ -48,6 +50,21 @@ public final class SeriesRpcHandler {
     rpcs.unary(
         SeriesServiceGrpc.getListSubscribersMethod(),
         (in, call) -> scans.run(() -> Subscribers.list(in, call)));
+  }
+
+  /**
+   * Returns the agreed seats and kinds of a subscription. It does not check the caller's access.
+   *
+   * @param name the booking of any of its dates
+   */
+  public static Party agreedParty(String name, CallContext call) {
+    var held = HeldSubscription.read(name, call);
+    if (held.dates().isEmpty()) {
+      return Parties.ofBooking(held.named(), call);
+    }
+    var eventId = held.usual().event().eventId();
+    var lines = held.usual().tickets().stream().map(HeldSubscription.Ticket::line).toList();
+    return call.readStale(eventId, view -> Party.of(eventId, lines, "", view));
   }
 
   static void propose(String key, SetSeries.Builder command, CallContext call) {

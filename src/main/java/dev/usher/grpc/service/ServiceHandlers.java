@@ -61,6 +61,7 @@ import dev.usher.grpc.order.SubscriptionRpcHandler;
 import dev.usher.grpc.order.VoucherLookup;
 import dev.usher.grpc.order.VoucherRpcHandler;
 import dev.usher.grpc.order.WithdrawalRpcHandler;
+import dev.usher.grpc.party.Parties;
 import dev.usher.grpc.payment.NonBookingPaymentRpcHandler;
 import dev.usher.grpc.payment.PaymentGrpcService;
 import dev.usher.grpc.payment.PaymentMethodRpcHandler;
@@ -174,7 +175,8 @@ final class ServiceHandlers {
     new WithdrawalRpcHandler(deps.mail().accounts(), links, deps.bookings(), clock).register(rpcs);
     new ImportGrpcService(scans, uploads, signers, clock).register(rpcs);
     CustomerListImport.register(rpcs, scans, uploads, signers, links::isUnproved);
-    CounterGrpcService.register(rpcs, links, ticketCodes, clock, deps.bookings(), environment);
+    CounterGrpcService.register(
+        rpcs, links, parties(), ticketCodes, clock, deps.bookings(), environment);
     new ExchangeRpcHandler(deps.bookings(), ticketCodes, environment).register(rpcs);
     new SubscriptionRpcHandler(deps.bookings(), environment).register(rpcs);
     new GateGrpcService(deps.seats(), ticketCodes, environment).register(rpcs);
@@ -213,7 +215,11 @@ final class ServiceHandlers {
 
   private BuyerRules buyerRules() {
     return new BuyerRules(
-        limits, buyerLimits, access, signers, new TurnCheck(deps.seats(), directory));
+        limits, buyerLimits, parties(), signers, new TurnCheck(deps.seats(), directory));
+  }
+
+  private Parties parties() {
+    return new Parties(access, SeriesRpcHandler::agreedParty);
   }
 
   private void registerBookings(RpcRegistry rpcs, SeatWatch.WatchSettings watchSettings) {

@@ -23,7 +23,10 @@ public record ExchangePrice(
    * @param atCounter the new tickets as the counter sells them, without a fee
    */
   public static ExchangePrice of(List<TicketLine> atCounter, ExchangeOffer offer) {
-    var lines = withFees(atCounter, offer.getLinesList());
+    var lines =
+        withFees(
+            atCounter.stream().map(line -> asFreeChange(line, offer)).toList(),
+            offer.getLinesList());
     long value = TicketLines.left(offer.getLinesList());
     long waived = offer.getWaive() ? Math.max(0, TicketLines.left(lines) - value) : 0;
     return new ExchangePrice(
@@ -31,6 +34,20 @@ public record ExchangePrice(
         value,
         Math.clamp(offer.getUnpaidMinor(), 0, Math.max(0, value)),
         waived);
+  }
+
+  /** A free change of night gives the new ticket the old one's value. The fee follows later. */
+  private static TicketLine asFreeChange(TicketLine line, ExchangeOffer offer) {
+    return offer.getFreeSeatsList().stream()
+        .filter(free -> free.getSeatId().equals(line.getSeatId()))
+        .flatMap(
+            free ->
+                offer.getLinesList().stream()
+                    .filter(old -> old.getSeatId().equals(free.getOldSeatId())))
+        .map(old -> TicketLines.left(old) - TicketLines.feeLeft(old))
+        .map(minor -> line.toBuilder().setPriceMinor(minor).clearDiscountMinor().build())
+        .findFirst()
+        .orElse(line);
   }
 
   /** Of an exchange that is made, whatever was credited since. */

@@ -160,6 +160,79 @@ class FreeChangeTest {
   }
 
   @Test
+  void aFreeChangeAtTheCounterMovesNoMoneyToACheaperNightOrBack() {
+    scene.call(
+        "ORGANIZER",
+        "UpdateEvent",
+        """
+        event { name: 'events/lear-2'
+          prices { category: 'Stalls' price { currency_code: 'EUR' units: 10 } }
+          prices { category: 'Balcony' price { currency_code: 'EUR' units: 10 } } }
+        """);
+    assertThat(atCounter(date, "lear-2", "a-2", "validate_only: true").getSums().getRefund())
+        .isEqualTo(eur(500));
+
+    var there = atCounter(date, "lear-2", "a-2", "free_change: true request_id: 'r'");
+    var repeated = atCounter(date, "lear-2", "a-2", "free_change: true request_id: 'r'");
+    var back =
+        call(
+            ExchangeTicketsResponse.class,
+            BOX_OFFICE,
+            "ExchangeTickets",
+            """
+            name: '%s' new_event: 'events/lear-1' free_change: true request_id: 'back'
+            choice { best_available { count: 1 category: 'Stalls' } }
+            """
+                .formatted(there.getNewBooking().getName()));
+
+    assertThat(List.of(there, repeated, back))
+        .map(ExchangeTicketsResponse::getSums)
+        .allSatisfy(
+            sums -> {
+              assertThat(sums.getNewTotal()).isEqualTo(eur(1500));
+              assertThat(List.of(sums.getPayment(), sums.getRefund(), sums.getWaived()))
+                  .containsOnly(eur(0));
+            });
+  }
+
+  @Test
+  void aRepeatedHoldOfASeriesKeepsItsHoldsWhateverItIsAnswered() {
+    var request = "name: 'series/two' request_id: 'again' choices { %s }";
+    var held =
+        scene.call(Order.class, "owner", "HoldSeries", request.formatted(seats("lear-1", "a-3")));
+
+    var reused = scene.reason("owner", "HoldSeries", request.formatted(seats("lear-1", "a-4")));
+    saveSeries("sale_start_time { $later }");
+    var repeated =
+        scene.call(Order.class, "owner", "HoldSeries", request.formatted(seats("lear-1", "a-3")));
+    scene.call("ORGANIZER", "UpdateEvent", "event { name: 'events/tosca-1' paused: true }");
+    scene.reason("owner", "HoldSeries", request.formatted(seats("lear-1", "a-3")));
+
+    assertThat(reused).isEqualTo("REQUEST_ID_REUSED");
+    assertThat(repeated).isEqualTo(held);
+    assertThat(held.getPartsList())
+        .map(part -> scene.reason("owner", "GetHold", "name: '" + part.getHold() + "'"))
+        .containsExactly("", "");
+  }
+
+  @Test
+  void aHoldOfASeriesThatWasRefusedSucceedsUnderItsIdOnceTheSeatIsFree() {
+    var request =
+        "name: 'series/two' request_id: 'again' choices { %s }".formatted(seats("lear-1", "a-3"));
+    var rival =
+        scene.field(
+            "customer",
+            "CreateHold name",
+            "parent: 'events/tosca-1' hold { %s }".formatted(seats("tosca-1", "a-3")));
+    assertThat(scene.reason("owner", "HoldSeries", request)).isEqualTo("SEAT_UNAVAILABLE");
+
+    scene.call("customer", "DeleteHold", "name: '" + rival + "'");
+
+    assertThat(scene.call(Order.class, "owner", "HoldSeries", request).getPartsCount())
+        .isEqualTo(2);
+  }
+
+  @Test
   void aSingleTicketHasNoFreeChange() {
     var hold =
         call(

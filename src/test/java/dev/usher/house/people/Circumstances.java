@@ -379,12 +379,6 @@ final class Circumstances {
                     && (told.getOffer() || mayBePast(Timestamps.toMillis(told.getExpireTime()))));
   }
 
-  boolean followsARepeatedSeriesHold(Call call) {
-    return !call.holds().isEmpty()
-        && today(call, "HoldSeries")
-            .anyMatch(other -> other.caller.equals(call.caller) && other.copies > 1);
-  }
-
   Stream<String> vouchers(Call call) {
     return Stream.concat(
         call.texts("voucher_codes").stream().map(code -> vouchersByCode.get(code).getName()),

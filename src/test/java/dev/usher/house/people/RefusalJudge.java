@@ -506,12 +506,6 @@ final class RefusalJudge {
         "BOOKING_FENCED",
         "ExchangeTickets",
         call -> house.faults.largestClockError().compareTo(ExchangeRecovery.MAX_LOCK_AGE) >= 0);
-    excuse(Excuse.REPEATED_SERIES_HOLD, "HOLD_EXPIRED", "HoldSeries", call -> call.copies > 1);
-    excuse(
-        Excuse.REPEATED_SERIES_HOLD,
-        "HOLD_EXPIRED|SALE_ENDED|PAYMENT_CANCELLED|PAYMENT_TIMED_OUT",
-        ANY,
-        known::followsARepeatedSeriesHold);
   }
 
   boolean allows(Call call, String reason) {

@@ -9,7 +9,6 @@ public enum Excuse {
   STALE_NODE("a node that is behind refuses a call by its old state"),
   SLOW_PAYMENT("a payment that was repeated, or took over a second, times out or is declined"),
   WRONG_CLOCK("a node with a wrong clock refuses a link, a one-time code or an exchange"),
-  REPEATED_SERIES_HOLD("a refused repetition of HoldSeries frees the holds of the first call"),
   PAID_BACK_TWICE(
       "reconcile names a buyer whom staff have refunded both in Usher and at the provider"),
   REFUSED_JOURNAL_WRITE(
