@@ -58,15 +58,11 @@ export const de = {
   },
 
   hall: 'Der Saal',
-  showAs: 'Saal zeigen als',
-  map: 'Plan',
-  list: 'Liste',
   mapLabel:
     'Saalplan. Pfeiltasten gehen von Platz zu Platz, Eingabe wählt aus, Plus und Minus vergrößern und ' +
     'verkleinern. Dieselben Plätze stehen in der Liste.',
   stage: 'Bühne',
   floor: 'Ebene',
-  onlyAccessible: 'Nur Rollstuhl- und Begleitplätze',
   zoomIn: 'Vergrößern',
   zoomOut: 'Verkleinern',
   wholeHall: 'Ganzer Saal',
@@ -100,21 +96,10 @@ export const de = {
 
   yourSeats: 'Ihre Plätze',
   remove: (seat) => `${seat} entfernen`,
-  reserve: (n, price) => `${count(n, 'Platz', 'Plätze')} reservieren · ${price}`,
-  payLater: 'Wir halten sie frei, während Sie bezahlen.',
-  replacesReservation: 'Diese Plätze ersetzen Ihre Reservierung.',
-  joinsReservation: (n) => `Neue Plätze kommen zu ${n === 1 ? 'Ihrem reservierten Platz' : `Ihren ${n} reservierten`} hinzu.`,
-  taken: (seat) => `${seat} ist vergeben`,
-  chooseAnother: 'Bitte wählen Sie einen anderen Platz.',
-  justTaken: (seats) => `${seats.join('; ')}: inzwischen vergeben.`,
   whyNotMe: 'Warum nicht ich?',
   receipt: (winner, own, later) =>
     `Alle Anfragen kommen in eine Reihenfolge, und die erste gewinnt. Eintrag ${winner} bekam den Platz. ` +
     `Ihre Anfrage ${own ? `ist Eintrag ${own} und ` : ''}kam ${later} später.`,
-  offer: (seats) => `Noch frei: ${seats.join('; ')}.`,
-  takeThem: (n) => (n === 1 ? 'Diesen Platz nehmen' : 'Diese Plätze nehmen'),
-  limit: (n) => `Sie können bis zu ${count(n, 'Platz', 'Plätze')} auf einmal buchen.`,
-  limitNext: 'Entfernen Sie einen, um einen anderen zu wählen, oder buchen Sie die übrigen danach.',
 
   logIn: 'Anmelden',
   logOut: 'Abmelden',

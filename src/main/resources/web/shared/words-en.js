@@ -58,15 +58,11 @@ export const en = {
   },
 
   hall: 'The hall',
-  showAs: 'Show the hall as',
-  map: 'Map',
-  list: 'List',
   mapLabel:
     'Map of the hall. Arrow keys move from seat to seat, Enter chooses, plus and minus zoom. ' +
     'The same seats are in the list.',
   stage: 'Stage',
   floor: 'Floor',
-  onlyAccessible: 'Only wheelchair and companion seats',
   zoomIn: 'Zoom in',
   zoomOut: 'Zoom out',
   wholeHall: 'Whole hall',
@@ -100,21 +96,10 @@ export const en = {
 
   yourSeats: 'Your seats',
   remove: (seat) => `Remove ${seat}`,
-  reserve: (n, price) => `Reserve ${count(n, 'seat', 'seats')} · ${price}`,
-  payLater: 'We keep them for you while you pay.',
-  replacesReservation: 'These seats replace your reservation.',
-  joinsReservation: (n) => `New seats join the ${n === 1 ? 'one' : n} that you have reserved.`,
-  taken: (seat) => `${seat} is taken`,
-  chooseAnother: 'Please choose another one.',
-  justTaken: (seats) => `${seats.join('; ')}: taken in the meantime.`,
   whyNotMe: 'Why not me?',
   receipt: (winner, own, later) =>
     `All requests are put in one order, and the first one wins. Entry ${winner} took the seat. ` +
     `Yours ${own ? `is entry ${own} and ` : ''}came ${later} later.`,
-  offer: (seats) => `Still free: ${seats.join('; ')}.`,
-  takeThem: (n) => (n === 1 ? 'Take this seat' : 'Take these seats'),
-  limit: (n) => `You can book up to ${count(n, 'seat', 'seats')} at once.`,
-  limitNext: 'Remove one to choose another, or book the others afterwards.',
 
   logIn: 'Log in',
   logOut: 'Log out',

@@ -19,6 +19,7 @@ import { WheelchairQuestion } from './wheelchair-question.js';
 import { HallView, Legend } from '../shared/hall-view.js';
 import { newRequestId } from '../shared/ids.js';
 import { t } from '../shared/map-words.js';
+import { ownWords } from '../shared/own-words.js';
 import { Lazy, loadAhead } from '../shared/page-loader.js';
 import { WHEELCHAIR } from '../shared/plan.js';
 import { Note, Receipt, Refusal, Waiting } from '../shared/parts.js';
@@ -26,6 +27,43 @@ import { navigate } from '../shared/router.js';
 import { SeatList } from '../shared/seat-list.js';
 import { SessionDeclined } from '../shared/session.js';
 import { describeSeats, isFree, price, sum, translated, w } from '../shared/words.js';
+
+const words = ownWords({
+  en: {
+    showAs: 'Show the hall as',
+    map: 'Map',
+    list: 'List',
+    onlyAccessible: 'Only wheelchair and companion seats',
+    reserve: (n, price) => `Reserve ${w.seatCount(n)} · ${price}`,
+    payLater: 'We keep them for you while you pay.',
+    replacesReservation: 'These seats replace your reservation.',
+    joinsReservation: (n) => `New seats join the ${n === 1 ? 'one' : n} that you have reserved.`,
+    taken: (seat) => `${seat} is taken`,
+    chooseAnother: 'Please choose another one.',
+    justTaken: (seats) => `${seats.join('; ')}: taken in the meantime.`,
+    offer: (seats) => `Still free: ${seats.join('; ')}.`,
+    takeThem: (n) => (n === 1 ? 'Take this seat' : 'Take these seats'),
+    limit: (n) => `You can book up to ${w.seatCount(n)} at once.`,
+    limitNext: 'Remove one to choose another, or book the others afterwards.',
+  },
+  de: {
+    showAs: 'Saal zeigen als',
+    map: 'Plan',
+    list: 'Liste',
+    onlyAccessible: 'Nur Rollstuhl- und Begleitplätze',
+    reserve: (n, price) => `${w.seatCount(n)} reservieren · ${price}`,
+    payLater: 'Wir halten sie frei, während Sie bezahlen.',
+    replacesReservation: 'Diese Plätze ersetzen Ihre Reservierung.',
+    joinsReservation: (n) => `Neue Plätze kommen zu ${n === 1 ? 'Ihrem reservierten Platz' : `Ihren ${n} reservierten`} hinzu.`,
+    taken: (seat) => `${seat} ist vergeben`,
+    chooseAnother: 'Bitte wählen Sie einen anderen Platz.',
+    justTaken: (seats) => `${seats.join('; ')}: inzwischen vergeben.`,
+    offer: (seats) => `Noch frei: ${seats.join('; ')}.`,
+    takeThem: (n) => (n === 1 ? 'Diesen Platz nehmen' : 'Diese Plätze nehmen'),
+    limit: (n) => `Sie können bis zu ${w.seatCount(n)} auf einmal buchen.`,
+    limitNext: 'Entfernen Sie einen, um einen anderen zu wählen, oder buchen Sie die übrigen danach.',
+  },
+});
 
 const DEFAULT_LIMIT = 10;
 
@@ -104,7 +142,7 @@ function Choosing({ sale, promo, held }) {
   };
   const { plan } = sale;
   const nameOf = (seat) => describeSeats([plan.seats[seat]])[0];
-  const tooMany = () => setProblem({ title: w.limit(most), text: joins ? `${w.joinsReservation(held.seats.length)} ${w.limitNext}` : w.limitNext });
+  const tooMany = () => setProblem({ title: words.limit(most), text: joins ? `${words.joinsReservation(held.seats.length)} ${words.limitNext}` : words.limitNext });
   /** A companion's seat goes with its wheelchair space. */
   const without = (seats) => chosen.filter((seat) => !seats.includes(seat) && !seats.includes(plan.spaceOf(seat)));
   const toggle = (seat) => {
@@ -112,7 +150,7 @@ function Choosing({ sale, promo, held }) {
     const seats = space < 0 || chosen.includes(space) || (own.has(space) && !isAvailable(space)) ? [seat] : [space, seat];
     if (chosen.includes(seat)) choose(without([seat]));
     else if (!isAvailable(seat) && own.has(seat)) setProblem({ title: `${nameOf(seat)}: ${w.own[own.get(seat)]}` });
-    else if (!isAvailable(seat)) setProblem({ title: w.taken(nameOf(seat)), text: w.chooseAnother });
+    else if (!isAvailable(seat)) setProblem({ title: words.taken(nameOf(seat)), text: words.chooseAnother });
     else if (!seats.every(isAvailable)) setProblem({ title: t.companionAlone, text: t.spaceTaken });
     else if (count + seats.length > limit) tooMany();
     else if (plan.access[seats[0]] === WHEELCHAIR) setAsked(seats);
@@ -130,7 +168,7 @@ function Choosing({ sale, promo, held }) {
     else if (more < 0 || next <= placesLeft(area)) setStanding(area, next);
   };
   const lose = async (lost, receipt) => {
-    const told = { title: w.justTaken(describeSeats(lost.map((seat) => plan.seats[seat]))), lost, receipt };
+    const told = { title: words.justTaken(describeSeats(lost.map((seat) => plan.seats[seat]))), lost, receipt };
     const accessible = chosen.some((seat) => plan.access[seat]);
     setChosen(without(lost));
     setProblem(told);
@@ -197,9 +235,9 @@ export function Hall(props) {
   return html`
     <section class="hall" aria-label=${w.hall}>
       <${Legend} sale=${props.sale} hasOwn=${props.own.size > 0} />
-      <div class="switch" role="group" aria-label=${w.showAs}>
-        <button aria-pressed=${!isList} onClick=${() => setIsList(false)}>${w.map}</button>
-        <button aria-pressed=${isList} onClick=${() => setIsList(true)}>${w.list}</button>
+      <div class="switch" role="group" aria-label=${words.showAs}>
+        <button aria-pressed=${!isList} onClick=${() => setIsList(false)}>${words.map}</button>
+        <button aria-pressed=${isList} onClick=${() => setIsList(true)}>${words.list}</button>
       </div>
       <${isList ? SeatList : HallView} key=${names} ...${props} onlyAccessible=${onlyAccessible} />
       ${
@@ -207,7 +245,7 @@ export function Hall(props) {
         html`
         <label class="check filter">
           <input type="checkbox" checked=${onlyAccessible} onChange=${() => setOnlyAccessible(!onlyAccessible)} />
-          ${w.onlyAccessible}
+          ${words.onlyAccessible}
         </label>`
       }
     </section>`;
@@ -216,10 +254,10 @@ export function Hall(props) {
 function Problem({ sale, problem: { title, text, offer = [], receipt }, onTake }) {
   return html`
     <${Note} title=${title}>
-      <p>${text} ${offer.length > 0 && w.offer(describeSeats(offer.map((seat) => sale.plan.seats[seat])))}</p>
+      <p>${text} ${offer.length > 0 && words.offer(describeSeats(offer.map((seat) => sale.plan.seats[seat])))}</p>
       ${
         offer.length > 0 &&
-        html`<button class="quiet" onClick=${() => onTake(offer)}>${w.takeThem(offer.length)}</button>`
+        html`<button class="quiet" onClick=${() => onTake(offer)}>${words.takeThem(offer.length)}</button>`
       }
       <${Receipt} ...${receipt} />
     <//>`;
@@ -283,8 +321,8 @@ function Choice({ sale, chosen, standing, count, old, joins, follows, promo, isR
       </ul>
       ${error && html`<${Refusal} error=${error} />`}
       <button class="primary" disabled=${isBusy} onClick=${submit}>
-        ${(count > chosen.length ? t.reserveTickets : w.reserve)(count, price(total))}
+        ${(count > chosen.length ? t.reserveTickets : words.reserve)(count, price(total))}
       </button>
-      <p class=${old ? 'hint replaces' : 'hint'}>${joins ? w.joinsReservation(old.seats.length) : old ? w.replacesReservation : !isFree(total) && w.payLater}</p>
+      <p class=${old ? 'hint replaces' : 'hint'}>${joins ? words.joinsReservation(old.seats.length) : old ? words.replacesReservation : !isFree(total) && words.payLater}</p>
     </div>`;
 }

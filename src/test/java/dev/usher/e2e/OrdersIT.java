@@ -291,7 +291,7 @@ class OrdersIT {
       setRun(fixture, "basket");
       tab.navigate(bought);
       tab.getByText("Exchange for another date").click();
-      tab.getByLabel("The same seats · Nothing to pay").check();
+      tab.getByLabel("Nothing to pay").check();
       assertThat(Chromium.barriers(tab)).isEmpty();
       click(tab, "Reserve these seats");
       tab.getByText("Your seats are reserved").waitFor();
