@@ -1,7 +1,7 @@
 /** The lines of a sale: a count for each standing area and each kind of ticket, with its seats and its sum. */
 import { exactMoney } from '../office/amounts.js';
 import { t as mapWords } from '../shared/map-words.js';
-import { Note } from '../shared/parts.js';
+import { Note, Waiting } from '../shared/parts.js';
 import { html, useEffect, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
 import { describeSeats, sum, w } from '../shared/words.js';
@@ -21,6 +21,7 @@ import { t } from './words.js';
 
 /** @param {Props} props */
 export function ChoiceFields({ sale, choice }) {
+  if (choice.awaitsProposal) return html`<${Waiting} />`;
   const { plan, event } = sale;
   const categories = [
     ...new Set(plan.seats.slice(0, plan.numbered).map((/** @type {{ category: string }} */ seat) => seat.category)),

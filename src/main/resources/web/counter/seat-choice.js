@@ -159,6 +159,8 @@ export function useSeatChoice(sale, { first = NOTHING, follows, reservation, bes
     own: (staysHere && proposed?.seats) || [],
     near,
     isFollowing: Boolean(follows),
+    /** An edit before the proposal has arrived would lose the rest of the party. */
+    awaitsProposal: Boolean(follows) && !proposal.value && !proposal.error,
     canSell: isValid && !loaded.error,
     /** What was quoted: the best seats are named, so that no others are sold. */
     request: { ...(isBest ? { seats: quote?.seats } : asked), kindIds, promoCode: promoCode || carriedCode },

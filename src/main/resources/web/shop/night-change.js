@@ -141,7 +141,7 @@ export function Nights({ booking, from, onNone }) {
 /** @param {{ night: NightJson, isBusy: boolean, onConfirm: () => void }} props */
 const Offer = ({ night, isBusy, onConfirm }) => html`
   <ul class="kinds">
-    ${night.tickets?.map(({ seat = {}, kindDisplayName }) => html`<li><span>${describeSeats([seat])}</span><span>${translated(kindDisplayName) || w.fullPrice}</span></li>`)}
+    ${night.tickets?.map(({ seat = {}, kindDisplayName }) => html`<li><span>${describeSeats([seat])} ${seat.access && html`<small>${w.access[seat.access === 'ACCESS_WHEELCHAIR' ? 1 : 2]}</small>`}</span><span>${translated(kindDisplayName) || w.fullPrice}</span></li>`)}
   </ul>
   <${NotKept} terms=${night.notKept} />
   <p><strong>${costOf(night)}</strong></p>

@@ -198,6 +198,7 @@ record NightChanges(
           .setNumber(seat.number())
           .setRowLabel(seat.rowLabel())
           .setSeatLabel(seat.seatLabel())
+          .setAccessValue(seat.access().getNumber())
           .setStandingArea(seat.standingAreaId());
     }
     return night.setUsualSeats(!usual.isEmpty()).build();

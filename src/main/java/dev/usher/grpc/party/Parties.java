@@ -177,7 +177,9 @@ public record Parties(BookingAccess access, BiFunction<String, CallContext, Part
             view ->
                 new Read(
                     Destination.of(eventId, party, byStaff, nowMs(view), view),
-                    ofHold(eventId, hold.getHoldId(), hold.getUserId(), view)));
+                    hold.getHoldId().isEmpty()
+                        ? Optional.empty()
+                        : ofHold(eventId, hold.getHoldId(), hold.getUserId(), view)));
     var to = narrowed.apply(Destination.require(read.to(), eventId, call));
     if (read.first().isPresent()) {
       var first = read.first().get();

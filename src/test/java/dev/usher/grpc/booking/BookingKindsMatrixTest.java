@@ -112,11 +112,13 @@ class BookingKindsMatrixTest {
 
   @AutoClose private static final EdgeFixture edge = new EdgeFixture();
   private static String cash;
+  private static String elsewhere;
 
   @BeforeAll
   static void open() {
     ApiScene.prepare(edge);
     cash = new ApiScene(edge).fill("$cash # $giftLimit $bankAccount");
+    elsewhere = new ApiScene(edge).get("$event");
     var startMail = SeatCommand.newBuilder();
     startMail.getMailBuilder().getStartBuilder();
     for (var group : List.of(edge.first, edge.second)) {
@@ -182,7 +184,8 @@ class BookingKindsMatrixTest {
   private static final class Purchase {
     private static final String ACCOUNT = "customer { user: '$user' } ";
 
-    private final ApiScene scene = new ApiScene(edge).put("$cash", cash);
+    private final ApiScene scene =
+        new ApiScene(edge).put("$cash", cash).put("$elsewhere", elsewhere);
     private final boolean isPlain;
     private final String link;
 
