@@ -1,10 +1,11 @@
 /** The lines of a sale: a count for each standing area and each kind of ticket, with its seats and its sum. */
 import { exactMoney } from '../office/amounts.js';
 import { t as mapWords } from '../shared/map-words.js';
-import { Note } from '../shared/parts.js';
+import { Note, Waiting } from '../shared/parts.js';
 import { html, useEffect, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
 import { describeSeats, sum, w } from '../shared/words.js';
+import { NotKept } from '../shop/not-kept.js';
 import { api } from '../staff/api.js';
 import { NumberField, SelectField, TextField } from '../staff/fields.js';
 import { Problem } from '../staff/notice.js';
@@ -20,6 +21,7 @@ import { t } from './words.js';
 
 /** @param {Props} props */
 export function ChoiceFields({ sale, choice }) {
+  if (choice.awaitsProposal) return html`<${Waiting} />`;
   const { plan, event } = sale;
   const categories = [
     ...new Set(plan.seats.slice(0, plan.numbered).map((/** @type {{ category: string }} */ seat) => seat.category)),
@@ -34,11 +36,12 @@ export function ChoiceFields({ sale, choice }) {
       choice.isBest &&
       categories.length > 1 &&
       html`<${SelectField} label=${t.category} name="category" value=${choice.category} onChange=${choice.setCategory}
-        options=${[['', t.anyCategory], ...categories.map((name) => [name, name])]} />`
+        options=${[['', choice.isFollowing ? t.sameCategory : t.anyCategory], ...categories.map((name) => [name, name])]} />`
     }
     ${areas.length > 0 && html`<${BlockField} sale=${sale} choice=${choice} />`}
     <${CodeField} choice=${choice} />
-    ${choice.isBest && !choice.near && choice.quote && !choice.quote.adjacent && html`<p class="hint">${t.apart}</p>`}
+    <${NotKept} terms=${choice.quote?.notKept} />
+    ${choice.isBest && choice.near.length === 0 && choice.quote && !choice.quote.adjacent && html`<p class="hint">${t.apart}</p>`}
     ${choice.places > MAX_PLACES && html`<${Note} title=${t.tooMany(MAX_PLACES)} />`}`;
 }
 

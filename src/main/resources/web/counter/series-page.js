@@ -3,10 +3,11 @@ import { exactMoney } from '../office/amounts.js';
 import { loadSeries } from '../office/series-pages.js';
 import { t } from '../office/series-words.js';
 import { listSubscribers, matching, nameOf, useSeatNames } from '../office/subscribers.js';
+import { AgreedElsewhere } from '../office/subscription-page.js';
 import { HallView, Legend } from '../shared/hall-view.js';
-import { html } from '../shared/preact.js';
+import { html, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
-import { CallError } from '../shared/rpc.js';
+import { CallError, serverNow } from '../shared/rpc.js';
 import { SERIES } from '../shared/series.js';
 import { useLoaded } from '../shared/store.js';
 import { w } from '../shared/words.js';
@@ -32,7 +33,11 @@ export const Hall = (props) => html`
   <section class="hall" aria-label=${w.hall}><${Legend} sale=${props.sale} format=${exactMoney} /><${HallView} ...${props} format=${exactMoney} /></section>`;
 
 /** @param {Shown} props */
-function Selling({ all, series, dates }) {
+function Selling({ all, series, dates: allDates }) {
+  const dates = allDates.filter(({ state, startTime = '' }) => state !== 'STATE_CANCELLED' && !(Date.parse(startTime) <= serverNow()));
+  const isLate = !series.choiceCount && dates.length > 0 && dates.length < allDates.length;
+  const offered = isLate ? { ...series, events: dates.map(({ name = '' }) => name) } : series;
+  const [refusal, setRefusal] = useState(/** @type {CallError | undefined} */ (undefined));
   const old = all.find(({ name }) => name === series.renewedSeries);
   const {
     value: subscribers = [],
@@ -50,7 +55,11 @@ function Selling({ all, series, dates }) {
     const items = basket.value ?? [];
     const isWanted = ({ name = '' }) => request.events?.includes(name);
     if (eventsOf(items).some(isWanted)) throw new CallError({ code: 'already_exists', message: t.twice });
-    const quote = await api(SERIES, 'HoldSeries', request);
+    setRefusal(undefined);
+    const quote = await api(SERIES, 'HoldSeries', { ...request, datesLeft: isLate }).catch((error) => {
+      setRefusal(error);
+      throw error;
+    });
     basket.set([...items, { subscription: { quote, dates: dates.filter(isWanted), seats } }]);
     const { user: name, displayName, email } = subscriber ?? {};
     if (displayName || email) caller.set({ name, displayName, email, hasProfile: true });
@@ -65,5 +74,5 @@ function Selling({ all, series, dates }) {
   return html`
     ${old && renewal}
     ${subscriber?.renewal === 'RENEWAL_OPEN' && html`<p>${t.isReserved} <a href=${counterPath({ name: subscriber.renewalBooking })}>${t.showRenewal}</a></p>`}
-    <${SeriesChoice} key=${values.user} ...${{ series, dates, onHold, Hall }} atCounter theirs=${subscriber?.seatIds ?? []}>${() => html`<h2><bdi>${series.displayName}</bdi></h2>`}<//>`;
+    <${SeriesChoice} key=${values.user} ...${{ series: offered, dates, onHold, Hall }} atCounter lateLabel=${isLate ? t.joinLate : undefined} theirs=${subscriber?.seatIds ?? []} follows=${subscriber && { subscription: subscriber.booking }}>${() => html`<h2><bdi>${series.displayName}</bdi></h2>${isLate && html`<p class="hint">${t.datesLeft(dates.length, allDates.length)}</p>`}<${AgreedElsewhere} error=${refusal} />`}<//>`;
 }

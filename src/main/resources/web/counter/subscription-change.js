@@ -1,8 +1,8 @@
-/** Changes the seats, their number or their kinds at all of a subscription's dates to come. */
+/** Changes a subscription's seats, their number or their kinds, at all its dates to come and for its renewal. */
 
 import { exactMoney } from '../office/amounts.js';
 import { nameOf } from '../office/booking-parts.js';
-import { loadSubscription, namingDate, problems, Tickets } from '../office/subscription-page.js';
+import { AgreedElsewhere, loadEvent, loadSubscription, namingDate, problems, Tickets } from '../office/subscription-page.js';
 import { subscriptionPath } from '../office/subscription-rows.js';
 import { t } from '../office/subscription-words.js';
 import { bookingName, lastPart } from '../shared/ids.js';
@@ -27,7 +27,7 @@ import { send } from './till.js';
 /** @import { CallError } from '../shared/rpc.js' */
 
 /** @typedef {{ choice: SeatChoiceJson, seats: string[] }} Wanted `seats` are their names; best seats have none */
-/** @typedef {Held & Wanted & { reload: () => void, onClose: () => void }} Asked */
+/** @typedef {Held & Wanted & { dates: EventJson[], reload: () => void, onClose: () => void }} Asked */
 
 /** After these refusals the page shows an outdated subscription or map. */
 const OUTDATED = ['ETAG_MISMATCH', 'NOT_RESERVED', 'PRICE_CHANGED', 'SEAT_UNAVAILABLE'];
@@ -40,9 +40,19 @@ export const ChangeSubscriptionPage = ({ event, booking }) =>
 function LiveChange({ name }) {
   const state = useLoaded(async () => {
     const [held, all] = await Promise.all([loadSubscription(name), listSeries(api)]);
-    return { ...held, series: all.find((each) => each.name === held.subscription.series) };
+    const { series, event } = held.subscription;
+    // After the last date, its hall stands for the series.
+    const dates = held.events.length === 0 && event ? [await loadEvent(event)] : held.events;
+    return { ...held, dates, series: all.find((each) => each.name === series) };
   }, []);
   return html`<${Loaded} state=${state}>${(/** @type {Held} */ held) => html`<${Change} ...${held} reload=${state.reload} />`}<//>`;
+}
+
+/** Says what a change does to the tickets. @param {Pick<Held, 'subscription' | 'events'>} held */
+function effectOf({ subscription: { bookings, reserved }, events }) {
+  if (bookings) return reserved ? t.staysReserved : t.replaces;
+  if (events.length === 0) return t.onlyRenewal;
+  return reserved ? t.reservesAgain : t.sellsAgain;
 }
 
 /** A ticket keeps its price, also if the series has none for its category and kind. @type {(series: SeriesJson | undefined, subscription: SubscriptionJson) => SeriesJson['prices']} */
@@ -57,12 +67,13 @@ function pricesOf(series, { tickets = [], bookings = [] }) {
   return prices;
 }
 
-/** @param {Held & { series?: SeriesJson, reload: () => void }} props */
-function Change({ series, reload, ...held }) {
-  const { name, subscription, events: dates, buyer } = held;
+/** @param {Held & { series?: SeriesJson, dates: EventJson[], reload: () => void }} props */
+function Change({ series, dates, reload, ...held }) {
+  const { name, subscription, buyer } = held;
   const { tickets = [], map, total } = subscription;
+  const isOver = held.events.length === 0;
   const [wanted, setWanted] = useState(/** @type {Wanted | undefined} */ (undefined));
-  const sameSeat = !series || series.sameSeat;
+  const sameSeat = !series || series.sameSeat || isOver;
   const seatIds = tickets.map(({ seat }) => seat?.seatId);
   const events = dates.map((date) => date.name ?? '');
   const changing = {
@@ -74,18 +85,19 @@ function Change({ series, reload, ...held }) {
     map,
     seriesEvents: events.filter((event) => series?.events?.includes(event)),
     label: t.check,
+    isOver,
   };
   /** @type {(request: HoldSeriesRequestJson, seats: string[]) => Promise<void>} */
   const onHold = async ({ choices = [] }, seats) => setWanted({ choice: choices[0], seats });
   const choice = html`
     <${SeriesChoice} series=${{ name: subscription.series, sameSeat, events, prices: pricesOf(series, subscription) }}
-      ...${{ dates, changing, onHold, Hall }} atCounter theirs=${seatIds}>
-      ${() => html`<div><h2>${t.before}: ${exactMoney(total)}</h2><${Tickets} tickets=${tickets} /></div>`}
+      ...${{ dates, changing, onHold, Hall }} atCounter theirs=${seatIds} areTheirsFree=${Boolean(total)}>
+      ${() => html`<div><h2>${t.before}${total && `: ${exactMoney(total)}`}</h2><${Tickets} tickets=${tickets} />${!total && html`<p class="hint">${effectOf(held)}</p>`}</div>`}
     <//>`;
   return html`
     <${PageHeader} title=${t.changeTitle} text=${nameOf(buyer)} back=${{ href: subscriptionPath(name), text: t.title(subscription.displayName) }} />
-    ${dates.length > 0 ? choice : html`<${Empty} text=${t.noDates} />`}
-    ${wanted && html`<${ChangeDialog} ...${held} ...${wanted} reload=${reload} onClose=${() => setWanted(undefined)} />`}`;
+    ${dates.length > 0 ? choice : html`<${Empty} text=${t.noDates.STATE_ENDED} />`}
+    ${wanted && html`<${ChangeDialog} ...${held} ...${wanted} dates=${dates} reload=${reload} onClose=${() => setWanted(undefined)} />`}`;
 }
 
 /** Asks the server for the sums. @param {Asked} props */
@@ -97,13 +109,14 @@ function ChangeDialog(props) {
     setOutdated(OUTDATED.includes(error.reason));
     return namingDate(events)(error);
   };
-  const request = { name, choice, etag: subscription.etag, payLater: true };
+  const request = { name, choice, etag: subscription.etag, payLater: true, allowEnded: true };
   const preview = useLoaded(
     () => api(SERIES, 'ChangeSubscription', { ...request, validateOnly: true }).catch(refused),
     [],
   );
   const sums = preview.value;
   const frame = { title: t.changeTitle, onClose: isOutdated ? reload : props.onClose };
+  if (Object(preview.error).metadata?.subscription) return html`<${Dialog} ...${frame}><${AgreedElsewhere} error=${preview.error} /><//>`;
   if (preview.error) return html`<${Dialog} ...${frame}><${Problem} error=${preview.error} texts=${problems()} /><//>`;
   if (!sums) return html`<span hidden aria-busy="true"></span>`;
   /** @param {object} [tender] */
@@ -113,7 +126,7 @@ function ChangeDialog(props) {
 }
 
 /** @param {Asked & { sums: SubscriptionChangeJson, change: (tender?: object) => Promise<unknown> }} props */
-function Confirmation({ name, subscription, events, choice, seats, sums, change, onClose }) {
+function Confirmation({ name, subscription, events, dates, choice, seats, sums, change, onClose }) {
   const { newTotal, payment, refund } = sums;
   const paying = useSurcharge(payment, { usual: Boolean(subscription.balance?.toSettle) && 'later' });
   const box = useWayFocus(paying.entry);
@@ -122,7 +135,7 @@ function Confirmation({ name, subscription, events, choice, seats, sums, change,
     notify(withChange(t.changed, paying.change));
     navigate(`${subscriptionPath(name)}#changed`, { replace: true });
   };
-  const kinds = events.flatMap(({ ticketKinds = [] }) => ticketKinds);
+  const kinds = dates.flatMap(({ ticketKinds = [] }) => ticketKinds);
   const next = choice.kindIds?.map((id, i) => ({
     category: seats[i] ?? choice.bestAvailable?.category,
     kindDisplayName: kinds.find(({ kindId }) => kindId === id)?.displayName,
@@ -132,12 +145,12 @@ function Confirmation({ name, subscription, events, choice, seats, sums, change,
     [t.after, html`<${Tickets} tickets=${next} />`],
   ]} />`;
   const rows = [
-    [t.oldSum, exactMoney(subscription.total)],
-    [t.newSum, exactMoney(newTotal)],
+    subscription.total && [t.oldSum, exactMoney(subscription.total)],
+    events.length > 0 && [t.newSum, exactMoney(newTotal)],
     !isFree(refund) && [t.refund, exactMoney(refund)],
     !isFree(payment) && [t.surcharge, exactMoney(payment)],
   ];
-  const text = subscription.reserved ? t.staysReserved : `${t.replaces} ${isFree(refund) ? '' : t.refundWay}`;
+  const text = `${effectOf({ subscription, events })} ${isFree(refund) ? '' : t.refundWay}`;
   return html`
     <${Confirm} title=${t.changeTitle} label=${t.change} sums=${rows} ...${{ head, text, action, onClose }} texts=${problems()} disabled=${paying.isWrong}>
       <div class="stack way-fields" ref=${box}>${paying.fields}</div>

@@ -72,6 +72,13 @@ export const t = ownWords({
       from === to ? `Print the tickets of subscriber ${to}` : `Print the tickets of subscribers ${from} to ${to}`,
     noAddress: 'Neither an email nor a postal address',
     noAddressText: 'Nothing is printed for these subscribers. Add an address, or ask them by telephone.',
+    check: 'Check',
+    unsure: 'Seats unsure',
+    unsureText:
+      'These subscriptions are from an older version of Usher, and their tickets differ between the dates. Open each, and confirm or correct its seats with Change.',
+    joinLate: 'Add to the order',
+    datesLeft: (left = 0, all = 0) =>
+      `Still to come: ${left} of ${all} dates. The subscriber pays only their shares, and the order shows the sum.`,
     reserveAgain: 'Reserve again',
     blockEnded: 'The seats are no longer blocked, but still free. Give this subscriber a new deadline.',
     notReserved: 'Nothing was reserved: the seats are taken, or the subscriber is erased.',
@@ -153,6 +160,13 @@ export const t = ownWords({
       from === to ? `Karten für Abo ${to} drucken` : `Karten für die Abos ${from} bis ${to} drucken`,
     noAddress: 'Weder E-Mail-Adresse noch Anschrift',
     noAddressText: 'Für diese Abonnenten wird nichts gedruckt. Tragen Sie eine Adresse ein, oder rufen Sie an.',
+    check: 'Prüfen',
+    unsure: 'Plätze unsicher',
+    unsureText:
+      'Diese Abos stammen aus einer älteren Version von Usher, und ihre Karten unterscheiden sich zwischen den Terminen. Öffnen Sie jedes, und bestätigen oder berichtigen Sie die Plätze mit „Ändern“.',
+    joinLate: 'Zur Bestellung hinzufügen',
+    datesLeft: (left = 0, all = 0) =>
+      `Noch offen: ${left} von ${all} Terminen. Bezahlt werden nur deren Anteile; die Bestellung zeigt die Summe.`,
     reserveAgain: 'Erneut reservieren',
     blockEnded: 'Die Plätze sind nicht mehr gesperrt, aber noch frei. Geben Sie diesem Abo eine neue Frist.',
     notReserved: 'Nichts wurde reserviert: Die Plätze sind vergeben, oder die Person ist gelöscht.',

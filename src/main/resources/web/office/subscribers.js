@@ -69,11 +69,13 @@ export function Subscribers({ series, renewed }) {
   const seatNames = useSeatNames(series);
   const [query, setQuery] = useState('');
   const [count, setCount] = useState(ROWS_PER_PAGE);
+  const unsure = all?.filter((each) => each.unsure) ?? [];
   /** @type {Column<SubscriberJson>[]} */
   const columns = [
     { title: t.labels.displayName, cell: nameOf },
     { title: w.email, isMinor: true, cell: ({ email }) => email },
     { title: t.seats, cell: ({ seatIds, renewalSeatIds = seatIds }) => series.sameSeat && seatNames(renewalSeatIds) },
+    ...(unsure.length > 0 ? [{ title: t.check, cell: (/** @type {SubscriberJson} */ each) => each.unsure && t.unsure }] : []),
     ...(renewed
       ? [
           {
@@ -104,6 +106,7 @@ export function Subscribers({ series, renewed }) {
     <${Card} title="${title}${all ? `: ${all.length}` : ''}" text=${stages.map(([, text]) => text).join(' · ')} actions=${all?.[0] && html`<button class="quiet" onClick=${download}><${Icon} name="download" />CSV</button>`}>
       ${all?.[0] && html`<${TextField} label=${t.find} type="search" value=${query} onChange=${setQuery} />`}
       ${stages.length > 1 && html`<${SelectField} label=${t.renewal} options=${[['', t.allStages], ...stages]} value=${stage} onChange=${setStage} />`}
+      ${unsure[0] && html`<div class="note"><strong>${t.unsure}: ${unsure.length}</strong><p>${t.unsureText}</p><div class="cluster">${unsure.map((each) => html`<a href="/office/${each.booking}/subscription"><bdi>${nameOf(each)}</bdi></a>`)}</div></div>`}
       <${Letters} subscribers=${all ?? []} />
       <${Table} label=${title} rows=${found?.slice(0, count)} columns=${[...columns, telephone, Boolean(renewed) && actions]} ...${{ error, reload }} empty=${query ? undefined : t.noSubscribers}
         href=${(/** @type {SubscriberJson} */ { booking, renewalBooking }) => `/office/${renewalBooking ?? booking}/subscription`} more=${found?.[count] && (() => setCount(2 * count))} />

@@ -35,7 +35,11 @@ import { Verbs } from './verbs.js';
 /** @import { CallError } from '../shared/rpc.js' */
 /** @import { Column } from '../staff/table.js' */
 
-/** @typedef {{ name: string, subscription: SubscriptionJson, events: EventJson[], buyer: PersonJson }} Held `name` is that of a booking */
+/**
+ * `name` is that of a booking. `events` are the dates to come, or those that a change would give back.
+ *
+ * @typedef {{ name: string, subscription: SubscriptionJson, events: EventJson[], buyer: PersonJson }} Held
+ */
 
 /** Successors can form a ring if a move was taken back. */
 const MAX_SUCCESSORS = 5;
@@ -43,18 +47,22 @@ const MAX_SUCCESSORS = 5;
 /** A reservation that was paid online leads to the subscription that it has become. @type {(name: string, hops?: number) => Promise<Held>} */
 export async function loadSubscription(name, hops = 0) {
   const [subscription, { booking, buyer = {} }] = await Promise.all([
-    api(SERIES, 'GetSubscription', { name }),
+    api(SERIES, 'GetSubscription', { name, allowEnded: true }),
     api(REPORTS, 'GetBookingHistory', { name }),
   ]);
   const successor = booking?.counter?.successor;
   if (!subscription.bookings && successor && hops < MAX_SUCCESSORS) return loadSubscription(successor, hops + 1);
-  const events = await Promise.all(
-    [...new Set(subscription.bookings?.map(eventOf))].map((event) =>
-      api('catalog.CatalogService', 'GetEvent', { name: event }),
-    ),
-  );
-  return { name, subscription, events, buyer };
+  const names = new Set(subscription.bookings?.map(eventOf) ?? subscription.reinstatedEvents);
+  return { name, subscription, events: await Promise.all([...names].map(loadEvent)), buyer };
 }
+
+/** @type {(name?: string) => Promise<EventJson>} */
+export const loadEvent = (name) => api('catalog.CatalogService', 'GetEvent', { name });
+
+/** Says where a seat is agreed, if that is why it was refused. @param {{ error?: Partial<CallError> }} props */
+export const AgreedElsewhere = ({ error }) =>
+  error?.metadata?.subscription &&
+  html`<${Note} title=${t.agreedElsewhere}><p>${t.agreedElsewhereText} <a href=${subscriptionPath(error.metadata.subscription)}>${t.showOther}</a></p><//>`;
 
 export const problems = () => ({ ...counterWords.problems, ...t.problems });
 
@@ -84,7 +92,7 @@ function LiveSubscription({ name }) {
 /** @param {Held & { reload: () => void }} props */
 function Subscription({ reload, ...shown }) {
   const { name, subscription, events, buyer } = shown;
-  const { bookings = [], reserved, total, balance, purchases = [] } = subscription;
+  const { bookings = [], reserved, total, balance, purchases = [], state = '', unsure, tickets } = subscription;
   const [first] = bookings;
   const mayChange = offers(subscription, 'ACTION_EXCHANGE');
   const mayDecline = offers(subscription, 'ACTION_TAKE_BACK');
@@ -93,7 +101,7 @@ function Subscription({ reload, ...shown }) {
     '#decline': mayDecline && DeclineDialog,
   });
   const print = reserved ? { booking: first } : { all: bookings.map((each) => each.name) };
-  const isReplaced = arrival === '#changed' && mayChange && !reserved;
+  const isReplaced = arrival === '#changed' && first && mayChange && !reserved;
   const payingOrder = bookings.find(({ counter }) => counter?.payingOrder)?.counter?.payingOrder;
   const columns = bookingColumns();
   /** @type {Column<{ booking?: BookingJson }>[]} */
@@ -109,7 +117,7 @@ function Subscription({ reload, ...shown }) {
   const customer = html`<bdi>${nameOf(buyer)}</bdi>`;
   const orders = purchases.filter(isOrder).map((order) => html`<p><a href=${inArea(order)}>${o.show}</a></p>`);
   return html`
-    <${PageHeader} title=${t.title(subscription.displayName)} badge=${html`${!first && html`<${Badge}>${t.ended}<//>`}<${StandingBadge} balance=${balance} />`}
+    <${PageHeader} title=${t.title(subscription.displayName)} badge=${html`${!first && html`<${Badge}>${Reflect.get(t.states, state)}<//>`}<${StandingBadge} balance=${balance} />`}
       back=${isAtCounter() && { href: '/counter/bookings', text: counterWords.bookings }}>
       <${Verbs} of=${subscription} open=${open} change=${mayChange && `${subscriptionPath(name)}/change`} giveBack=${mayDecline && open(DeclineDialog)} giveBackLabel=${t.decline}
         print=${offers(subscription, 'ACTION_PRINT') && !isReplaced && html`<${PrintButton} ...${print} />`} />
@@ -117,6 +125,7 @@ function Subscription({ reload, ...shown }) {
     <div class="stack subscription-page">
       <${BalanceBar} balance=${balance} />
       ${payingOrder && html`<${Note} title=${counterWords.beingPaid}><a href=${inArea(payingOrder)}>${o.show}</a><//>`}
+      ${unsure && html`<${Note} title=${t.unsure}><p>${t.unsureText}</p><//>`}
       ${isReplaced && html`<${Card} title=${t.printNew} text=${t.printNewText}><${PrintButton} ...${print} /><//>`}
       <${Card}>
         <${Facts} rows=${[
@@ -124,13 +133,13 @@ function Subscription({ reload, ...shown }) {
             counterWords.customer,
             buyer.user && !buyer.erased ? html`<a href=${customerPath(buyer.user)}>${customer}</a>` : customer,
           ],
-          [t.seats, first && html`<${Tickets} tickets=${subscription.tickets} />`],
+          [t.seats, tickets && html`<${Tickets} tickets=${tickets} />`],
           [t.sum, total && html`<b>${exactMoney(total)}</b> · ${t.dates(events.length)}`],
           [o.order, orders.length > 0 && orders],
         ]} />
       <//>
       <${Card} title=${t.toCome}>
-        <${Table} label=${t.toCome} rows=${bookings.map((booking) => ({ booking }))} columns=${dateColumns} href=${bookingPath} empty=${t.noDates} />
+        <${Table} label=${t.toCome} rows=${bookings.map((booking) => ({ booking }))} columns=${dateColumns} href=${bookingPath} empty=${`${Reflect.get(t.noDates, state) ?? ''} ${mayChange && state !== 'STATE_SOLD' ? t.canReturn : ''}`} />
       <//>
     </div>
     ${dialog}`;
@@ -141,14 +150,15 @@ function DeclineDialog({ name, subscription, events, buyer, reload, onDone, onCl
   const { displayName, etag, reserved, tickets, total } = subscription;
   const [isRefused, setRefused] = useState(false);
   const action = async () => {
-    await send('DeclineSubscription', { name, etag }).catch((error) => {
+    await send('DeclineSubscription', { name, etag, allowEnded: true }).catch((error) => {
       setRefused(true);
       namingDate(events)(error);
     });
     onDone(t.declined);
   };
-  const head = html`<div><p><b><bdi>${nameOf(buyer)}</bdi></b> · <bdi>${displayName}</bdi> · ${t.dates(events.length)}</p><${Tickets} tickets=${tickets} /></div>`;
+  const ends = reserved ? t.endsReserved : t.endsSold;
+  const head = html`<div><p><b><bdi>${nameOf(buyer)}</bdi></b> · <bdi>${displayName}</bdi>${total && ` · ${t.dates(events.length)}`}</p><${Tickets} tickets=${tickets} /></div>`;
   return html`
-    <${Confirm} isDanger title=${t.declineTitle} label=${t.decline} text="${reserved ? t.endsReserved : t.endsSold} ${t.final}"
-      sums=${[[reserved ? t.dropped : t.refund, exactMoney(total)]]} ...${{ head, action }} onClose=${isRefused ? reload : onClose} texts=${problems()} />`;
+    <${Confirm} isDanger title=${t.declineTitle} label=${t.decline} text="${total ? ends : t.endsOver} ${t.undo}"
+      sums=${total && [[reserved ? t.dropped : t.refund, exactMoney(total)]]} ...${{ head, action }} onClose=${isRefused ? reload : onClose} texts=${problems()} />`;
 }

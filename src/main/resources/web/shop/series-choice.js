@@ -10,9 +10,10 @@ import { dateCount, loadSeats, obstacleOf, SERIES } from '../shared/series.js';
 import { user } from '../shared/session.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { dateAndTime, describeSeats, price, shortDate, sum, translated, w } from '../shared/words.js';
+import { NotKept } from './not-kept.js';
 import { t } from './series-words.js';
 
-/** @import { SeatMapJson } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { FollowsJson, SeatMapJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { HoldSeriesRequestJson, SeriesJson, Series_PriceJson } from '@api/order/v1/series_service_pb.js' */
 /** @import { CallError } from '../shared/rpc.js' */
@@ -27,7 +28,9 @@ import { t } from './series-words.js';
 /**
  * A subscription whose seats are chosen anew. Only the server knows its sums, so the lines show no prices.
  *
- * @typedef {{ wish: Wish, map?: SeatMapJson, seriesEvents: string[], label: string }} Changing `seriesEvents` leave out a night that was changed
+ * `seriesEvents` leave out a night that was changed. With `isOver`, the only date just lends its hall.
+ *
+ * @typedef {{ wish: Wish, map?: SeatMapJson, seriesEvents: string[], label: string, isOver: boolean }} Changing
  */
 
 const FULL = 'full';
@@ -45,11 +48,27 @@ const kindAt = ({ ticketKinds }, kindId) => ticketKinds?.find((kind) => kind.kin
  * @param {(request: HoldSeriesRequestJson, seats: string[]) => Promise<void>} props.onHold
  * @param {boolean} [props.atCounter]
  * @param {string[]} [props.theirs] at the counter, the seats of the subscriber who renews
+  * @param {boolean} [props.areTheirsFree] whether they can be chosen, whatever the map says
+ * @param {string} [props.lateLabel] the button's text for somebody who joins late, and so pays other prices
+ * @param {FollowsJson} [props.follows] at the counter, the subscription whose kinds the chosen seats keep
  * @param {Changing} [props.changing]
  * @param {boolean} [props.isClosed] only kept seats can be taken
  * @param {(hasKept: boolean) => unknown} props.children
  */
-export function SeriesChoice({ series, dates, Hall, onHold, atCounter, theirs, changing, isClosed, children }) {
+export function SeriesChoice({
+  series,
+  dates,
+  Hall,
+  onHold,
+  atCounter,
+  theirs,
+  areTheirsFree = true,
+  lateLabel,
+  follows,
+  changing,
+  isClosed,
+  children,
+}) {
   const [wish, setWish] = useState(/** @type {Wish} */ (changing?.wish ?? history.state?.wish ?? {}));
   /** A buyer's survives a reload and Back. @param {Wish} changes */
   const change = (changes) => {
@@ -57,7 +76,7 @@ export function SeriesChoice({ series, dates, Hall, onHold, atCounter, theirs, c
     setWish({ ...wish, ...changes });
   };
   const wanted = dateCount(series);
-  const open = dates.filter((date) => !obstacleOf(date, atCounter)).map(({ name = '' }) => name);
+  const open = dates.filter((date) => changing || !obstacleOf(date, atCounter)).map(({ name = '' }) => name);
   const events = open.filter((name) => open.length <= wanted || wish.events?.includes(name)).slice(0, wanted);
   const prices = (series.prices ?? [])
     .filter(({ kindId }) => atCounter || !dates.some((date) => kindAt(date, kindId)?.staffOnly))
@@ -66,7 +85,7 @@ export function SeriesChoice({ series, dates, Hall, onHold, atCounter, theirs, c
   const seats = useLoaded(async () => {
     if (!hasMap) return undefined;
     const { sale, keptSeatIds } = await loadSeats({ ...series, prices }, events, changing?.map);
-    for (const seat of sale.indexesOf(theirs ?? [])) if (sale.price(seat)) sale.states[seat] = FREE;
+    for (const seat of sale.indexesOf((areTheirsFree && theirs) || [])) if (sale.price(seat)) sale.states[seat] = FREE;
     return { sale, kept: theirs ?? keptSeatIds };
   }, [events.join(), useStore(user)?.name]);
   const { sale, kept = [] } = seats.value ?? {};
@@ -111,10 +130,20 @@ export function SeriesChoice({ series, dates, Hall, onHold, atCounter, theirs, c
     setFocus(found);
     requestAnimationFrame(() => document.querySelector('.subscribing .choice')?.scrollIntoView({ block: 'nearest' }));
   });
+  // In the shop, the server knows which subscription the buyer renews.
+  const isFollowing = chosen.length > 0 && Boolean(follows || (!atCounter && kept.length > 0));
+  const carried = useLoaded(
+    async () =>
+      isFollowing
+        ? call(SERIES, 'GetSeriesSeats', { name: series.name, events, seatIds: chosen.map(idOf), follows })
+        : undefined,
+    [isFollowing, chosen.join()],
+  );
   const added = chosen.map(idOf).filter((id) => !kept.includes(id));
   const givenUp = kept.filter((id) => !chosen.map(idOf).includes(id));
   /** In a change, a new seat first has the kind of the seat that it replaces. @param {string} key */
-  const kindOf = (key) => wish.kinds?.[key] ?? changing?.wish.kinds?.[givenUp[added.indexOf(key)]];
+  const kindOf = (key) =>
+    wish.kinds?.[key] ?? carried.value?.kindIds?.[key] ?? changing?.wish.kinds?.[givenUp[added.indexOf(key)]];
   /** @type {(key: string, name: string, of?: string) => Line} */
   const line = (key, name, of) => {
     const offered = prices.filter((each) => each.category === of);
@@ -152,21 +181,23 @@ export function SeriesChoice({ series, dates, Hall, onHold, atCounter, theirs, c
   const summary = html`
     <div class="choice">
       <h2>${w.yourSeats}</h2>
-      <ul>${lines.map((each) => html`<${SeatLine} ...${each} date=${dates[0]} hasPrice=${!changing} onKind=${(kindId = '') => change({ kinds: { ...wish.kinds, [each.key]: kindId } })} />`)}</ul>
-      <button class="primary" disabled=${hold.isBusy || (isClosed && !isRenewal)} onClick=${hold.run}>
-        ${changing?.label ?? (isRenewal ? t.renew : t.reserve)(price(sum(lines.map((each) => each.chosen.price ?? {}))))}
+      <ul>${lines.map((each) => html`<${SeatLine} ...${each} date=${dates[0]} hasPrice=${!changing && !lateLabel} onKind=${(kindId = '') => change({ kinds: { ...wish.kinds, [each.key]: kindId } })} />`)}</ul>
+      <${NotKept} terms=${carried.value?.notKept} />
+      ${carried.error && html`<${Refusal} error=${carried.error} retry=${carried.reload} />`}
+      <button class="primary" disabled=${hold.isBusy || (isFollowing && !carried.value) || (isClosed && !isRenewal)} onClick=${hold.run}>
+        ${changing?.label ?? lateLabel ?? (isRenewal ? t.renew : t.reserve)(price(sum(lines.map((each) => each.chosen.price ?? {}))))}
       </button>
     </div>`;
   return html`
     <div class=${showsMap || (series.sameSeat && !isClosed && open.length > wanted) ? 'choosing subscribing' : 'choosing subscribing no-hall'}>
       <section class="panel">
         ${children(kept.length > 0)}
-        <${Dates} ...${{ dates, events, atCounter }} left=${wanted - events.length} onChange=${open.length > wanted && change} />
+        ${!changing?.isOver && html`<${Dates} ...${{ dates, events, atCounter }} left=${wanted - events.length} onChange=${open.length > wanted && change} />`}
         ${open.length < wanted && html`<${Note} title=${t.tooFew}><p>${t.tooFewText}</p><//>`}
-        ${(isBest || (hasMap && !isClosed)) && html`<${BestFields} ...${{ prices: forBest, category, count }} limit=${dates[0].seatLimitPerBooking || DEFAULT_LIMIT} onChange=${change}>${hasMap && best}<//>`}
+        ${(isBest || (hasMap && !isClosed && !changing?.isOver)) && html`<${BestFields} ...${{ prices: forBest, category, count }} limit=${dates[0].seatLimitPerBooking || DEFAULT_LIMIT} onChange=${change}>${hasMap && best}<//>`}
         ${showsMap && html`<p class="hint">${t.chooseSeats}</p>`}
         ${seats.error && html`<${Refusal} error=${seats.error} retry=${seats.reload} />`}
-        ${hold.error && html`<${RefusedDate} error=${hold.error} dates=${dates} />`}
+        ${hold.error && !hold.error.metadata?.subscription && html`<${RefusedDate} error=${hold.error} dates=${dates} />`}
       </section>
       ${showsMap && (sale ? html`<${Hall} ...${PLAIN_HALL} sale=${sale} chosen=${chosen} focus=${focus} onToggle=${toggle} />` : !seats.error && html`<${Waiting} />`)}
       ${lines.length > 0 && summary}

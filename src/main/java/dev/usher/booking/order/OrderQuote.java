@@ -23,6 +23,7 @@ import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.subscription.SubscriptionReader;
 import dev.usher.ticket.BookingName;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +43,9 @@ public final class OrderQuote {
   private final OpenOrder.Builder order;
   private final OrderTerms.Builder terms;
   private final Map<String, List<SubscriptionPrice.Evening>> bySeries = new TreeMap<>();
+
+  /** The dates that were over when a subscriber joined, by id. */
+  private final Map<String, SeatGroupView.Event> skipped = new HashMap<>();
 
   /** A hold that old tickets may pay at another price. */
   private record Single(OrderPart.Builder part, HoldRecord hold, List<FreeChange.Ticket> tickets) {}
@@ -74,7 +78,11 @@ public final class OrderQuote {
             any ->
                 quote.bySeries.isEmpty()
                     ? held
-                    : orRead(held, log, BookingName.ORDERS, quote::priceSubscriptions));
+                    : orRead(
+                        quote.readSkipped(held, log),
+                        log,
+                        BookingName.ORDERS,
+                        quote::priceSubscriptions));
     if (wanted.hasOldTickets()) {
       boolean marks = ClusterFeature.EXCHANGE_MARKS.isOn(log.seats().all());
       refusal = orRead(refusal, log, BookingName.ORDERS, quote::readSwitches);
@@ -158,6 +166,27 @@ public final class OrderQuote {
     return takeCurrency(hold.getCurrency());
   }
 
+  private CompletionStage<Optional<Refusal>> readSkipped(
+      CompletionStage<Optional<Refusal>> before, SeatSteps log) {
+    var ids =
+        bySeries.values().stream()
+            .flatMap(List::stream)
+            .flatMap(date -> date.hold().getSkippedEventIdsList().stream());
+    var refusal = before;
+    for (var id : ids.distinct().toList()) {
+      refusal =
+          orRead(
+              refusal,
+              log,
+              id,
+              view -> {
+                view.event(id).ifPresent(event -> skipped.put(id, event));
+                return Optional.empty();
+              });
+    }
+    return refusal;
+  }
+
   private Optional<Refusal> priceSubscriptions(SeatGroupView view) {
     for (var held : bySeries.entrySet()) {
       var series = view.orders().series(held.getKey()).orElse(null);
@@ -165,7 +194,7 @@ public final class OrderQuote {
           series == null
               ? Optional.of(BookingRefusals.notFound(Subscriptions.name(held.getKey())))
               : takeCurrency(series.getCurrency())
-                  .or(() -> SubscriptionPrice.apply(series, held.getValue(), terms));
+                  .or(() -> SubscriptionPrice.apply(series, held.getValue(), skipped, terms));
       if (refusal.isPresent()) {
         return refusal;
       }

@@ -11,8 +11,12 @@ import dev.usher.seats.proto.SeriesRecord;
 import dev.usher.seats.proto.SubscriptionRow;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Checks that the holds of one series are a whole subscription, and splits its price over them. */
 final class SubscriptionPrice {
@@ -20,9 +24,8 @@ final class SubscriptionPrice {
 
   /**
    * @param tickets sorted, so that the tickets of one subscriber have the same place at each date
-   * @param seatIds in the order of the hold
    */
-  record Evening(OrderPart.Builder part, long startMs, List<Ticket> tickets, List<String> seatIds) {
+  record Evening(OrderPart.Builder part, long startMs, List<Ticket> tickets, HoldRecord hold) {
     static Evening of(OrderPart.Builder part, HoldRecord hold, SeatGroupView view) {
       var event = view.event(hold.getEventId()).orElseThrow();
       var tickets = new ArrayList<Ticket>();
@@ -41,7 +44,7 @@ final class SubscriptionPrice {
           Comparator.comparing(Ticket::category)
               .thenComparing(Ticket::kindId)
               .thenComparing(Ticket::seatId));
-      return new Evening(part, event.startTimeMs(), tickets, hold.getSeatIdsList());
+      return new Evening(part, event.startTimeMs(), tickets, hold);
     }
 
     private List<List<String>> places(boolean withSeats) {
@@ -53,11 +56,23 @@ final class SubscriptionPrice {
 
   private SubscriptionPrice() {}
 
-  /** Gives the parts their shares, and adds the subscription to the terms. */
+  /**
+   * Gives the parts their shares, and adds the subscription to the terms.
+   *
+   * @param events has the dates that the holds skip, as far as they exist
+   */
   static Optional<Refusal> apply(
-      SeriesRecord series, List<Evening> held, OrderTerms.Builder terms) {
+      SeriesRecord series,
+      List<Evening> held,
+      Map<String, SeatGroupView.Event> events,
+      OrderTerms.Builder terms) {
     var dates = held.stream().sorted(Comparator.comparingLong(Evening::startMs)).toList();
-    var problem = check(series, dates);
+    var skipped =
+        dates.getFirst().hold().getSkippedEventIdsList().stream()
+            .map(events::get)
+            .filter(Objects::nonNull)
+            .toList();
+    var problem = check(series, dates, skipped);
     if (problem.isPresent()) {
       return problem.map(text -> Subscriptions.incomplete(series.getSeriesId(), text));
     }
@@ -73,8 +88,10 @@ final class SubscriptionPrice {
         return Optional.of(
             Subscriptions.notSold(ticket.seatId(), ticket.category(), ticket.kindId()));
       }
-      share(price.get().getPriceMinor(), subscription.getPricesMinorCount(), dates);
-      subscription.addPricesMinor(price.get().getPriceMinor());
+      int place = subscription.getPricesMinorCount();
+      long minor = withoutSkipped(price.get().getPriceMinor(), place, dates, skipped);
+      share(minor, place, dates);
+      subscription.addPricesMinor(minor);
     }
     return Optional.empty();
   }
@@ -87,7 +104,7 @@ final class SubscriptionPrice {
     dates.forEach(date -> row.addEventIds(date.part().getBooking().getEventId()));
     var first = dates.getFirst();
     var sorted = first.tickets().stream().map(Ticket::seatId).toList();
-    for (var seatId : first.seatIds()) {
+    for (var seatId : first.hold().getSeatIdsList()) {
       int place = sorted.indexOf(seatId);
       var ticket = first.tickets().get(place);
       var seat =
@@ -100,11 +117,35 @@ final class SubscriptionPrice {
     return row;
   }
 
-  private static Optional<String> check(SeriesRecord series, List<Evening> dates) {
-    if (dates.size() != Subscriptions.dateCount(series)
-        || !dates.stream()
-            .allMatch(
-                date -> series.getEventIdsList().contains(date.part().getBooking().getEventId()))) {
+  /**
+   * Returns a seat's price less the shares of the dates that were over when its subscriber joined.
+   */
+  private static long withoutSkipped(
+      long priceMinor, int place, List<Evening> dates, List<SeatGroupView.Event> skipped) {
+    var ticket = dates.getFirst().tickets().get(place);
+    var listed =
+        Stream.concat(
+            skipped.stream()
+                .map(
+                    event ->
+                        TicketPrice.of(event.priceList(), ticket.category(), ticket.kindId())
+                            .map(TicketPrice::priceMinor)
+                            .orElse(ticket.listedMinor())),
+            dates.stream().map(date -> date.tickets().get(place).listedMinor()));
+    return Subscriptions.split(priceMinor, listed.toList()).stream()
+        .skip(skipped.size())
+        .mapToLong(Long::longValue)
+        .sum();
+  }
+
+  private static Optional<String> check(
+      SeriesRecord series, List<Evening> dates, List<SeatGroupView.Event> skipped) {
+    var eventIds = new HashSet<String>();
+    dates.forEach(date -> eventIds.add(date.hold().getEventId()));
+    skipped.forEach(event -> eventIds.add(event.eventId()));
+    if (eventIds.size() != Subscriptions.dateCount(series)
+        || eventIds.size() != dates.size() + skipped.size()
+        || !series.getEventIdsList().containsAll(eventIds)) {
       return Optional.of("has " + Subscriptions.dateCount(series) + " of its dates");
     }
     return dates.stream().map(date -> date.places(series.getSameSeat())).distinct().count() == 1

@@ -31,7 +31,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /** Finds a customer's bill, and makes and extends its reservations. */
-final class Bills {
+public final class Bills {
   /**
    * @param user absent for a customer who is unknown or erased
    */
@@ -177,7 +177,7 @@ final class Bills {
    * Makes the reservations of a basket that has a {@link Keeping}, or throws why it makes none.
    * Once it has returned, recovery makes those that could not be made in time.
    */
-  static void keep(Basket basket, CallContext call) {
+  public static void keep(Basket basket, CallContext call) {
     var saga = OrderReads.saga(call);
     var priced = await(OrderQuote.of(basket, saga.log())).toBuilder();
     if (!priced.hasRefusal()) {
@@ -198,7 +198,7 @@ final class Bills {
   }
 
   /** Sets a reservation's deadline. It can be repeated with the call's request id. */
-  static void setDeadline(
+  public static void setDeadline(
       BookingRecord reservation, long payByMs, boolean withMail, CallContext call) {
     change(
         reservation,

@@ -58,7 +58,7 @@ import org.jspecify.annotations.Nullable;
 /** Quotes, sells and takes payment for the orders that staff make at the counter. */
 public final class CounterOrderRpcHandler {
   /** How long a sale that was interrupted waits for its repeated request. */
-  static final Duration TTL = Orders.TILL_SALE_TTL;
+  public static final Duration TTL = Orders.TILL_SALE_TTL;
 
   private static final Paginator PAGES = new Paginator("ListOpenOrders", 100, 200);
 

@@ -167,7 +167,8 @@ public record OrderProtoMapper(
   }
 
   /** The names of the seats that a booking has. */
-  static List<SeatingPlan.Seat> seats(BookingRecord booking, EventRecord event, PlanHistory plan) {
+  public static List<SeatingPlan.Seat> seats(
+      BookingRecord booking, EventRecord event, PlanHistory plan) {
     return booking.getSeatIdsList().stream()
         .flatMap(id -> plan.at(event, Long.MAX_VALUE, id).stream())
         .map(

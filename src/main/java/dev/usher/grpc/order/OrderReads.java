@@ -34,8 +34,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Reads orders and vouchers for a caller. */
-record OrderReads(VoucherLookup vouchers, InstantSource clock) {
-  static OrderSaga saga(CallContext call) {
+public record OrderReads(VoucherLookup vouchers, InstantSource clock) {
+  public static OrderSaga saga(CallContext call) {
     return new OrderSaga(new SeatSteps(call.seats(), call.timeout()));
   }
 
@@ -139,7 +139,7 @@ record OrderReads(VoucherLookup vouchers, InstantSource clock) {
         : await(OrderQuote.of(basket, saga(call).log()));
   }
 
-  Order quote(Basket basket, CallContext call) {
+  public Order quote(Basket basket, CallContext call) {
     var priced = price(basket, call);
     if (priced.hasRefusal()) {
       throw ApiErrors.refusal(priced.getRefusal());

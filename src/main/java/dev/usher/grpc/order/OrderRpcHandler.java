@@ -14,7 +14,6 @@ import dev.usher.api.order.v1.Order;
 import dev.usher.api.order.v1.OrderItems;
 import dev.usher.api.order.v1.OrderServiceGrpc;
 import dev.usher.api.order.v1.QuoteOrderRequest;
-import dev.usher.api.order.v1.SeriesServiceGrpc;
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.BookingOrder;
 import dev.usher.booking.BookingRefusals;
@@ -97,9 +96,6 @@ public final class OrderRpcHandler {
     rpcs.unary(OrderServiceGrpc.getTakeCreditMethod(), vouchers::takeCredit);
     rpcs.unary(OrderServiceGrpc.getReturnVoucherMethod(), credits::returnGift);
     rpcs.unary(CounterOrderServiceGrpc.getCreditOrderMethod(), credits::credit);
-    var nights = new NightChanges(buyers, reads, this::create);
-    rpcs.expensive(SeriesServiceGrpc.getListNightsMethod(), nights::list);
-    rpcs.unary(SeriesServiceGrpc.getChangeNightMethod(), nights::change);
   }
 
   private Order get(GetOrderRequest in, CallContext call) {
@@ -238,7 +234,7 @@ public final class OrderRpcHandler {
     return quote;
   }
 
-  private Order create(CreateOrderRequest in, CallContext call) {
+  public Order create(CreateOrderRequest in, CallContext call) {
     var requestId =
         call.fields().required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
     var id =

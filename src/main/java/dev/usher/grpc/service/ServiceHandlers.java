@@ -55,12 +55,12 @@ import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.mail.MailGrpcService;
 import dev.usher.grpc.order.CounterOrderRpcHandler;
 import dev.usher.grpc.order.OrderPdfRpcHandler;
+import dev.usher.grpc.order.OrderReads;
 import dev.usher.grpc.order.OrderRpcHandler;
-import dev.usher.grpc.order.SeriesRpcHandler;
-import dev.usher.grpc.order.SubscriptionRpcHandler;
 import dev.usher.grpc.order.VoucherLookup;
 import dev.usher.grpc.order.VoucherRpcHandler;
 import dev.usher.grpc.order.WithdrawalRpcHandler;
+import dev.usher.grpc.party.Parties;
 import dev.usher.grpc.payment.NonBookingPaymentRpcHandler;
 import dev.usher.grpc.payment.PaymentGrpcService;
 import dev.usher.grpc.payment.PaymentMethodRpcHandler;
@@ -73,6 +73,8 @@ import dev.usher.grpc.report.Statements;
 import dev.usher.grpc.restore.RestoreGrpcService;
 import dev.usher.grpc.room.RoomGrpcService;
 import dev.usher.grpc.service.EdgeServices.EdgeDependencies;
+import dev.usher.grpc.subscription.SeriesRpcHandler;
+import dev.usher.grpc.subscription.SubscriptionRpcHandler;
 import dev.usher.grpc.waitlist.WaitlistGrpcService;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.Replica;
@@ -164,17 +166,20 @@ final class ServiceHandlers {
             clock.getZone(), uploads, new TranslationRpcHandler(deps.seats(), directory, clock))
         .register(rpcs);
     registerBookings(rpcs, watchSettings);
-    SeriesRpcHandler.register(rpcs, buyerRules(), new VoucherLookup(signers, limits), scans, clock);
+
     var vouchers = new VoucherLookup(signers, limits);
     new CounterOrderRpcHandler(vouchers, links::isUnproved, environment).register(rpcs);
     new VoucherRpcHandler(vouchers, links, uploads, scans, clock).register(rpcs);
-    new OrderRpcHandler(
-            deps.bookings(), buyerRules(), vouchers, environment, deps.payments().ways())
-        .register(rpcs);
+    var orders =
+        new OrderRpcHandler(
+            deps.bookings(), buyerRules(), vouchers, environment, deps.payments().ways());
+    orders.register(rpcs);
+    SeriesRpcHandler.register(rpcs, buyerRules(), new OrderReads(vouchers, clock), orders, scans);
     new WithdrawalRpcHandler(deps.mail().accounts(), links, deps.bookings(), clock).register(rpcs);
     new ImportGrpcService(scans, uploads, signers, clock).register(rpcs);
     CustomerListImport.register(rpcs, scans, uploads, signers, links::isUnproved);
-    CounterGrpcService.register(rpcs, links, ticketCodes, clock, deps.bookings(), environment);
+    CounterGrpcService.register(
+        rpcs, links, parties(), ticketCodes, clock, deps.bookings(), environment);
     new ExchangeRpcHandler(deps.bookings(), ticketCodes, environment).register(rpcs);
     new SubscriptionRpcHandler(deps.bookings(), environment).register(rpcs);
     new GateGrpcService(deps.seats(), ticketCodes, environment).register(rpcs);
@@ -213,7 +218,11 @@ final class ServiceHandlers {
 
   private BuyerRules buyerRules() {
     return new BuyerRules(
-        limits, buyerLimits, access, signers, new TurnCheck(deps.seats(), directory));
+        limits, buyerLimits, parties(), signers, new TurnCheck(deps.seats(), directory));
+  }
+
+  private Parties parties() {
+    return new Parties(access, SeriesRpcHandler::agreedParty);
   }
 
   private void registerBookings(RpcRegistry rpcs, SeatWatch.WatchSettings watchSettings) {

@@ -176,6 +176,7 @@ final class CounterSeats {
         quote.getDone().getHold().toBuilder()
             .setHoldId(key.id())
             .setSeriesId(command.getSeries().getSeriesId())
+            .addAllSkippedEventIds(command.getSeries().getSkippedEventIdsList())
             .setUserId(command.getUserId())
             .setCreateTimeMillis(timeMs)
             .setExpireTimeMillis(timeMs + SeatLimits.DEFAULT_HOLD_TTL.toMillis())

@@ -1,4 +1,4 @@
-package dev.usher.grpc.order;
+package dev.usher.grpc.subscription;
 
 import static dev.usher.environment.Waiting.await;
 
@@ -7,6 +7,8 @@ import dev.usher.api.order.v1.Subscription.State;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.party.Parties;
+import dev.usher.grpc.party.Party;
 import dev.usher.replica.statemachine.ContentEtag;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.BookingStatus;
@@ -14,6 +16,7 @@ import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.ledger.TicketLines;
+import dev.usher.seats.price.TicketPrice;
 import dev.usher.seats.proto.AgreedSeat;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.OrderTerms;
@@ -109,7 +112,11 @@ record HeldSubscription(
         .toList();
   }
 
-  /** Makes a date of the bookings at each event that has not begun, and is not cancelled. */
+  static boolean isToCome(SeatGroupView.Event event, SeatGroupView view) {
+    return !event.row().hasCancellation() && event.startTimeMs() > view.timeMs();
+  }
+
+  /** Makes a date of the bookings at each event that is to come. */
   private static List<Date> toCome(
       Stream<BookingRecord> bookings,
       BiFunction<List<BookingRecord>, SeatGroupView, List<Ticket>> tickets,
@@ -121,8 +128,7 @@ record HeldSubscription(
                 .flatMap(
                     each ->
                         view.event(each.getKey()).stream()
-                            .filter(event -> !event.row().hasCancellation())
-                            .filter(event -> event.startTimeMs() > view.timeMs())
+                            .filter(event -> isToCome(event, view))
                             .map(event -> new Date(event, tickets.apply(each.getValue(), view))))
                 .filter(date -> !date.tickets().isEmpty())
                 .toList(),
@@ -207,6 +213,45 @@ record HeldSubscription(
         .filter(date -> date.tickets().size() == count)
         .findFirst()
         .orElse(dates.getFirst());
+  }
+
+  /** The seat's own tickets are asked first, since an import names kinds that no event has. */
+  String kindName(AgreedSeat seat, SeatGroupView.Event event) {
+    return holder.bookings().reversed().stream()
+        .flatMap(booking -> booking.getLinesList().stream())
+        .filter(
+            line ->
+                line.getSeatId().equals(seat.getSeatId())
+                    && line.getKindId().equals(seat.getKindId()))
+        .map(TicketLine::getKindDisplayName)
+        .findFirst()
+        .or(
+            () ->
+                TicketPrice.of(event.priceList(), seat.getCategory(), seat.getKindId())
+                    .map(price -> price.kind().getDisplayName()))
+        .orElse("");
+  }
+
+  /** Returns the party that has the {@link #seats}. Without any, the named date stands for them. */
+  Party party(CallContext call) {
+    var eventId = homeEventId();
+    var agreed =
+        call.readStale(
+            eventId,
+            view -> {
+              var event = view.event(eventId).orElseThrow();
+              var lines =
+                  seats().stream()
+                      .map(
+                          seat ->
+                              TicketLine.newBuilder()
+                                  .setSeatId(seat.getSeatId())
+                                  .setKindId(seat.getKindId())
+                                  .setKindDisplayName(kindName(seat, event))
+                                  .build());
+              return Party.of(eventId, lines.toList(), "", view);
+            });
+    return agreed.members().isEmpty() ? Parties.ofBooking(named, call) : agreed;
   }
 
   /** Returns the event whose plan has the {@link #seats}. */

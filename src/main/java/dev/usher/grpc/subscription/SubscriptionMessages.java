@@ -1,4 +1,4 @@
-package dev.usher.grpc.order;
+package dev.usher.grpc.subscription;
 
 import dev.usher.api.booking.v1.SeatMap;
 import dev.usher.api.order.v1.Subscription;
@@ -8,13 +8,13 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.BalanceMessages;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.grpc.booking.OfferedActions;
+import dev.usher.grpc.order.OrderProtoMapper;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.price.TicketPrice;
 import dev.usher.seats.proto.AgreedSeat;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.SubscriptionRow;
-import dev.usher.seats.proto.TicketLine;
 import dev.usher.seats.purchase.Purchase;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -78,29 +78,12 @@ record SubscriptionMessages(HeldSubscription held, CallContext call) {
                       .map(SeatGroupView.Seat::category)
                       .orElse(seat.getCategory()))
               .setKindId(seat.getKindId().isEmpty() ? TicketPrice.FULL : seat.getKindId())
-              .setKindDisplayName(kindName(seat, event));
+              .setKindDisplayName(held.kindName(seat, event));
       var one = BookingRecord.newBuilder().addSeatIds(seat.getSeatId()).build();
       OrderProtoMapper.seats(one, event.row(), plan).forEach(ticket::setSeat);
       tickets.add(ticket.build());
     }
     return tickets;
-  }
-
-  /** The seat's own tickets are asked first, since an import names kinds that no event has. */
-  private String kindName(AgreedSeat seat, SeatGroupView.Event event) {
-    return held.holder().bookings().reversed().stream()
-        .flatMap(booking -> booking.getLinesList().stream())
-        .filter(
-            line ->
-                line.getSeatId().equals(seat.getSeatId())
-                    && line.getKindId().equals(seat.getKindId()))
-        .map(TicketLine::getKindDisplayName)
-        .findFirst()
-        .or(
-            () ->
-                TicketPrice.of(event.priceList(), seat.getCategory(), seat.getKindId())
-                    .map(price -> price.kind().getDisplayName()))
-        .orElse("");
   }
 
   /**

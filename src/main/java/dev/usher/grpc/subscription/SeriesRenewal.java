@@ -1,4 +1,4 @@
-package dev.usher.grpc.order;
+package dev.usher.grpc.subscription;
 
 import static dev.usher.environment.Waiting.await;
 import static dev.usher.environment.Waiting.awaitAll;
@@ -20,6 +20,9 @@ import dev.usher.grpc.Paginator;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.catalog.VisibleSeries;
 import dev.usher.grpc.ledger.ScanPool;
+import dev.usher.grpc.order.Bills;
+import dev.usher.grpc.order.CounterOrderRpcHandler;
+import dev.usher.grpc.order.OrderReads;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;

@@ -1,6 +1,6 @@
-package dev.usher.grpc.order;
+package dev.usher.grpc.subscription;
 
-import static dev.usher.grpc.order.SubscriptionOffice.euros;
+import static dev.usher.grpc.subscription.SubscriptionOffice.euros;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.api.order.v1.Subscriber.Renewal;
@@ -46,6 +46,36 @@ class StoredSubscriptionTest {
     return edge.inbox.to(office.email(who)).stream()
         .map(each -> edge.inbox.take(office.email(who)).text())
         .toList();
+  }
+
+  @Test
+  void whoLeavesIsNotInvitedAndWhoJoinsKeepsBothSeats() {
+    office.play("sell A a-1 a-2; begin 1; decline A");
+    assertThat(balance("A")).isEqualTo(-180);
+
+    office.play("join B a-1 a-2");
+    assertThat(office.subscription("B").getTotal().getUnits()).isEqualTo(180);
+    office.play("matinee B a-1 a-2");
+    assertThat(office.dates("B")).hasSize(3).containsOnly("a-1=30 a-2=30");
+    assertThat(balance("B")).isZero();
+    office.play("return B 3 a-2; return B 4 a-2");
+
+    assertThat(office.renew()).isEqualTo("B a-1 a-2");
+    office.assertBooksAgree();
+  }
+
+  @Test
+  void whoJoinsLateGetsNoSeatOfAnotherSubscriberAndChangesAtTheSameShares() {
+    office.play("sell A a-1; begin 1; cancel 2; begin 3; return A 4");
+
+    assertThat(office.attempt("join B a-1")).isEqualTo("SEAT_UNAVAILABLE");
+    office.play("join B a-2 a-3:child");
+    assertThat(office.dates("B")).containsExactly("a-2=30 a-3=10");
+    office.play("change B b-1; begin 4");
+
+    assertThat(balance("B")).isEqualTo(-20);
+    assertThat(office.attempt("join C a-6")).isEqualTo("FIELD_INVALID");
+    office.assertBooksAgree();
   }
 
   @Test

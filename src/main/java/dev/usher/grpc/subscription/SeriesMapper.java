@@ -1,4 +1,4 @@
-package dev.usher.grpc.order;
+package dev.usher.grpc.subscription;
 
 import com.google.common.primitives.Longs;
 import com.google.protobuf.Timestamp;

@@ -1,4 +1,4 @@
-package dev.usher.grpc.order;
+package dev.usher.grpc.subscription;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -42,6 +42,7 @@ final class SubscriptionOffice {
   private final Map<String, String> users = new TreeMap<>();
   private final Map<String, String> firstBookings = new HashMap<>();
   private final Set<String> published = new HashSet<>();
+  private final Set<String> gone = new HashSet<>();
   private int requests;
 
   /** Call it once for each fixture. */
@@ -157,9 +158,11 @@ final class SubscriptionOffice {
     var more = rest.isEmpty() ? rest : rest.subList(1, rest.size());
     return switch (verb) {
       case "sell" -> sell(who, rest, "", "SellOrder", "$cash");
+      case "join" -> sell(who, rest, "dates_left: true", "SellOrder", "$cash");
       case "reserve" -> sell(who, rest, "", "ReserveOrder", "pay_by_time { $soon }");
       case "pay" -> pay(Stream.concat(Stream.of(who), rest.stream()));
       case "begin" -> {
+        gone.add(who);
         long nowMs = edge.first.time();
         yield scene.reason(
             "ORGANIZER",
@@ -168,6 +171,7 @@ final class SubscriptionOffice {
                 .formatted(event(who), nowMs / 1000, nowMs % 1000 * 1_000_000));
       }
       case "cancel" -> {
+        gone.add(who);
         var reason =
             scene.reason(
                 "ORGANIZER", "CancelEvent", "name: '%s' reason: 'Storm'".formatted(event(who)));
@@ -198,7 +202,7 @@ final class SubscriptionOffice {
       case "matinee" ->
           clerk(
               "ExchangeTickets",
-              "name: '%s' new_event: '%s' choice { %s }"
+              "name: '%s' new_event: '%s' choice { %s } free_change: true"
                   .formatted(ticketsOf(who, event("2")), event("m"), choice(event("m"), rest)));
       default -> throw new AssertionError(verb);
     };
@@ -218,7 +222,7 @@ final class SubscriptionOffice {
   private String sell(String who, List<String> seats, String holding, String method, String terms) {
     var request =
         "name: 'series/s$n' at_counter: true %s choices { %s }"
-                .formatted(holding, choice(event("1"), seats))
+                .formatted(holding, choice(holding.isEmpty() ? event("1") : firstToCome(), seats))
             + requestId();
     var refusal = scene.reason("clerk", "HoldSeries", request);
     if (!refusal.isEmpty()) {
@@ -236,6 +240,14 @@ final class SubscriptionOffice {
                     .formatted(holds.toList(), user(who), terms)
                 + requestId()));
     return "";
+  }
+
+  private String firstToCome() {
+    return Stream.of("1", "2", "3", "4")
+        .filter(date -> !gone.contains(date))
+        .findFirst()
+        .map(this::event)
+        .orElse(event("4"));
   }
 
   /** Pays the open reservations of these customers in one order. */

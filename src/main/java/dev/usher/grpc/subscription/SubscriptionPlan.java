@@ -1,4 +1,4 @@
-package dev.usher.grpc.order;
+package dev.usher.grpc.subscription;
 
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
@@ -6,8 +6,8 @@ import dev.usher.booking.order.OrderSaga;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.order.HeldSubscription.Date;
-import dev.usher.grpc.order.HeldSubscription.Ticket;
+import dev.usher.grpc.subscription.HeldSubscription.Date;
+import dev.usher.grpc.subscription.HeldSubscription.Ticket;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Reservations;

@@ -1,4 +1,4 @@
-package dev.usher.grpc.order;
+package dev.usher.grpc.subscription;
 
 import com.google.protobuf.Empty;
 import dev.usher.api.order.v1.DeleteSeriesRequest;
@@ -15,13 +15,15 @@ import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.booking.BuyerRules;
 import dev.usher.grpc.catalog.VisibleSeries;
 import dev.usher.grpc.ledger.ScanPool;
+import dev.usher.grpc.order.OrderReads;
+import dev.usher.grpc.order.OrderRpcHandler;
+import dev.usher.grpc.party.Party;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeriesRecord;
 import dev.usher.seats.proto.SetSeries;
 import dev.usher.ticket.BookingName;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -35,10 +37,13 @@ public final class SeriesRpcHandler {
   public static void register(
       RpcRegistry rpcs,
       BuyerRules buyers,
-      VoucherLookup vouchers,
-      ScanPool scans,
-      InstantSource clock) {
-    var holds = new SeriesHolds(buyers, new OrderReads(vouchers, clock));
+      OrderReads reads,
+      OrderRpcHandler orders,
+      ScanPool scans) {
+    var holds = new SeriesHolds(buyers, reads);
+    var nights = new NightChanges(buyers, reads, orders::create);
+    rpcs.expensive(SeriesServiceGrpc.getListNightsMethod(), nights::list);
+    rpcs.unary(SeriesServiceGrpc.getChangeNightMethod(), nights::change);
     rpcs.unary(SeriesServiceGrpc.getSaveSeriesMethod(), SeriesRpcHandler::save);
     rpcs.unary(SeriesServiceGrpc.getDeleteSeriesMethod(), SeriesRpcHandler::delete);
     rpcs.unary(SeriesServiceGrpc.getListSeriesMethod(), SeriesRpcHandler::list);
@@ -49,6 +54,15 @@ public final class SeriesRpcHandler {
     rpcs.unary(
         SeriesServiceGrpc.getListSubscribersMethod(),
         (in, call) -> scans.run(() -> Subscribers.list(in, call)));
+  }
+
+  /**
+   * Returns the agreed seats and kinds of a subscription. It does not check the caller's access.
+   *
+   * @param name the booking of any of its dates
+   */
+  public static Party agreedParty(String name, CallContext call) {
+    return HeldSubscription.read(name, call).party(call);
   }
 
   static void propose(String key, SetSeries.Builder command, CallContext call) {
@@ -89,10 +103,7 @@ public final class SeriesRpcHandler {
                 view ->
                     series.getEventIdsList().stream()
                         .flatMap(id -> view.event(id).stream())
-                        .filter(
-                            event ->
-                                event.startTimeMs() > view.timeMs()
-                                    && !event.row().hasCancellation())
+                        .filter(event -> HeldSubscription.isToCome(event, view))
                         .toList())
             .isEmpty();
     var command = SetSeries.newBuilder().setSeries(series).setDeletes(true);
