@@ -23,7 +23,6 @@ import dev.usher.grpc.Violations;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView.HoldStatus;
 import dev.usher.seats.SeatLimits;
-import dev.usher.seats.hold.HoldHandler;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.DeleteHold;
 import dev.usher.seats.proto.ExtendHold;
@@ -89,7 +88,7 @@ record HoldRpcHandler(BuyerRules buyers) {
         in.hasFollows()
             ? parties.follow(parties.read(in.getFollows(), call), spelled, to -> to, call)
             : List.<LostTerm>of();
-    int seatCount = HoldHandler.wantedSeats(spelled.build());
+    int seatCount = SeatRequests.count(spelled.build());
     // A code that the party brings along is no guess.
     var held =
         buyers.tryCode(

@@ -10,6 +10,7 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.proto.BestSeats;
 import dev.usher.seats.proto.CreateHold;
+import dev.usher.seats.proto.StandingRequest;
 import java.util.Collections;
 
 /** Reads which seats a hold or a sale at the counter asks for, and their kinds. */
@@ -81,6 +82,13 @@ public final class SeatRequests {
       call.fields().add("hold", "give either choice or hold");
     }
     return seats.setHoldId(hold.id());
+  }
+
+  /** Returns the number of places that a hold asks for. */
+  public static int count(CreateHold hold) {
+    return hold.getSeatIdsCount()
+        + hold.getBest().getCount()
+        + hold.getStandingList().stream().mapToInt(StandingRequest::getCount).sum();
   }
 
   private static BestSeats parseBest(SeatChoice choice, String seatsField, Violations violations) {

@@ -36,7 +36,6 @@ import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
-import dev.usher.seats.hold.HoldHandler;
 import dev.usher.seats.price.TicketPrice;
 import dev.usher.seats.proto.BestSeats;
 import dev.usher.seats.proto.BookingRecord;
@@ -321,7 +320,7 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
   /** Whether an earlier copy of the request has made this hold. */
   private static boolean isHeld(CreateHold hold, CallContext call) {
     return call.read(hold.getEventId(), view -> view.hold(hold.getEventId(), hold.getHoldId()))
-        .filter(held -> held.getSeatIdsCount() == HoldHandler.wantedSeats(hold))
+        .filter(held -> held.getSeatIdsCount() == SeatRequests.count(hold))
         .filter(held -> held.getSeatIdsList().containsAll(hold.getSeatIdsList()))
         .filter(held -> held.getAtCounter() || held.getBest().equals(hold.getBest()))
         .isPresent();
@@ -443,7 +442,7 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
     try {
       // A guest's seats are counted first, since only the log gives all copies the same answer.
       for (var hold : holds) {
-        int count = HoldHandler.wantedSeats(hold);
+        int count = SeatRequests.count(hold);
         marked.add(atCounter ? hold : buyers.hold(hold.toBuilder(), count, call, each -> each));
       }
       long revision = propose("", marked.getFirst(), atCounter, call).getRevision();
@@ -454,7 +453,7 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
       return quote(holds, atCounter, call);
     } catch (ApiErrors.CallException error) {
       if (!atCounter && error.reason().code() != Code.UNAVAILABLE) {
-        marked.forEach(hold -> buyers.seatsRefused(HoldHandler.wantedSeats(hold), call));
+        marked.forEach(hold -> buyers.seatsRefused(SeatRequests.count(hold), call));
       }
       // A call that is to be repeated keeps its holds.
       if (attempt.isPresent()
