@@ -96,6 +96,11 @@ replies:
   availability: "{event}, {date}: {free}.\n{lines}\nMöchten Sie buchen?"
   seats_free: "Ja, für {event} noch zu haben: {seats}. Möchten Sie buchen?"
   available_enough: "Ja: {free} für {event}, {tickets} sind also zu haben. Möchten Sie buchen?"
+  available_together: "Ja: {free} für {event}, und {tickets} sind nebeneinander zu haben. Möchten Sie buchen?"
+  available_apart: "Es gibt {free} für {event}; {tickets} sind also zu haben, aber nicht nebeneinander. Möchten Sie trotzdem buchen?"
+  free_in: "{free} ({section})"
+  free_outside: "{free} (ohne {section})"
+  free_up_to: "{free} bis {price}"
   not_enough: "Leider nicht ganz: {free} für {event}, das reicht nicht für {tickets}. Nennen Sie weniger Karten, oder sagen Sie „Was läuft?“."
   category_free: "{category}: {free}, {price}"
   sold_out: "{event} ist an diesem Termin leider ausverkauft."
@@ -192,9 +197,9 @@ replies:
   resume_task: "Zurück zu dem, wo wir waren:"
   nothing_to_confirm: "Im Moment habe ich nichts zu bestätigen. Was möchten Sie tun?"
   hold_stays: "Die zuletzt angebotenen Plätze halte ich noch frei. Mit „Vergiss es“ geben Sie sie zurück; oder sagen Sie mir, was anders sein soll."
-  nothing_to_deny: "Gut. Was möchten Sie tun?"
+  nothing_to_deny: "Ich habe nichts geändert. Was möchten Sie tun?"
   offer_declined: "Gut, ich habe nichts gebucht. Sie können die Veranstaltung, die Plätze oder die Anzahl ändern, oder „Stopp“ sagen."
-  aborted: "Gut, das habe ich fallen lassen. Kann ich sonst noch etwas für Sie tun?"
+  aborted: "Diese Anfrage habe ich fallen lassen; gebucht oder storniert wurde dabei nichts. Kann ich sonst noch etwas für Sie tun?"
   nothing_to_abort: "Es läuft gerade nichts, was sich abbrechen ließe. Wenn Sie eine Buchung stornieren möchten, sagen Sie „Buchung stornieren“."
   booked: "Erledigt: {event}, {date}, {seats}. Abgebucht: {total}. Ihre Buchung ist {booking}."
   booked_free: "Erledigt: {event}, {date}, {seats}. Der Eintritt ist kostenlos. Ihre Buchung ist {booking}."
@@ -216,7 +221,8 @@ replies:
 
   no_bookings: "Sie haben noch keine Buchungen. Sagen Sie „Was läuft?“, um etwas zu finden."
   bookings: "Ihre Buchungen:\n{lines}"
-  booking_line: "{event}, {date}: {seats}, {total}, {state}"
+  booking_line: "{event}, {date}: {seats}, {state}"
+  value_of_purchase: "{total} für den ganzen Kauf"
   more_bookings: "… und {count} ältere."
   invoice_open: "Von der Rechnung sind noch {amount} zu zahlen."
   whole_purchase: "Das gilt für den ganzen Kauf, zu dem diese Buchung gehört."
@@ -310,6 +316,35 @@ replies:
   shown_booking: "Die Buchung auf dieser Seite hat die Nummer {number}."
   seats_beside: "Neben Ihren Plätzen ({seats}):"
   none_beside: "Neben Ihren Plätzen ({seats}) ist kein Platz für {tickets}. Soll ich anderswo im Saal suchen?"
+
+  nothing_changed: "Ich habe nichts geändert."
+  what_next: "Bitte wählen Sie, was damit geschehen soll. Bei allem anderen hilft die Theaterkasse."
+  which_next: "Welche meinen Sie? Bei allem anderen hilft die Theaterkasse."
+  earlier_stays: "Ihre Buchung für {performance}, bleibt bestehen; dies wäre eine weitere."
+  how_to_exchange: "In einen anderen Termin tauschen Sie sie im Shop um: Öffnen Sie sie unter „Meine Karten“, oder gehen Sie zu /{booking}/exchange. Einen Preisunterschied sehen Sie vorher."
+  how_to_return: "Einzelne Karten geben Sie so zurück: `usher return {booking} PLATZ`, mit einem oder mehreren von {seat_ids}."
+  how_to_send: "Eine Karte senden Sie so weiter: `usher transfer {booking} PLATZ --to ADRESSE`, mit einem von {seat_ids}."
+  how_many_beside: "Wie viele Plätze möchten Sie neben Ihren?"
+  button_ask_cancel: "Buchung stornieren"
+  button_return: "Einzelne zurückgeben"
+  button_send: "An jemanden senden"
+  button_beside: "Ein Platz daneben"
+  button_programme: "Etwas anderes buchen"
+
+  which_kinds: "Neben dem vollen Preis gibt es:\n{lines}\nSie haben {tickets}. Wie viele sollen welche Art haben? Wählen Sie eine Art nach der anderen."
+  no_kinds_for_seats: "Diese Plätze gibt es nur zum vollen Preis. Für andere Plätze gibt es:\n{lines}"
+  which_other_date: "Welchen Termin von {event} möchten Sie stattdessen?"
+  which_seats: "Welche Plätze möchten Sie stattdessen? Die Summen gelten für den vollen Preis."
+  press_outdated: "Diese Auswahl gilt nicht mehr; ich habe nichts getan."
+  button_kinds: "Kartenarten"
+  button_number: "Andere Anzahl"
+  button_date: "Anderer Termin"
+  button_seats: "Andere Plätze"
+  button_full_price: "Alle zum vollen Preis"
+  button_offer: "{seats}: {total}"
+  button_offer_apart: "{seats} (nicht nebeneinander): {total}"
+  button_back: "So lassen"
+
   row_name: "Reihe {row}"
   seat_name: "Platz {numbers}"
   seat_names: "Plätze {numbers}"
@@ -424,6 +459,8 @@ suggestions:
   choose_kinds: ["Voller Preis", "Vergiss es"]
   availability: ["Zwei Karten für {event}"]
   available_enough: ["Ja", "Nein"]
+  available_together: ["Ja", "Nein"]
+  available_apart: ["Ja", "Nein"]
   seats_free: ["Ja", "Nein"]
   unavailable: ["Ja", "Meine Buchungen"]
   not_enough: ["Was läuft?"]
@@ -438,13 +475,13 @@ suggestions:
   attempt_abandoned: ["Meine Buchungen"]
   booked: ["Meine Buchungen"]
   booked_committed: ["Meine Buchungen"]
-  bookings: ["Buchung stornieren"]
   no_bookings: ["Was läuft?"]
-  nothing_to_abort: ["Buchung stornieren", "Hilfe"]
+  nothing_to_abort: ["Meine Buchungen"]
   nothing_to_confirm: ["Was läuft?", "Hilfe"]
   confirm_cancellation: ["Ja", "Nein"]
   confirm_free_cancellation: ["Ja", "Nein"]
   hold_expired_meanwhile: ["Buche das", "Vergiss es"]
+  press_outdated: ["Meine Buchungen"]
   confirmation_outdated: ["Meine Buchungen", "Was läuft?"]
   smalltalk: ["Was läuft?", "Hilfe"]
   unsure: ["Was läuft?", "Vergiss es"]
@@ -458,8 +495,7 @@ suggestions:
   payment_ended: ["Buche das", "Vergiss es"]
   booked_free: ["Meine Buchungen"]
   one_event: ["1 Karte", "2 Karten"]
-  cancellation_policy: ["Buchung stornieren"]
-  return_after_move: ["Buchung stornieren"]
-  change_booking: ["Meine Buchungen", "Buchung stornieren"]
+  cancellation_policy: ["Meine Buchungen"]
+  change_booking: ["Meine Buchungen"]
   delivery_by_mail: ["Meine Buchungen"]
   code_meant: ["Code {code}"]

@@ -96,6 +96,11 @@ replies:
   availability: "{event}, {date}: {free}.\n{lines}\nWould you like to book?"
   seats_free: "Yes, {seats} can still be had for {event}. Would you like to book?"
   available_enough: "Yes: {free} for {event}, so {tickets} can be had. Would you like to book?"
+  available_together: "Yes: {free} for {event}, and {tickets} can be had side by side. Would you like to book?"
+  available_apart: "There are {free} for {event}, so {tickets} can be had, but not side by side. Would you like to book all the same?"
+  free_in: "{free} in {section}"
+  free_outside: "{free} outside {section}"
+  free_up_to: "{free} at up to {price}"
   not_enough: "Not quite: there are {free} for {event}, which is not enough for {tickets}."
   category_free: "{category}: {free}, {price}"
   sold_out: "{event} is sold out on that date, I'm sorry."
@@ -192,9 +197,9 @@ replies:
   resume_task: "Back to where we were:"
   nothing_to_confirm: "There is nothing for me to confirm at the moment. What would you like to do?"
   hold_stays: "I'm still holding the seats that I offered last. Say \"never mind\" to free them, or tell me what to change."
-  nothing_to_deny: "All right. What would you like to do?"
+  nothing_to_deny: "I have changed nothing. What would you like to do?"
   offer_declined: "Fine, I haven't booked anything. You can change the event, the seats or the number, or say \"stop\"."
-  aborted: "All right, I've dropped that. Is there anything else?"
+  aborted: "I've dropped that request, so nothing was booked or cancelled. Is there anything else?"
   nothing_to_abort: "There is nothing in progress to drop. If you want to cancel a booking you have, say \"cancel my booking\"."
   booked: "Done: {event}, {date}, {seats}. {total} was charged. Your booking is {booking}."
   booked_free: "Done: {event}, {date}, {seats}. Admission is free. Your booking is {booking}."
@@ -216,7 +221,8 @@ replies:
 
   no_bookings: "You have no bookings yet. Say \"what's on\" to find something."
   bookings: "Your bookings:\n{lines}"
-  booking_line: "{event}, {date}: {seats}, {total}, {state}"
+  booking_line: "{event}, {date}: {seats}, {state}"
+  value_of_purchase: "{total} for the whole purchase"
   more_bookings: "… and {count} older ones."
   invoice_open: "{amount} of the invoice is still to be paid."
   whole_purchase: "That is for the whole purchase to which this booking belongs."
@@ -310,6 +316,35 @@ replies:
   shown_booking: "The booking on this page has the number {number}."
   seats_beside: "Beside your seats ({seats}):"
   none_beside: "Beside your seats ({seats}) there is no room for {tickets}. Shall I look elsewhere in the hall?"
+
+  nothing_changed: "I have changed nothing."
+  what_next: "Please choose what to do with it. For anything else, ask the people at the box office."
+  which_next: "Which one do you mean? For anything else, ask the people at the box office."
+  earlier_stays: "Your booking for {performance}, stays as it is; this would be a further one."
+  how_to_exchange: "You exchange it for another date in the shop: open it under \"My tickets\", or go to /{booking}/exchange. You see any difference in price first."
+  how_to_return: "To return single tickets: `usher return {booking} SEAT`, with one or more of {seat_ids}."
+  how_to_send: "To send a ticket on: `usher transfer {booking} SEAT --to ADDRESS`, with one of {seat_ids}."
+  how_many_beside: "How many seats would you like beside yours?"
+  button_ask_cancel: "Cancel the booking"
+  button_return: "Return some tickets"
+  button_send: "Send to a friend"
+  button_beside: "A seat beside"
+  button_programme: "Book something else"
+
+  which_kinds: "Besides the full price there are:\n{lines}\nHow many of your {tickets} should be of which kind? Choose one kind at a time."
+  no_kinds_for_seats: "These seats are sold only at the full price. For other seats there are:\n{lines}"
+  which_other_date: "Which date of {event} would you like instead?"
+  which_seats: "Which seats would you like instead? The sums are at the full price."
+  press_outdated: "That choice is no longer open, so I did nothing."
+  button_kinds: "Kinds of ticket"
+  button_number: "More or fewer"
+  button_date: "Another date"
+  button_seats: "Other seats"
+  button_full_price: "All at the full price"
+  button_offer: "{seats}: {total}"
+  button_offer_apart: "{seats} (not together): {total}"
+  button_back: "Leave it as it is"
+
   row_name: "row {row}"
   seat_name: "seat {numbers}"
   seat_names: "seats {numbers}"
@@ -424,6 +459,8 @@ suggestions:
   choose_kinds: ["Full price", "Never mind"]
   availability: ["Two tickets for {event}"]
   available_enough: ["Yes", "No"]
+  available_together: ["Yes", "No"]
+  available_apart: ["Yes", "No"]
   seats_free: ["Yes", "No"]
   unavailable: ["Yes", "My bookings"]
   not_enough: ["What's on?"]
@@ -438,13 +475,13 @@ suggestions:
   attempt_abandoned: ["My bookings"]
   booked: ["My bookings"]
   booked_committed: ["My bookings"]
-  bookings: ["Cancel my booking"]
   no_bookings: ["What's on?"]
-  nothing_to_abort: ["Cancel my booking", "Help"]
+  nothing_to_abort: ["My bookings"]
   nothing_to_confirm: ["What's on?", "Help"]
   confirm_cancellation: ["Yes", "No"]
   confirm_free_cancellation: ["Yes", "No"]
   hold_expired_meanwhile: ["Book it", "Never mind"]
+  press_outdated: ["My bookings"]
   confirmation_outdated: ["My bookings", "What's on?"]
   smalltalk: ["What's on?", "Help"]
   unsure: ["What's on?", "Never mind"]
@@ -458,8 +495,7 @@ suggestions:
   payment_ended: ["Book it", "Never mind"]
   booked_free: ["My bookings"]
   one_event: ["1 ticket", "2 tickets"]
-  cancellation_policy: ["Cancel my booking"]
-  return_after_move: ["Cancel my booking"]
-  change_booking: ["My bookings", "Cancel my booking"]
+  cancellation_policy: ["My bookings"]
+  change_booking: ["My bookings"]
   delivery_by_mail: ["My bookings"]
   code_meant: ["Code {code}"]

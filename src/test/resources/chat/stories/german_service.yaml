@@ -66,7 +66,7 @@ zu spät zum Stornieren:
 Regeln und Auskünfte:
   language: de
   steps:
-    - { say: "Wie sind die Stornobedingungen?", intent: cancellation_policy, hear: ["ohne die Gebühren"], suggests: ["Buchung stornieren"] }
+    - { say: "Wie sind die Stornobedingungen?", intent: cancellation_policy, hear: ["ohne die Gebühren"], lacks: ["Buchung stornieren"] }
     - { say: "Ich muss meine Buchung ändern", intent: change_booking, hear: ["Ändern kann ich eine Buchung nicht"] }
     - { say: "Kann ich meine Karten verkaufen?", intent: transfer_or_sell, hear: ["Einen Weiterverkauf gibt es nicht"] }
     - { say: "Gibt es einen Newsletter?", hear: ["Link im Newsletter"] }

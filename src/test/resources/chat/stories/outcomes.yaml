@@ -68,7 +68,8 @@ nothing is changed while an outcome is open:
 an open outcome that is left:
   - { say: "two tickets for the Tempest", hear: ["Shall I book"] }
   - { say: "yes", told_instead: OUTCOME_UNKNOWN, hear: ["yes again"] }
-  - { say: "stop", hear: ["£90.00 was charged", "Cancel The Tempest"] }
+  - { say: "stop", hear: ["£90.00 was charged", "I have changed nothing"] }
+  - { choose: Cancel the booking, hear: ["Cancel The Tempest"] }
   - { say: "no", hear: ["stays as it is"], bookings: ["tempest:A-3,A-4"] }
 
 the same request again gets the same reply and books once:

@@ -13,7 +13,9 @@ it is the event that was asked about, then the one that was booked:
   - { say: "two tickets for it", hear: ["2 tickets for The Tempest"] }
   - { say: "yes", hear: ["Done"] }
   - { say: "when does it start?", hear: ["The Tempest"], never: ["Hamlet"] }
-  - { say: "can I get one more ticket?", hear: ["1 ticket for The Tempest"] }
+  - { say: "can I get one more ticket?", rule: shows_booking }
+  - { choose: A seat beside }
+  - { choose: 1 ticket, hear: ["1 ticket for The Tempest"] }
 
 a booking by its place in the list, and only as a whole:
   - { say: "two tickets for the Tempest", hear: ["Shall I book"] }

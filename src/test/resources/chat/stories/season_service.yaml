@@ -9,7 +9,7 @@ advice leads to the booking:
     - { say: "I haven't received the email", hear: ["spam"], link: /find-tickets }
     - { say: "I think I typed the wrong address", hear: ["Wrong address?"], never: ["Tern Quay"], link: /events/hamlet-4/bookings/ }
     - { say: "can I give my ticket to my sister?", hear: ["Send to a friend"], never: ["picture"], link: /events/hamlet-4/bookings/ }
-    - { say: "I booked for the wrong night, can I change to the Thursday?", hear: ["exchange tickets"] }
+    - { say: "I booked for the wrong night, can I change to the Thursday?", offers: [Another date], hear: ["I have changed nothing"] }
     - { say: "I need to return one of my two tickets", hear: ["Return this ticket"], button: [] }
 
 passing tickets on or returning one is no cancellation:

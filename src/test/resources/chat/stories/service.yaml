@@ -1,5 +1,5 @@
 cancellation policy:
-  - { say: "What is your cancellation policy?", hear: ["less the fees", "cancel my booking"], intent: cancellation_policy, suggests: ["Cancel my booking"] }
+  - { say: "What is your cancellation policy?", hear: ["less the fees", "cancel my booking"], intent: cancellation_policy, lacks: ["Cancel my booking"] }
 
 a refund asked for is a booking cancelled:
   - { say: "two tickets for the Tempest" }

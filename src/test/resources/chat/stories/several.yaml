@@ -15,7 +15,8 @@ a question beside a booking is answered first:
 it is what was just booked:
   - { say: "two tickets for the Tempest" }
   - { say: "yes", hear: ["Done"] }
-  - { say: "oh no, wrong day! cancel that please", hear: ["Cancel The Tempest"], bookings: ["tempest:A-3,A-4"] }
+  - { say: "oh no, wrong day! cancel that please", rule: shows_booking }
+  - { say: "cancel it", hear: ["Cancel The Tempest"], bookings: ["tempest:A-3,A-4"] }
   - { say: "yes", hear: ["is cancelled"], bookings: [] }
 
 a weekday is one of the event's own:
@@ -41,11 +42,13 @@ a question is about the event of the order beside it:
 undoing a booking and ordering another:
   - { say: "two tickets for Hamlet on Friday" }
   - { say: "yes", hear: ["Done"] }
-  - { say: "cancel that and book three for the Tempest", hear: ["Cancel Hamlet"] }
-  - { say: "yes", hear: ["is cancelled", "3 tickets for The Tempest"] }
+  - { say: "cancel that and book three for the Tempest", hear: ["Which of these shall I cancel"] }
+  - { say: "1", hear: ["Cancel Hamlet"] }
+  - { say: "yes", hear: ["is cancelled"], bookings: [] }
 
 undoing a booking and ordering another number:
   - { say: "two tickets for the Tempest" }
   - { say: "yes", hear: ["Done"] }
-  - { say: "cancel that and book three instead", hear: ["Cancel The Tempest"] }
-  - { say: "yes", hear: ["is cancelled", "3 tickets for The Tempest"] }
+  - { say: "cancel that and book three instead", rule: shows_booking, free: 14 }
+  - { choose: Cancel the booking, hear: ["Cancel The Tempest"] }
+  - { say: "yes", hear: ["is cancelled"], bookings: [] }

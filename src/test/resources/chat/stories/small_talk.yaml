@@ -33,7 +33,7 @@ not sure yet:
 a yes to nothing:
   - { say: "yes", hear: ["nothing for me to confirm"], bookings: [] }
   - { say: "no", hear: ["What would you like"] }
-  - { say: "cancel", hear: ["nothing in progress"], suggests: ["Cancel my booking"] }
+  - { say: "cancel", hear: ["nothing in progress"], labels: ["My bookings"] }
 
 somebody else may not go on:
   - { say: "two tickets for the Tempest", hear: ["Shall I book"] }

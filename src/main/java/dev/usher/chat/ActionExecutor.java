@@ -4,6 +4,9 @@ import static com.google.common.base.Strings.nullToEmpty;
 import static java.util.stream.Collectors.toMap;
 
 import com.google.common.collect.ImmutableListMultimap;
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.auth.AuthActorMessages.Principal;
+import dev.usher.auth.Role;
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.BookingCoordinator.CancellationRequest;
 import dev.usher.booking.BookingOrder;
@@ -59,6 +62,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -88,9 +92,6 @@ public record ActionExecutor(
   private static final Comparator<Event> BY_START =
       Comparator.comparingLong(Event::startTimeMs).thenComparing(Event::eventId);
 
-  /** The assistant knows only this many of a buyer's bookings, the newest ones. */
-  private static final int MAX_BOOKINGS = 500;
-
   /**
    * Executes an action.
    *
@@ -104,7 +105,7 @@ public record ActionExecutor(
       case DialogueAction.ReadSeats read ->
           then(readSeats(read.eventId(), turn.userId(), timeout), read.then());
       case DialogueAction.ReadBookings read ->
-          then(readBookings(turn.userId(), nowMs, timeout), read.then());
+          then(readBookings(turn, nowMs, timeout), read.then());
       case DialogueAction.ReadPurchases read ->
           then(readPurchases(turn.userId(), read.conversation(), timeout), read.then());
       case DialogueAction.ReadCards read -> then(readCards(turn, timeout), read.then());
@@ -149,8 +150,16 @@ public record ActionExecutor(
         CardUse.SAVED);
   }
 
+  /** As in the shop, a booking that the user reaches by address is cancelled as its own buyer. */
   private static CancellationRequest request(ChatClient.Turn turn, DialogueAction.Cancel one) {
-    return new CancellationRequest(turn.user(), one.requestId(), one.eventId(), one.bookingId());
+    var buyer =
+        turn.byAddress().stream()
+            .filter(each -> each.eventId().equals(one.eventId()))
+            .filter(each -> each.bookingId().equals(one.bookingId()))
+            .findFirst()
+            .map(each -> new Principal(each.userId(), "", Set.of(Role.CUSTOMER)))
+            .orElse(turn.user());
+    return new CancellationRequest(buyer, one.requestId(), one.eventId(), one.bookingId());
   }
 
   /** What the house offers. Its facts also have the plans of past events, for their bookings. */
@@ -248,19 +257,29 @@ public record ActionExecutor(
   }
 
   private CompletionStage<List<OwnBooking>> readBookings(
-      String userId, long nowMs, Duration timeout) {
-    var newest = UserBookingsQuery.newest(userId, MAX_BOOKINGS);
+      ChatClient.Turn turn, long nowMs, Duration timeout) {
+    var newest = UserBookingsQuery.newest(turn.userId(), ChatClient.MAX_BOOKINGS);
     Function<SeatGroupView, List<Listed>> read =
-        view -> view.bookingsOf(newest).stream().map(one -> ownBooking(one, view, nowMs)).toList();
+        view ->
+            Stream.concat(
+                    view.bookingsOf(newest).stream(),
+                    turn.byAddress().stream()
+                        .flatMap(each -> view.booking(each.eventId(), each.bookingId()).stream()))
+                .map(one -> ownBooking(view.status(one), view, nowMs))
+                .toList();
     return seats
         .readAll(read, Comparator.comparing(Listed::booking, newest.order()), timeout)
-        .thenCompose(all -> withPurchases(all.stream().limit(MAX_BOOKINGS).toList(), timeout));
+        .thenCompose(all -> withPurchases(all.stream().limit(newest.limit()).toList(), timeout));
   }
 
   /** What a booking's own group knows about it. */
-  private record Listed(BookingRecord booking, Optional<Event> event, CancellationTerms terms) {
+  private record Listed(BookingStatus status, Optional<Event> event, CancellationTerms terms) {
+    BookingRecord booking() {
+      return status.booking();
+    }
+
     OwnBooking in(PurchaseReader purchases) {
-      return new OwnBooking(booking, purchases.of(booking), event, terms);
+      return new OwnBooking(status, purchases.of(booking()), event, terms);
     }
   }
 
@@ -269,7 +288,8 @@ public record ActionExecutor(
         .thenApply(purchases -> all.stream().map(own -> own.in(purchases)).toList());
   }
 
-  private static Listed ownBooking(BookingRecord booking, SeatGroupView view, long nowMs) {
+  private static Listed ownBooking(BookingStatus status, SeatGroupView view, long nowMs) {
+    var booking = status.booking();
     var all =
         ReturnTickets.newBuilder()
             .setEventId(booking.getEventId())
@@ -281,18 +301,17 @@ public record ActionExecutor(
     long refundMinor = credit.getRefundMinor();
     // Before cluster version 5 there is no preview, and all that is left goes back.
     if (refusal.equals(ErrorReason.NOT_READY.name())) {
-      boolean late = !BookingStatus.isInReturnPeriod(booking, view.status(booking).event(), nowMs);
       refusal =
-          booking.getRedemptionsCount() > 0
-              ? ErrorReason.TICKET_ALREADY_REDEEMED.name()
-              : late ? ErrorReason.REFUND_WINDOW_CLOSED.name() : "";
+          status.allows(Booking.Action.ACTION_CANCEL, nowMs)
+              ? ""
+              : ErrorReason.REFUND_WINDOW_CLOSED.name();
       refundMinor = BookingMoney.refundable(booking);
     }
     if (BookingPayments.awaitsCapture(booking)) {
       refundMinor = BookingPayments.shareOfProvider(booking);
     }
     var terms = new CancellationTerms(refusal, refundMinor, credit.getKeptFeeMinor());
-    return new Listed(booking, view.event(booking.getEventId()), terms);
+    return new Listed(status, view.event(booking.getEventId()), terms);
   }
 
   /** Reads the user's unfinished payments, and what has become of the conversation's hold. */

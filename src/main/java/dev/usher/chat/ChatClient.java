@@ -11,6 +11,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Sends messages to conversations, which may run on any node. Safe for any thread. */
 public interface ChatClient {
+  /** The assistant knows only this many of a buyer's bookings, the newest ones. */
+  int MAX_BOOKINGS = 500;
+
   /** Processes a message. Fails only when the conversation can't be reached in time. */
   CompletionStage<Reply> send(Turn turn, Duration timeout);
 
@@ -45,6 +48,8 @@ public interface ChatClient {
    * @param eventIsNew whether the user has opened that event since the previous message
    * @param promoCode has passed the caller's limit on guesses; null or empty for none
    * @param guest null unless the user has the limits of a guest
+   * @param byAddress the bookings of other users that "My tickets" lists for this one; an older
+   *     node sends null
    */
   record Turn(
       Principal user,
@@ -60,9 +65,14 @@ public interface ChatClient {
       @Nullable String bookingId,
       boolean eventIsNew,
       @Nullable String promoCode,
-      @Nullable GuestAllowance guest) {
+      @Nullable GuestAllowance guest,
+      List<ReachedBooking> byAddress) {
     /** The user of a message without a session. */
     public static final Principal VISITOR = new Principal("", "", Set.of());
+
+    public Turn {
+      byAddress = byAddress == null ? List.of() : List.copyOf(byAddress);
+    }
 
     public String userId() {
       return user.userId();
@@ -75,6 +85,9 @@ public interface ChatClient {
       return guest == null || guest.isAccount() ? TurnFacts.Caller.ACCOUNT : TurnFacts.Caller.GUEST;
     }
   }
+
+  /** A booking of a guest or of a customer of the counter, with the user's confirmed address. */
+  record ReachedBooking(String eventId, String bookingId, String userId) {}
 
   /**
    * What a guest may hold in one turn.

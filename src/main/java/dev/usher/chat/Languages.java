@@ -2,6 +2,7 @@ package dev.usher.chat;
 
 import dev.usher.chat.conversation.Conversation.LanguageChoice;
 import dev.usher.chat.conversation.Conversation.LanguageChoice.Source;
+import dev.usher.chat.conversation.Press;
 import dev.usher.chat.conversation.TurnFacts;
 import dev.usher.chat.dialogue.DialogueManager;
 import dev.usher.chat.language.Language;
@@ -116,7 +117,7 @@ public final class Languages {
     }
     return detector()
         .detect(turn.text(), catalog, before.language())
-        .filter(id -> before.source() == Source.DETECTED)
+        .filter(id -> before.source() == Source.DETECTED && Press.parse(turn.text()).isEmpty())
         .map(id -> new LanguageChoice(id, Source.DETECTED))
         .orElse(before);
   }

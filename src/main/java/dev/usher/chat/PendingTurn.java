@@ -8,6 +8,7 @@ import dev.usher.booking.BookingRefusals;
 import dev.usher.chat.conversation.Conversation;
 import dev.usher.chat.conversation.DialogueAction;
 import dev.usher.chat.conversation.Form.SlotValues;
+import dev.usher.chat.conversation.Press;
 import dev.usher.chat.conversation.Purchases;
 import dev.usher.chat.conversation.TurnFacts;
 import dev.usher.chat.conversation.TurnInput;
@@ -88,8 +89,10 @@ final class PendingTurn {
     String code = requireNonNullElse(turn().promoCode(), "");
     var mention = PromoCodeMention.in(turn().text()).filter(found -> found.code().equals(code));
     String text =
-        PromoCodeMention.withoutVoucherCodes(
-            mention.map(PromoCodeMention::rest).orElse(turn().text()));
+        press().isPresent()
+            ? ""
+            : PromoCodeMention.withoutVoucherCodes(
+                mention.map(PromoCodeMention::rest).orElse(turn().text()));
     var choice = deps.languages().chooseLanguage(before.languageChoice(), turn(), catalog);
     pipeline = deps.languages().pipelineFor(choice);
     var page = offer.facts().page();
@@ -149,6 +152,13 @@ final class PendingTurn {
       LocalDate today,
       boolean hasCode) {
     String text = input.text();
+    var press = press();
+    if (press.isPresent()) {
+      var pressed = exactly(input, IntentId.INFORM, "press", "a button");
+      return dialogue
+          .reportOutcome(conversation, pressed)
+          .orElseGet(() -> dialogue.press(conversation, press.get(), pressed));
+    }
     if (deps.languages().requestsLanguage(text)) {
       String language = conversation.languageChoice().language();
       return dialogue.changeLanguage(
@@ -189,6 +199,10 @@ final class PendingTurn {
       }
     }
     return dialogue.handle(conversation, input);
+  }
+
+  private Optional<Press> press() {
+    return Press.parse(turn().text());
   }
 
   boolean isOfVisitor() {

@@ -17,10 +17,12 @@ import dev.usher.cli.term.SeatMapRenderer;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Terminal;
 import dev.usher.cli.term.Terminal.Style;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,6 +36,9 @@ import picocli.CommandLine.Option;
           + " set a card; free tickets need none. If your bank asks for authentication, the"
           + " assistant gives you its address. Each line is one message, typed or from a pipe. A"
           + " conversation can be continued for one hour with --conversation.",
+      "",
+      "Numbered choices below an answer correct an order or act on a booking. Type the number to"
+          + " take one; from a pipe, send /1 for the first.",
       "",
       "Commands: /seats shows the seats of the current event, /reset starts over and releases held"
           + " seats, /help lists the commands, /quit or Ctrl-D ends.",
@@ -52,7 +57,7 @@ final class ChatCommand extends ApiCommand {
   private static final Pattern LANG = Pattern.compile("([a-z]{2,3})(_[A-Z]{2})?([.@].*)?");
 
   private static final String HELP =
-      "Ask in your own words, or type one of the suggestions below an answer. /seats shows the"
+      "Ask in your own words, or type a suggestion or the number of a choice. /seats shows the"
           + " seats of the current event, /reset starts over and releases held seats, /quit or"
           + " Ctrl-D ends.";
 
@@ -79,6 +84,9 @@ final class ChatCommand extends ApiCommand {
 
   /** Identifies the action that a "yes" confirms. Sent with every message. */
   private String confirmationToken = "";
+
+  /** The numbered choices of the last response. None of them books or cancels. */
+  private List<SuggestedAction> choices = List.of();
 
   private Optional<String> event = Optional.empty();
   private int exitCode = ExitCode.OK;
@@ -149,8 +157,17 @@ final class ChatCommand extends ApiCommand {
           event.ifPresentOrElse(
               name -> screen.seats(client, name),
               () -> screen.hint("No current event. Ask about one first."));
-      default -> sendMessage(client, screen, line, paymentMethod);
+      default -> sendMessage(client, screen, chosenBy(line).orElse(line), paymentMethod);
     }
+  }
+
+  /** In a script, a number alone stays a number of tickets or a line of a list. */
+  private Optional<String> chosenBy(String line) {
+    boolean typed = cli.terminal().inputInteractive() && !common.json();
+    return IntStream.rangeClosed(1, choices.size())
+        .filter(number -> line.equals("/" + number) || (typed && line.equals("" + number)))
+        .mapToObj(number -> choices.get(number - 1).getText())
+        .findFirst();
   }
 
   private void sendMessage(
@@ -160,7 +177,10 @@ final class ChatCommand extends ApiCommand {
     conversation = response.getConversation();
     confirmationToken = response.getConfirmationToken();
     event = ChatScreen.event(response).or(() -> event);
+    choices =
+        response.getSuggestedActionsList().stream().filter(SuggestedAction::getCoded).toList();
     screen.show(response);
+    screen.showChoices(choices);
     if (cli.terminal().outputInteractive() && isAboutSeats(response)) {
       event.ifPresent(name -> screen.seats(client, name));
     }
@@ -178,6 +198,7 @@ final class ChatCommand extends ApiCommand {
       client.call(ChatbotServiceGrpc.getResetConversationMethod(), request);
     }
     confirmationToken = "";
+    choices = List.of();
     event = Optional.empty();
     screen.hint("Starting over.");
   }
@@ -240,15 +261,23 @@ final class ChatCommand extends ApiCommand {
       if (why) {
         out.println(terminal.styled(Style.FAINT, interpretation(response)));
       }
-      if (terminal.outputInteractive() && response.getSuggestedActionsCount() > 0) {
-        out.println(terminal.styled(Style.FAINT, suggestions(response)));
+      var words =
+          response.getSuggestedActionsList().stream()
+              .filter(action -> !action.getCoded())
+              .map(SuggestedAction::getText)
+              .toList();
+      if (terminal.outputInteractive() && !words.isEmpty()) {
+        out.println(terminal.styled(Style.FAINT, "  " + String.join(" · ", words)));
       }
     }
 
-    private String suggestions(SendMessageResponse response) {
-      return response.getSuggestedActionsList().stream()
-          .map(SuggestedAction::getText)
-          .collect(Collectors.joining(" · ", "  ", ""));
+    /** Choices stay out of the text that a script reads. */
+    void showChoices(List<SuggestedAction> choices) {
+      var stream = terminal.outputInteractive() ? terminal.out() : terminal.err();
+      String form = terminal.inputInteractive() ? "  %d. %s" : "  /%d %s";
+      for (int i = 0; i < choices.size() && !json; i++) {
+        stream.println(String.format(Locale.ROOT, form, i + 1, choices.get(i).getLabel()));
+      }
     }
 
     private static String interpretation(SendMessageResponse response) {

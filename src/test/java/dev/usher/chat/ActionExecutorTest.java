@@ -76,7 +76,8 @@ class ActionExecutorTest {
             null,
             false,
             null,
-            null);
+            null,
+            List.of());
     var unused =
         fixture
             .deps

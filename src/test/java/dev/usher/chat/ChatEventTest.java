@@ -44,7 +44,8 @@ class ChatEventTest {
             null,
             false,
             null,
-            null);
+            null,
+            List.of());
     chat.tell(new ChatbotActor.ProcessTurn(turn, ChatFixture.TIMEOUT, probe.ref()));
     probe.receiveMessage(TIMEOUT);
     var id = ChatbotActor.persistenceId("node-1~" + name).id();
@@ -62,7 +63,8 @@ class ChatEventTest {
     var cbor = new CBORMapper();
     var event = (ObjectNode) cbor.readTree(written.getData().toByteArray());
     for (var field :
-        List.of("atCheckout", "confirms", "page", "kinds", "promoCode", "age", "topic")) {
+        List.of(
+            "atCheckout", "confirms", "page", "kinds", "promoCode", "age", "topic", "hasListed")) {
       assertThat(event.findParents(field)).isNotEmpty();
       event
           .findParents(field)

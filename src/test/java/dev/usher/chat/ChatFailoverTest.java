@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.auth.TestPrincipal;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -70,7 +71,8 @@ class ChatFailoverTest {
             null,
             false,
             null,
-            null);
+            null,
+            List.of());
     return new ChatbotActor.ProcessTurn(turn, ChatFixture.TIMEOUT, replyTo);
   }
 

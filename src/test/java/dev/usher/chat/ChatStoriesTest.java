@@ -81,6 +81,9 @@ class ChatStoriesTest {
           "labels",
           "rule",
           "press",
+          "choose",
+          "offers",
+          "lacks",
           "button",
           "link",
           "bank",
@@ -148,6 +151,7 @@ class ChatStoriesTest {
     private final ActorRef<ChatbotActor.Command> chat;
     private final List<String> tokens = new ArrayList<>();
     private final String language;
+    private List<DialogueReply.SuggestedAction> offered = List.of();
     private int turns;
 
     private final boolean inPage;
@@ -165,6 +169,9 @@ class ChatStoriesTest {
         var parts = map(step);
         assertThat(STEP_PARTS).containsAll(parts.keySet());
         happen(parts);
+        if (parts.containsKey("choose")) {
+          parts.put("say", textOf(text(parts, "choose", "")));
+        }
         if (parts.containsKey("say")) {
           check(parts, say(parts));
         }
@@ -178,6 +185,16 @@ class ChatStoriesTest {
               .isEqualTo(texts(parts.get("bookings")));
         }
       }
+    }
+
+    /** What the last reply's button with this label sends. */
+    private String textOf(String label) {
+      assertThat(offered).extracting(DialogueReply.SuggestedAction::label).contains(label);
+      return offered.stream()
+          .filter(action -> action.label().equals(label))
+          .findFirst()
+          .orElseThrow()
+          .text();
     }
 
     private void happen(Map<String, Object> parts) {
@@ -296,11 +313,13 @@ class ChatStoriesTest {
                       Integer.parseInt(text(parts, "guest_seats", "")),
                       parts.containsKey("unproved"),
                       parts.containsKey("cards_blocked") ? 60_000 : 0)
-                  : null);
+                  : null,
+              List.of());
       var probe = KIT.<ChatbotActor.TurnReply>createTestProbe();
       chat.tell(new ChatbotActor.ProcessTurn(turn, ChatFixture.TIMEOUT, probe.ref()));
       var reply = probe.receiveMessage(TIMEOUT).reply();
       tokens.add(reply.confirmationToken());
+      offered = reply.suggestions();
       return reply;
     }
 
@@ -351,6 +370,9 @@ class ChatStoriesTest {
             .extracting(DialogueReply.SuggestedAction::label)
             .isEqualTo(texts(parts.get("labels")));
       }
+      var labels = reply.suggestions().stream().map(DialogueReply.SuggestedAction::label).toList();
+      assertThat(labels).containsAll(texts(parts.getOrDefault("offers", List.of())));
+      assertThat(labels).noneMatch(texts(parts.getOrDefault("lacks", List.of()))::contains);
       if (parts.containsKey("rule")) {
         assertThat(reply.reasons()).contains("rule " + parts.get("rule"));
       }

@@ -69,7 +69,8 @@ class ChatbotActorTest {
             null,
             false,
             null,
-            null);
+            null,
+            List.of());
     return new ChatbotActor.ProcessTurn(turn, ChatFixture.TIMEOUT, user.ref());
   }
 

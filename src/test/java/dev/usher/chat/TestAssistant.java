@@ -9,8 +9,10 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BinaryOperator;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.AskPattern;
 
 /** What the assistant does and says, for tests of other packages. */
 public final class TestAssistant {
@@ -35,24 +37,29 @@ public final class TestAssistant {
         null,
         false,
         null,
-        null);
+        null,
+        List.of());
   }
 
-  /** Returns a function from a user's id and the first message of a conversation to the reply. */
-  public static BinaryOperator<String> of(EdgeFixture edge) {
+  /** Puts the real assistant behind the fixture's port. */
+  public static void install(EdgeFixture edge) {
     var deps =
         ChatbotActor.ChatDependencies.of(
             ChatFixture.LANGUAGES,
             ZoneOffset.UTC,
             () -> Instant.ofEpochMilli(edge.first.time()),
             edge.assistant());
-    return (userId, text) -> {
-      var user = edge.journalKit.createTestProbe(ChatbotActor.TurnReply.class);
-      edge.journalKit
-          .spawn(ChatbotActor.create("node-1~" + UUID.randomUUID(), deps))
-          .tell(new ChatbotActor.ProcessTurn(turn(userId, text), ChatFixture.TIMEOUT, user.ref()));
-      return user.receiveMessage(EdgeFixture.TIMEOUT).reply().text();
-    };
+    var conversations = new ConcurrentHashMap<String, ActorRef<ChatbotActor.Command>>();
+    edge.answerChatsWith(
+        turn ->
+            AskPattern.<ChatbotActor.Command, ChatbotActor.TurnReply>ask(
+                    conversations.computeIfAbsent(
+                        turn.conversationId(),
+                        id -> edge.journalKit.spawn(ChatbotActor.create(id, deps))),
+                    replyTo -> new ChatbotActor.ProcessTurn(turn, ChatFixture.TIMEOUT, replyTo),
+                    EdgeFixture.TIMEOUT,
+                    edge.journalKit.scheduler())
+                .thenApply(ChatbotActor.TurnReply::reply));
   }
 
   /** Returns the reason of the refusal; empty if the seats are held. */

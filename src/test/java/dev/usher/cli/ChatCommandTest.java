@@ -65,6 +65,11 @@ class ChatCommandTest {
         .setConfirmationToken("token of " + request.getText())
         .addSlots(Slot.newBuilder().setName("event").setValue("events/hamlet"))
         .addSuggestedActions(SuggestedAction.newBuilder().setLabel("Yes").setText("Yes"))
+        .addSuggestedActions(
+            SuggestedAction.newBuilder()
+                .setLabel("Another date")
+                .setText("press:date")
+                .setCoded(true))
         .build();
   }
 
@@ -106,6 +111,26 @@ class ChatCommandTest {
     assertThat(messages())
         .extracting(SendMessageRequest::getConfirmationToken)
         .containsExactly("", "token of two for hamlet");
+  }
+
+  @Test
+  void aTypedNumberTakesAChoiceAndNeverTheYes() {
+    assertThat(chat(TestTerminal.typed("two for hamlet\n1\n2\n")))
+        .contains("  Yes", "  1. Another date\n");
+    assertThat(messages())
+        .extracting(SendMessageRequest::getText)
+        .containsExactly("two for hamlet", "press:date", "2");
+  }
+
+  @Test
+  void aScriptTakesAChoiceOnlyWithASlash() {
+    var terminals = TestTerminal.piped("two for hamlet\n1\n/1\n");
+
+    assertThat(chat(terminals)).doesNotContain("Another date");
+    assertThat(terminals.err()).contains("/1 Another date");
+    assertThat(messages())
+        .extracting(SendMessageRequest::getText)
+        .containsExactly("two for hamlet", "1", "press:date");
   }
 
   @Test

@@ -48,7 +48,9 @@ class AssistantIT {
           PaymentServiceGrpc.getCreatePaymentMethodMethod(),
           CreatePaymentMethodRequest.newBuilder().setCard(TestCard.THREE_D_SECURE.card()).build());
       var tab = askForTickets(buyer);
-      tab.getByText("Shall I book this?").waitFor();
+      click(tab, "More or fewer");
+      click(tab, "3 tickets");
+      tab.getByText("3 tickets for").waitFor();
       say(tab, "yes");
       tab.getByText("please press the button").waitFor();
 

@@ -39,6 +39,7 @@ import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -242,7 +243,8 @@ class ActorFailureTest {
             null,
             false,
             null,
-            null);
+            null,
+            List.of());
     return get(node.chat().chats().send(turn, TIMEOUT));
   }
 

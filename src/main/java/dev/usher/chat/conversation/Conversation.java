@@ -42,13 +42,14 @@ public record Conversation(
    * @param confirmation the read-back that awaits a yes
    * @param hold seats that this conversation holds; released when no longer needed
    * @param bookingSuggested whether the assistant asked last if it should book what the form says
-   * @param recentBooking {@code eventId/bookingId} of the last booking made here: the referent of
-   *     "it"; empty when there is none
+   * @param recentBooking {@code eventId/bookingId} of the booking that was last made or shown here;
+   *     empty when there is none
    * @param later further requests of an earlier message, handled after the current one
    * @param promoCode for the next holds, until one is booked or refuses it; or empty
    * @param age of the child that was last mentioned, or 0
    * @param topic what was last asked about besides tickets, as {@code ShopTopic} writes it; or
    *     empty
+   * @param hasListed whether the conversation has shown bookings
    */
   public record Task(
       int completedActions,
@@ -60,10 +61,11 @@ public record Conversation(
       List<Request> later,
       String promoCode,
       int age,
-      String topic) {
-    static final Task NONE = new Task(0, null, null, null, false, "", List.of(), "", 0, "");
+      String topic,
+      boolean hasListed) {
+    static final Task NONE = new Task(0, null, null, null, false, "", List.of(), "", 0, "", false);
 
-    /** Older nodes store none of the last five. */
+    /** Older nodes store none of the last six. */
     public Task {
       recentBooking = Objects.requireNonNullElse(recentBooking, "");
       promoCode = Objects.requireNonNullElse(promoCode, "");
@@ -166,7 +168,7 @@ public record Conversation(
         : choices().stream().flatMap(choice -> Form.eventIds(choice).stream()).toList();
   }
 
-  /** The id of the event that was last booked here, or none. */
+  /** The event of the booking that was last made or shown here, or none. */
   public List<String> recentEvent() {
     String booking = task.recentBooking();
     return booking.isEmpty() ? List.of() : List.of(booking.substring(0, booking.indexOf('/')));
@@ -303,6 +305,7 @@ public record Conversation(
     String promoCode = task.promoCode();
     int age = task.age();
     String topic = task.topic();
+    boolean hasListed = task.hasListed();
 
     Task toTask() {
       return new Task(
@@ -315,7 +318,8 @@ public record Conversation(
           later,
           promoCode,
           age,
-          topic);
+          topic,
+          hasListed);
     }
   }
 
@@ -370,6 +374,29 @@ public record Conversation(
    */
   public Conversation withActionCompleted(@Nullable Form next, String recentBooking) {
     return withActionCompleted(next).with(draft -> draft.recentBooking = recentBooking);
+  }
+
+  /**
+   * @param booking {@code eventId/bookingId}; empty if several were shown
+   */
+  public Conversation afterShowing(String booking) {
+    return with(draft -> draft.recentBooking = booking).with(draft -> draft.hasListed = true);
+  }
+
+  /** Whether a booking was made or shown here. */
+  public boolean knowsBooking() {
+    return task.hasListed() || !task.recentBooking().isEmpty();
+  }
+
+  /**
+   * Whether an order, a list of events, an offer to book or a question about another event is open.
+   */
+  public boolean isBrowsing() {
+    return form() != null
+        && (concernsBooking()
+            || bookingSuggested()
+            || !choices().isEmpty()
+            || !slots().eventIds().equals(recentEvent()));
   }
 
   public Conversation withLater(List<Request> requests) {

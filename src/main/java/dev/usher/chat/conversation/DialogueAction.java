@@ -4,9 +4,11 @@ import dev.usher.booking.BookingCoordinator;
 import dev.usher.seats.EventSeatList;
 import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.SeatGroupView.Seat;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.purchase.Purchase;
+import dev.usher.ticket.BookingName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -158,8 +160,26 @@ public sealed interface DialogueAction {
    */
   record EventSeats(Optional<Event> event, EventSeatList seats, List<HoldRecord> ownHolds) {}
 
+  /** A booking that "My tickets" lists for the user. */
   record OwnBooking(
-      BookingRecord booking, Purchase purchase, Optional<Event> event, CancellationTerms terms) {}
+      BookingStatus status, Purchase purchase, Optional<Event> event, CancellationTerms terms) {
+    public BookingRecord booking() {
+      return status.booking();
+    }
+
+    /** Returns {@code eventId/bookingId}, by which a conversation remembers the booking. */
+    public String key() {
+      return booking().getEventId() + "/" + booking().getBookingId();
+    }
+
+    public String name() {
+      return BookingName.of(booking().getEventId(), booking().getBookingId());
+    }
+
+    public boolean isAhead(long nowMs) {
+      return event.filter(found -> found.startTimeMs() > nowMs).isPresent();
+    }
+  }
 
   /**
    * What a cancellation by the buyer would do now.

@@ -1,5 +1,6 @@
 package dev.usher.chat.conversation;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
 import java.util.ArrayList;
@@ -60,6 +61,12 @@ public record DialogueReply(
      */
     public static SuggestedAction link(String label, String resourceName) {
       return new SuggestedAction(label, "", "", Map.of(), false, "/" + resourceName);
+    }
+
+    /** Whether the text is a {@link Press}, and so no words to show. */
+    @JsonIgnore
+    public boolean isPress() {
+      return Press.parse(text).isPresent();
     }
 
     public SuggestedAction withRpc(String method, Map<String, String> fields) {

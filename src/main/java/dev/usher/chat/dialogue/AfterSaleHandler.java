@@ -3,12 +3,14 @@ package dev.usher.chat.dialogue;
 import dev.usher.api.catalog.v1.ReturnTerms;
 import dev.usher.chat.conversation.Conversation;
 import dev.usher.chat.conversation.DialogueAction;
+import dev.usher.chat.conversation.DialogueAction.EventSeats;
 import dev.usher.chat.conversation.DialogueAction.OwnBooking;
 import dev.usher.chat.conversation.DialogueAction.ReadBookings;
 import dev.usher.chat.conversation.DialogueAction.ReadSeats;
 import dev.usher.chat.conversation.DialogueAction.Respond;
 import dev.usher.chat.conversation.DialogueReply;
 import dev.usher.chat.conversation.Form;
+import dev.usher.chat.conversation.Press;
 import dev.usher.chat.conversation.TurnFacts;
 import dev.usher.chat.conversation.TurnInput;
 import dev.usher.chat.language.Lexicon;
@@ -22,13 +24,15 @@ import dev.usher.ticket.BookingNumber;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
-/** Answers from the booking that the message names, else the one in the page, else the newest. */
+/** Answers questions about a booking, and the presses of its buttons. */
 record AfterSaleHandler(
     ReplyFormatter formatter,
     Lexicon lexicon,
     MyBookingsHandler myBookings,
     BookingFormHandler bookingHandler) {
+  private static final int MAX_BESIDE = 4;
 
   /**
    * @param usual the topic, unless the message has another
@@ -76,22 +80,77 @@ record AfterSaleHandler(
                       ReplyId.SHOWN_BOOKING, BookingNumber.of(page.eventId(), page.bookingId()))));
     }
     return new ReadBookings(
-        bookings ->
-            new Respond(
-                conversation,
-                myBookings
-                    .meant(bookings, input)
-                    .map(
-                        own ->
-                            withBooking(
-                                switch (reply.id()) {
-                                  case DELIVERY_BY_MAIL -> elsewhere;
-                                  case CANCELLATION_POLICY ->
-                                      returnTerms(own, input.nowMs()).orElse(reply);
-                                  default -> reply;
-                                },
-                                own))
-                    .orElse(elsewhere)));
+        bookings -> {
+          var own = myBookings.meant(conversation, bookings, input).orElse(null);
+          if (own == null) {
+            return new Respond(conversation, elsewhere);
+          }
+          var answer =
+              switch (reply.id()) {
+                case DELIVERY_BY_MAIL -> elsewhere;
+                case CANCELLATION_POLICY -> returnTerms(own, input.nowMs()).orElse(reply);
+                default -> reply;
+              };
+          boolean isAboutChange =
+              reply.id() == ReplyId.CANCELLATION_POLICY || reply.id() == ReplyId.CHANGE_BOOKING;
+          return isAboutChange && conversation.isIdle() && !conversation.bookingSuggested()
+              ? myBookings.show(conversation, answer, List.of(own), input)
+              : new Respond(conversation.afterShowing(own.key()), withBooking(answer, own));
+        });
+  }
+
+  /** Does what a booking's button says, or shows the booking if it no longer allows that. */
+  DialogueAction press(Conversation conversation, Press press, TurnInput input) {
+    return new ReadBookings(
+        all ->
+            all.stream()
+                .filter(own -> MyBookingsHandler.isActive(own) && own.key().equals(press.value(0)))
+                .findFirst()
+                .map(own -> press(conversation.changeSubject(), press, own, input))
+                .orElseGet(
+                    () -> new Respond(conversation, formatter.reply(ReplyId.PRESS_OUTDATED))));
+  }
+
+  private DialogueAction press(
+      Conversation conversation, Press press, OwnBooking own, TurnInput input) {
+    if (press.kind() == Press.Kind.CANCEL) {
+      return myBookings.cancelChosen(conversation, own.key());
+    }
+    if (press.kind() == Press.Kind.BESIDE) {
+      return new ReadSeats(
+          own.booking().getEventId(),
+          read -> pressBeside(conversation.afterShowing(own.key()), press, own, read, input));
+    }
+    var id =
+        switch (press.kind()) {
+          case EXCHANGE -> ReplyId.HOW_TO_EXCHANGE;
+          case RETURN -> ReplyId.HOW_TO_RETURN;
+          case SEND -> ReplyId.HOW_TO_SEND;
+          default -> ReplyId.WHAT_NEXT;
+        };
+    var reply =
+        myBookings.actions().allows(own, press.kind(), input.nowMs())
+            ? formatter.reply(id, own.name(), String.join(" ", own.booking().getSeatIdsList()))
+            : formatter.reply(ReplyId.PRESS_OUTDATED);
+    return myBookings.show(conversation, reply, List.of(own), input);
+  }
+
+  /** Asks how many, if there is room for more than one. */
+  private DialogueAction pressBeside(
+      Conversation conversation, Press press, OwnBooking own, EventSeats read, TurnInput input) {
+    var options =
+        IntStream.rangeClosed(1, MAX_BESIDE)
+            .filter(count -> myBookings.actions().hasRoomBeside(own, read, count, input.nowMs()))
+            .mapToObj(
+                count ->
+                    Press.Kind.BESIDE.button(
+                        formatter.tickets(count), own.key(), Integer.toString(count)))
+            .toList();
+    if (press.number(1) > 0 || options.size() < 2) {
+      return offerBeside(conversation, input, own, read, Math.max(1, press.number(1)));
+    }
+    var question = formatter.reply(ReplyId.HOW_MANY_BESIDE).withSuggestions(options);
+    return new Respond(conversation.withForm(null), question);
   }
 
   /** Empty if the event's usual rule holds for the booking. */
@@ -112,9 +171,8 @@ record AfterSaleHandler(
   }
 
   private DialogueReply withBooking(DialogueReply reply, OwnBooking own) {
-    String number = BookingNumber.of(own.booking().getEventId(), own.booking().getBookingId());
-    String line = formatter.text(ReplyId.NUMBERED_BOOKING, number, myBookings.line(own));
-    return myBookings.withLink(reply.withText(line + "\n" + reply.text()), own);
+    return myBookings.withLink(
+        reply.withText(myBookings.numberedLine(own) + "\n" + reply.text()), own);
   }
 
   /**
@@ -133,27 +191,27 @@ record AfterSaleHandler(
         && input.nluResult().entitiesOf(SlotId.EVENT).stream().anyMatch(named -> named.end() > 0)) {
       return order.get();
     }
-    return new ReadBookings(
-        bookings ->
-            myBookings
-                .meant(bookings, input)
-                .<DialogueAction>map(
-                    own ->
-                        new ReadSeats(
-                            own.booking().getEventId(),
-                            read -> offerBeside(conversation, input, own, read)))
-                .orElseGet(order));
-  }
-
-  private DialogueAction offerBeside(
-      Conversation conversation, TurnInput input, OwnBooking own, DialogueAction.EventSeats read) {
-    String eventId = own.booking().getEventId();
-    var seats = SeatMatcher.withIds(read.seats(), own.booking().getSeatIdsList());
     var numbers = input.nluResult().entitiesOf(SlotId.QUANTITY);
     int count =
         numbers.isEmpty() || input.wording().has(lexicon.cues().afterSale().oneMore())
             ? 1
             : Math.max(1, Integer.parseInt(numbers.getLast().value()));
+    return new ReadBookings(
+        bookings ->
+            myBookings
+                .meant(conversation, bookings, input)
+                .<DialogueAction>map(
+                    own ->
+                        new ReadSeats(
+                            own.booking().getEventId(),
+                            read -> offerBeside(conversation, input, own, read, count)))
+                .orElseGet(order));
+  }
+
+  private DialogueAction offerBeside(
+      Conversation conversation, TurnInput input, OwnBooking own, EventSeats read, int count) {
+    String eventId = own.booking().getEventId();
+    var seats = SeatMatcher.withIds(read.seats(), own.booking().getSeatIdsList());
     var slots = Form.SlotValues.EMPTY.withEvents(List.of(eventId)).withQuantity(count);
     if (!seats.isEmpty() && seats.stream().allMatch(Seat::isStanding)) {
       return bookingHandler.continueForm(

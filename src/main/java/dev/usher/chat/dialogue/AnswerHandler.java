@@ -14,8 +14,7 @@ record AnswerHandler(
     ReplyFormatter formatter,
     ConfirmationPrompt confirmationPrompt,
     InterruptionHandler interruptionHandler,
-    OutcomeHandler outcomes,
-    MyBookingsHandler myBookingsHandler) {
+    OutcomeHandler outcomes) {
 
   Respond rejectOutdated(Conversation conversation, TurnInput input) {
     return interruptionHandler.remind(
@@ -80,10 +79,6 @@ record AnswerHandler(
         conversation.concernsBooking()
             || conversation.concerns(IntentId.CANCEL_BOOKING)
             || conversation.requestedSlot() != null;
-    String recent = conversation.task().recentBooking();
-    if (!busy && !recent.isEmpty()) {
-      return myBookingsHandler.cancelChosen(conversation, recent); // "undo" right after a booking
-    }
     return respond(
         conversation.withoutConfirmation().withForm(null).withLater(List.of()),
         busy ? ReplyId.ABORTED : ReplyId.NOTHING_TO_ABORT);

@@ -245,10 +245,14 @@ record BookingFormHandler(
     if (notice.isPresent()) {
       return new Respond(search.conversation().withForm(null), notice.get());
     }
-    var kindIds = kinds.idsFor(event, search.form().slots());
+    var wanted = kinds.idsFor(event, search.form().slots());
     String code = search.conversation().task().promoCode();
     return switch (seatSelector.choose(event, seats.seats(), search.form().slots())) {
       case SeatSelector.Chosen(var request, var remark) -> {
+        var kindIds =
+            request instanceof SeatRequest.Named(var ids)
+                ? KindWishes.fitted(event, wanted, SeatMatcher.withIds(seats.seats(), ids))
+                : wanted;
         Function<List<SavedCard>, DialogueAction> hold =
             cards ->
                 hold(

@@ -17,8 +17,11 @@ import dev.usher.chat.understanding.EventCatalog;
 import dev.usher.chat.understanding.SeatPreferences.Wish;
 import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.SeatGroupView.Seat;
+import dev.usher.seats.SeatOffers;
 import dev.usher.seats.event.EventRows.SaleState;
+import dev.usher.seats.proto.BestSeats;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -210,7 +213,10 @@ record CatalogHandler(ReplyFormatter formatter, EventResolver eventResolver) {
           next,
           describeNamedSeats(event, SeatMatcher.findNamed(read.seats(), slots), slots.seats()));
     }
-    var reply = describeFreeSeats(event, free, accessible ? 0 : slots.quantity());
+    var reply =
+        accessible || slots.quantity() == 0
+            ? describeFreeSeats(event, free)
+            : describeRoom(event, read, free, slots);
     return new Respond(next, formatter.withWaitlist(reply, event.eventId()));
   }
 
@@ -232,16 +238,43 @@ record CatalogHandler(ReplyFormatter formatter, EventResolver eventResolver) {
             ReplyId.SEATS_TAKEN, formatter.seats(event.eventId(), SeatMatcher.seatIds(gone)));
   }
 
-  private DialogueReply describeFreeSeats(Event event, List<Seat> free, int quantity) {
-    if (quantity > 0) {
-      var reply = free.size() >= quantity ? ReplyId.AVAILABLE_ENOUGH : ReplyId.NOT_ENOUGH;
-      return formatter.reply(
-          reply,
-          event.displayName(),
-          formatter.tickets(quantity),
-          formatter.freeSeats(free.size()));
+  /** Says whether a party gets seats, and whether the shop's search finds them side by side. */
+  private DialogueReply describeRoom(
+      Event event, EventSeats read, List<Seat> inSection, Form.SlotValues slots) {
+    int count = slots.quantity();
+    long limitMinor = SeatSelector.limitMinor(event, slots.wishes(), count);
+    var free = inSection.stream().filter(seat -> seat.priceMinor() <= limitMinor).toList();
+    String howMany = formatter.freeSeats(free.size());
+    if (!slots.section().isEmpty()) {
+      var where = slots.section().startsWith("!") ? ReplyId.FREE_OUTSIDE : ReplyId.FREE_IN;
+      howMany = formatter.text(where, howMany, slots.section().replace("!", ""));
     }
+    if (limitMinor < Long.MAX_VALUE) {
+      String price = formatter.money(limitMinor, event.currency());
+      howMany = formatter.text(ReplyId.FREE_UP_TO, howMany, price);
+    }
+    ReplyId reply;
+    if (free.size() < count) {
+      reply = ReplyId.NOT_ENOUGH;
+    } else if (count > event.seatLimitPerBooking()) {
+      return formatter.reply(
+          ReplyId.TOO_MANY, event.displayName(), formatter.tickets(event.seatLimitPerBooking()));
+    } else if (count == 1 || free.stream().allMatch(Seat::isStanding)) {
+      reply = ReplyId.AVAILABLE_ENOUGH;
+    } else {
+      var others = new HashSet<>(SeatMatcher.seatIds(read.seats()));
+      free.forEach(seat -> others.remove(seat.seatId()));
+      var together = BestSeats.newBuilder().setCount(count).build();
+      var wish = new SeatOffers.Wish(together, limitMinor, others, "");
+      reply =
+          SeatOffers.find(read.seats(), wish).isEmpty()
+              ? ReplyId.AVAILABLE_APART
+              : ReplyId.AVAILABLE_TOGETHER;
+    }
+    return formatter.reply(reply, event.displayName(), formatter.tickets(count), howMany);
+  }
 
+  private DialogueReply describeFreeSeats(Event event, List<Seat> free) {
     var lines = new StringJoiner("\n");
     for (var price : event.prices()) {
       long count = free.stream().filter(seat -> seat.category().equals(price.category())).count();

@@ -10,6 +10,7 @@ import dev.usher.chat.conversation.DialogueReply;
 import dev.usher.chat.conversation.EventFilter;
 import dev.usher.chat.conversation.Form;
 import dev.usher.chat.conversation.Form.SlotValues;
+import dev.usher.chat.conversation.Press;
 import dev.usher.chat.conversation.TurnFacts;
 import dev.usher.chat.conversation.TurnInput;
 import dev.usher.chat.language.IntentId;
@@ -76,6 +77,7 @@ public final class DialogueManager {
   private final AfterSaleHandler afterSale;
   private final RemarkHandler remarks;
   private final ShopHandler shop;
+  private final CorrectionHandler corrections;
 
   /**
    * @param zone for events that have no time zone of their own
@@ -105,14 +107,15 @@ public final class DialogueManager {
             kinds);
     this.confirmationHandler =
         new ConfirmationHandler(formatter, bookingHandler, confirmationPrompt, outcomes);
-    this.myBookingsHandler = new MyBookingsHandler(formatter, eventFilter, confirmationPrompt);
+    this.myBookingsHandler =
+        new MyBookingsHandler(
+            formatter, eventFilter, confirmationPrompt, new BookingActions(formatter));
+    this.corrections = new CorrectionHandler(formatter, bookingHandler, kinds);
     this.interruptionHandler = new InterruptionHandler(formatter, confirmationPrompt);
     this.afterSale = new AfterSaleHandler(formatter, lexicon, myBookingsHandler, bookingHandler);
     this.remarks = new RemarkHandler(formatter, lexicon, eventResolver, interruptionHandler);
     this.shop = new ShopHandler(formatter, lexicon);
-    this.answers =
-        new AnswerHandler(
-            formatter, confirmationPrompt, interruptionHandler, outcomes, myBookingsHandler);
+    this.answers = new AnswerHandler(formatter, confirmationPrompt, interruptionHandler, outcomes);
     this.informHandler =
         new InformHandler(formatter, catalogHandler, bookingHandler, myBookingsHandler);
   }
@@ -161,6 +164,30 @@ public final class DialogueManager {
                     && !response.reply().text().contains(conversation.task().promoCode())
                 ? response.withPrefix(noted.text())
                 : response);
+  }
+
+  /** The first action of a turn in which the user pressed a button that books nothing. */
+  public DialogueAction press(Conversation before, Press press, TurnInput input) {
+    var conversation = before.nextTurn().withTopic("");
+    if (conversation.outcomePending()) {
+      return finishTurn(respond(conversation, ReplyId.OUTCOME_PENDING), input);
+    }
+    return finishTurn(
+        switch (press.kind()) {
+          case KINDS, NUMBER, DATE, SEATS, BACK ->
+              corrections
+                  .handle(conversation, press, input)
+                  .orElseGet(
+                      () ->
+                          interruptionHandler.remind(
+                              conversation, input, formatter.reply(ReplyId.PRESS_OUTDATED)));
+          case PROGRAMME ->
+              catalogHandler.listEvents(
+                  conversation.changeSubject().withForm(null), SlotValues.EMPTY, input);
+          case BOOKING, CANCEL, EXCHANGE, RETURN, SEND, BESIDE ->
+              afterSale.press(conversation, press, input);
+        },
+        input);
   }
 
   private RuleContext context(Conversation conversation, TurnInput input) {
@@ -217,11 +244,15 @@ public final class DialogueManager {
             && Collections.disjoint(slotsOf(message).eventIds(), conversation.recentEvent());
     boolean orders =
         intent == IntentId.BOOK_TICKETS && (otherEvent || (failed && !conversation.isAtCheckout()));
-    return asks || ends || orders
-        ? dispatch(conversation, input, read)
-            .mapResponse(response -> partialReturns.apply(conversation, input, asks, response))
-            .after(news.reply())
-        : news;
+    return new AfterSaleRule(formatter, myBookingsHandler, conversation, input, read)
+        .apply(
+            () ->
+                asks || ends || orders
+                    ? dispatch(conversation, input, read)
+                        .mapResponse(
+                            response -> partialReturns.apply(conversation, input, asks, response))
+                    : news)
+        .mapResponse(done -> done.equals(news) ? news : done.after(news.reply()));
   }
 
   /**
@@ -232,7 +263,8 @@ public final class DialogueManager {
     var conversation =
         before.withAge(AgeGrammar.youngest(input.text(), lexicon).orElse(before.task().age()));
     String topic = ShopTopic.after(before, input, read, lexicon);
-    return answer(conversation, input, read, last)
+    return new AfterSaleRule(formatter, myBookingsHandler, conversation, input, read)
+        .apply(() -> answer(conversation, input, read, last))
         .mapResponse(
             done ->
                 new Respond(
@@ -393,20 +425,9 @@ public final class DialogueManager {
     var added =
         requests.stream()
             .map(one -> new SubjectRules(context(conversation, one)).daysOfEvent(one.nluResult()))
-            .map(message -> withEventJustBooked(conversation, message))
             .map(Conversation.Request::of);
     return conversation.withLater(
         Stream.concat(conversation.task().later().stream(), added).limit(MAX_LATER).toList());
-  }
-
-  /** "Cancel that and book three instead" stays with the event. */
-  private static NluResult withEventJustBooked(Conversation conversation, NluResult message) {
-    return conversation.lastAct() == SystemAct.DONE
-            && !conversation.recentEvent().isEmpty()
-            && message.is(IntentId.BOOK_TICKETS)
-            && !message.has(SlotId.EVENT, SlotId.DATE)
-        ? message.with(SlotId.EVENT, conversation.recentEvent())
-        : message;
   }
 
   /** The first action of a turn that only names a card to pay with. */
@@ -452,7 +473,8 @@ public final class DialogueManager {
               formatter.inPage()
                   ? withButtons(conversation, response.reply(), input)
                   : response.reply();
-          return releaseUnusedHold(conversation, formatter.withContact(reply))
+          var offered = corrections.withButtons(conversation, reply, input);
+          return releaseUnusedHold(conversation, formatter.withContact(offered))
               .mapResponse(last -> continueWithLater(last, input));
         });
   }
@@ -585,7 +607,10 @@ public final class DialogueManager {
       case EVENT_INFO ->
           withOwnEvent(conversation, input, about -> answerAboutEvent(conversation, about));
       case REQUEST_ALTERNATIVES -> offerAlternatives(conversation, input);
-      case CHECK_AVAILABILITY, ASK_PRICE -> answerQuestion(conversation, input);
+      case CHECK_AVAILABILITY, ASK_PRICE ->
+          conversation.knowsBooking() && !message.has(SlotId.EVENT)
+              ? withOwnEvent(conversation, input, about -> answerQuestion(conversation, about))
+              : answerQuestion(conversation, input);
       case BOOK_TICKETS ->
           conversation.outcomePending()
               ? respond(conversation, ReplyId.OUTCOME_PENDING)
@@ -618,7 +643,7 @@ public final class DialogueManager {
     }
     return new DialogueAction.ReadBookings(
         bookings -> {
-          var own = myBookingsHandler.meant(bookings, input);
+          var own = myBookingsHandler.meant(conversation, bookings, input);
           String id = own.map(one -> one.booking().getEventId()).orElse("");
           var about = input.withNluResult(message.with(SlotId.EVENT, List.of(id)));
           return answer.apply(input.catalog().event(id).isPresent() ? about : input);
@@ -648,12 +673,18 @@ public final class DialogueManager {
     if (message.has(SlotId.CHOICE) && conversation.concerns(IntentId.CANCEL_BOOKING)) {
       return informHandler.handle(conversation, input);
     }
+    // "Keep Hamlet, but cancel Swan Lake" asks which, since the first title may be either.
+    var titles = MyBookingsHandler.titles(input);
+    var slots =
+        titles.size() > 1
+            ? slotsOf(message).withAnyOf(titles.stream().flatMap(List::stream).toList())
+            : slotsOf(message);
     return message.has(SlotId.CHOICE)
             && !message.has(SlotId.EVENT)
             && conversation.lastAct() == SystemAct.ANSWER
         ? myBookingsHandler.cancelListed(
             conversation.changeSubject(), message.entitiesOf(SlotId.CHOICE).getFirst().value())
-        : myBookingsHandler.cancel(conversation.changeSubject(), slotsOf(message));
+        : myBookingsHandler.cancel(conversation.changeSubject(), slots);
   }
 
   private static boolean changesForm(Conversation conversation, NluResult message) {

@@ -33,6 +33,8 @@ record HandOverRule(
   /** The name of each hand-over in the reasons of a reply begins like this. */
   static final String RULE = "hand_over_";
 
+  static final String UNMATCHED = RULE + "unmatched";
+
   /** From this confidence on, an intent needs no word about tickets to support it. */
   private static final double SURE = 0.9;
 
@@ -70,9 +72,13 @@ record HandOverRule(
         : response;
   }
 
+  static boolean isSure(NluResult message) {
+    return message.confidence() >= SURE;
+  }
+
   private boolean isMatched(NluResult message) {
     boolean ofTickets = says(lexicon.cues().trade());
-    boolean clear = message.confidence() >= SURE || (message.isClear() && ofTickets);
+    boolean clear = isSure(message) || (message.isClear() && ofTickets);
     boolean accepted = message.decision() == NluResult.Decision.ACCEPT;
     return switch (message.intent()) {
       case OUT_OF_SCOPE, HUMAN_AGENT -> false;

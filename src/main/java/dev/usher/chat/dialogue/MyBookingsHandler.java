@@ -14,6 +14,8 @@ import dev.usher.chat.conversation.Form.SlotValues;
 import dev.usher.chat.conversation.TurnInput;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
+import dev.usher.chat.understanding.Entity;
+import dev.usher.chat.understanding.EventCatalog;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.booking.BookingMoney;
@@ -25,7 +27,6 @@ import dev.usher.seats.booking.PaymentStandings;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.ReversalRecord;
-import dev.usher.seats.proto.TicketLine;
 import dev.usher.seats.purchase.Balance;
 import dev.usher.seats.purchase.Balance.Line;
 import dev.usher.seats.purchase.Purchase;
@@ -35,10 +36,14 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Lists the user's bookings, and cancels one after a yes. */
 record MyBookingsHandler(
-    ReplyFormatter formatter, EventFilter eventFilter, ConfirmationPrompt confirmationPrompt) {
+    ReplyFormatter formatter,
+    EventFilter eventFilter,
+    ConfirmationPrompt confirmationPrompt,
+    BookingActions actions) {
 
   DialogueAction list(Conversation conversation, TurnInput input) {
     return new ReadBookings(bookings -> list(conversation, bookings, input));
@@ -86,8 +91,30 @@ record MyBookingsHandler(
     }
     unfinished.forEach(attempt -> lines.add(line(attempt, input)));
     var reply = formatter.reply(ReplyId.BOOKINGS, String.join("\n", lines));
-    return new Respond(
-        conversation, meant(bookings, input).map(own -> withLink(reply, own)).orElse(reply));
+    var active = candidates(conversation.afterShowing(""), bookings, input);
+    if (active.isEmpty() || !conversation.isIdle()) {
+      return new Respond(
+          conversation, active.isEmpty() ? reply : withLink(reply, active.getFirst()));
+    }
+    return offer(conversation, reply, active, input);
+  }
+
+  /** Begins a reply with the bookings, and gives it their buttons. */
+  DialogueAction show(
+      Conversation conversation, DialogueReply reply, List<OwnBooking> bookings, TurnInput input) {
+    var lines = bookings.stream().limit(EventResolver.MAX_LINES).map(this::line).toList();
+    String head =
+        bookings.size() == 1
+            ? numberedLine(bookings.getFirst())
+            : formatter.text(ReplyId.BOOKINGS, String.join("\n", lines));
+    return offer(conversation, reply.withText(head + "\n" + reply.text()), bookings, input);
+  }
+
+  private DialogueAction offer(
+      Conversation conversation, DialogueReply reply, List<OwnBooking> bookings, TurnInput input) {
+    return bookings.size() == 1
+        ? actions.offer(conversation, reply, bookings.getFirst(), input)
+        : actions.offerChoice(conversation, reply, bookings);
   }
 
   /** Reads back the booking that matches, or asks which. */
@@ -124,8 +151,7 @@ record MyBookingsHandler(
   DialogueAction cancelListed(Conversation conversation, String number) {
     return new ReadBookings(
         bookings -> {
-          var keys =
-              bookings.stream().limit(EventResolver.MAX_LINES).map(MyBookingsHandler::key).toList();
+          var keys = bookings.stream().limit(EventResolver.MAX_LINES).map(OwnBooking::key).toList();
           var listed = Form.CANCELLATION.withList(keys);
           return cancelChosen(conversation, listed.choice(number));
         });
@@ -136,7 +162,7 @@ record MyBookingsHandler(
     return new ReadBookings(
         bookings ->
             bookings.stream()
-                .filter(own -> isActive(own) && key(own).equals(bookingName))
+                .filter(own -> isActive(own) && own.key().equals(bookingName))
                 .findFirst()
                 .<DialogueAction>map(own -> requestConfirmation(conversation, own))
                 .orElseGet(() -> cancel(conversation, SlotValues.EMPTY, bookings)));
@@ -150,7 +176,7 @@ record MyBookingsHandler(
             .reply(ReplyId.WHICH_BOOKING, formatter.numberedList(lines))
             .missing(SlotId.CHOICE)
             .withSuggestions(formatter.choices(lines));
-    var keys = shown.stream().map(MyBookingsHandler::key).toList();
+    var keys = shown.stream().map(OwnBooking::key).toList();
     var form = Form.CANCELLATION.withChoices(keys, reply.text());
     return new Respond(conversation.withoutConfirmation().withForm(form), reply);
   }
@@ -162,7 +188,8 @@ record MyBookingsHandler(
   }
 
   /** Says before asking what the log would refuse. The log checks it again. */
-  private Respond requestConfirmation(Conversation conversation, OwnBooking own) {
+  private Respond requestConfirmation(Conversation before, OwnBooking own) {
+    var conversation = before.afterShowing(own.key());
     String refusal = own.terms().refusal();
     var obstacle =
         eventCancelled(own)
@@ -171,8 +198,7 @@ record MyBookingsHandler(
       return new Respond(
           conversation.withoutConfirmation().withForm(null), withLink(obstacle.get(), own));
     }
-    // No refund can be promised while a dispute is open.
-    if (PaymentStandings.dispute(own.booking()) == ReversalRecord.State.STATE_DISPUTE_OPEN) {
+    if (isDisputed(own)) {
       return new Respond(
           conversation.withoutConfirmation().withForm(null),
           formatter.reply(ReplyId.REFUND_DISPUTED));
@@ -321,30 +347,79 @@ record MyBookingsHandler(
         .orElse(slots.equals(SlotValues.EMPTY));
   }
 
-  private static boolean isActive(OwnBooking own) {
+  static boolean isActive(OwnBooking own) {
     return BookingStatus.hasSeats(own.booking());
   }
 
-  private static String key(OwnBooking own) {
-    return own.booking().getEventId() + "/" + own.booking().getBookingId();
+  /** Whether a wish to cancel the booking is read back, and not refused. */
+  static boolean canCancel(OwnBooking own) {
+    return isActive(own)
+        && own.terms().refusal().isEmpty()
+        && !own.status().event().hasCancellation()
+        && !isDisputed(own);
+  }
+
+  /** No refund can be promised while a dispute is open. */
+  private static boolean isDisputed(OwnBooking own) {
+    return PaymentStandings.dispute(own.booking()) == ReversalRecord.State.STATE_DISPUTE_OPEN;
+  }
+
+  /** The valid bookings for any date of these events' productions. */
+  List<OwnBooking> ofProductions(
+      List<OwnBooking> bookings, List<String> eventIds, TurnInput input) {
+    var dates = EventCatalog.ids(input.catalog().performances(eventIds));
+    return bookings.stream()
+        .filter(own -> isActive(own) && dates.contains(own.booking().getEventId()))
+        .toList();
   }
 
   /**
-   * The valid booking for the event that a message names; of several, the one in the page or the
-   * newest.
+   * The valid bookings that a message may be about, newest first. Each of these narrows them down,
+   * unless it leaves none: the titles in the message, the page, the conversation's booking, and
+   * being still to come.
    */
-  Optional<OwnBooking> meant(List<OwnBooking> bookings, TurnInput input) {
-    var named =
-        input.nluResult().entitiesOf(SlotId.EVENT).stream()
-            .filter(event -> event.end() > 0)
-            .flatMap(event -> event.values().stream())
-            .toList();
+  List<OwnBooking> candidates(
+      Conversation conversation, List<OwnBooking> bookings, TurnInput input) {
+    var titles = titles(input);
+    var ofTitles = ofProductions(bookings, titles.stream().flatMap(List::stream).toList(), input);
+    var left =
+        ofTitles.isEmpty()
+            ? bookings.stream().filter(MyBookingsHandler::isActive).toList()
+            : ofTitles;
+    if (titles.size() < 2) {
+      left = narrowed(left, this::isShown);
+      left = narrowed(left, own -> own.key().equals(conversation.task().recentBooking()));
+    }
+    return narrowed(left, own -> own.isAhead(input.nowMs()));
+  }
+
+  private static List<OwnBooking> narrowed(List<OwnBooking> all, Predicate<OwnBooking> test) {
+    return all.stream().anyMatch(test) ? all.stream().filter(test).toList() : all;
+  }
+
+  /** The event ids of each title that the message itself has. */
+  static List<List<String>> titles(TurnInput input) {
+    return input.nluResult().entitiesOf(SlotId.EVENT).stream()
+        .filter(event -> event.end() > 0)
+        .map(Entity::values)
+        .distinct()
+        .toList();
+  }
+
+  /**
+   * The valid booking for the event that a message names; of several, the one in the page, the
+   * conversation's, or the newest.
+   */
+  Optional<OwnBooking> meant(
+      Conversation conversation, List<OwnBooking> bookings, TurnInput input) {
+    var named = titles(input).stream().flatMap(List::stream).toList();
     String shownEvent = formatter.facts().page().eventId();
     return bookings.stream()
         .filter(
             own -> isActive(own) && (named.isEmpty() || named.contains(own.booking().getEventId())))
         .min(
             Comparator.<OwnBooking, Boolean>comparing(own -> !isShown(own))
+                .thenComparing(own -> !own.key().equals(conversation.task().recentBooking()))
                 .thenComparing(own -> !own.booking().getEventId().equals(shownEvent)));
   }
 
@@ -354,26 +429,32 @@ record MyBookingsHandler(
 
   /** In a page, leads to the booking. */
   DialogueReply withLink(DialogueReply reply, OwnBooking own) {
-    String name = BookingName.of(own.booking().getEventId(), own.booking().getBookingId());
-    return formatter.withLink(reply, ReplyId.LINK_BOOKING, name);
+    return formatter.withLink(reply, ReplyId.LINK_BOOKING, own.name());
   }
 
-  String line(OwnBooking own) {
-    var booking = own.booking();
+  String numberedLine(OwnBooking own) {
+    String number = BookingNumber.of(own.booking().getEventId(), own.booking().getBookingId());
+    return formatter.text(ReplyId.NUMBERED_BOOKING, number, line(own).replaceFirst("\\.$", ""));
+  }
+
+  private String line(OwnBooking own) {
     return line(
         own.event(),
-        booking.getSeatIdsList(),
-        formatter.price(priceOfSeats(booking), booking.getCurrency()),
+        own.booking().getSeatIdsList(),
+        value(own),
         withChangeOfEvent(own, state(own)));
   }
 
-  /** The total, less the tickets that a booking no longer lists because they were returned. */
-  private static long priceOfSeats(BookingRecord booking) {
-    return booking.getTotalMinor()
-        - booking.getLinesList().stream()
-            .filter(line -> !booking.getSeatIdsList().contains(line.getSeatId()))
-            .mapToLong(TicketLine::getPriceMinor)
-            .sum();
+  /** The value of the booking's purchase, as its page shows it; empty if the booking is over. */
+  private String value(OwnBooking own) {
+    var balance = own.purchase().balance();
+    if (!isActive(own) || (balance.get(Line.VALUE) == 0 && own.booking().getTotalMinor() > 0)) {
+      return "";
+    }
+    String value = formatter.price(balance.get(Line.VALUE), balance.currency());
+    return own.purchase().members().size() > 1 && balance.get(Line.VALUE) > 0
+        ? formatter.text(ReplyId.VALUE_OF_PURCHASE, value)
+        : value;
   }
 
   private String withChangeOfEvent(OwnBooking own, String state) {
@@ -416,8 +497,7 @@ record MyBookingsHandler(
         formatter.eventName(event),
         event.map(formatter::start).orElse(""),
         formatter.seats(event.map(Event::eventId).orElse(""), seatIds),
-        total,
-        state);
+        total.isEmpty() ? state : total + ", " + state);
   }
 
   private String state(OwnBooking own) {

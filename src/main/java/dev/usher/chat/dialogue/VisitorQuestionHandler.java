@@ -166,7 +166,7 @@ record VisitorQuestionHandler(
     return new ReadBookings(
         all ->
             bookings
-                .meant(all, input)
+                .meant(conversation, all, input)
                 .map(DialogueAction.OwnBooking::booking)
                 .map(own -> describe(conversation, own.getEventId(), own.getSeatIdsList(), aisle))
                 .orElseGet(() -> respondUnknown(conversation)));

@@ -26,7 +26,6 @@ import java.util.stream.Stream;
  * @param joiners between the items of a list: "and"
  * @param separators between two requests: "and", "then"
  * @param limitWords before an amount without a currency: "under 40"
- * @param undoPhrases right after a booking, these cancel it: "cancel that"
  * @param rejections before a value or wish that is not wanted: "not", "instead of"
  * @param rejectionFillers may appear between the two: "not so", "don't want to sit"
  * @param words every single word of the lexicon, except those of visitors and cues
@@ -48,7 +47,6 @@ public record Lexicon(
     Set<String> separators,
     Set<String> moneyWords,
     Set<String> limitWords,
-    Set<String> undoPhrases,
     Set<String> eventKinds,
     @JacksonInject("words") Set<String> words) {
   private static final ObjectMapper MAPPER =
@@ -271,11 +269,9 @@ public record Lexicon(
    * @param programme a search for events has one of these: "playing"
    * @param also a request is added to the current one: "as well"
    * @param instead it takes the place of the current one
-   * @param same refers to the last booking: "the same"
    * @param part some of the people or tickets: "of them"
    * @param corrections the last of several numbers counts: "I mean"
    * @param hold about the time for which seats are held
-   * @param keep a booking must stay: "don't cancel"
    * @param unsupported wishes that seats cannot be chosen by: "legroom"
    * @param past a report of an earlier visit: "last night"
    * @param pause the user needs time: "hang on"
@@ -304,11 +300,9 @@ public record Lexicon(
       Set<String> programme,
       Set<String> also,
       Set<String> instead,
-      Set<String> same,
       Set<String> part,
       Set<String> corrections,
       Set<String> hold,
-      Set<String> keep,
       Set<String> unsupported,
       Set<String> past,
       Set<String> trade,

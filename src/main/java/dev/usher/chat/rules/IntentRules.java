@@ -4,7 +4,6 @@ import dev.usher.chat.conversation.ConfirmationRequest.OfCancellation;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
-import dev.usher.chat.language.SystemAct;
 import dev.usher.chat.understanding.NluResult;
 import dev.usher.chat.understanding.SeatPreferences.Wish;
 import java.util.EnumSet;
@@ -114,16 +113,6 @@ record IntentRules(RuleContext turn) {
             && turn.isQuestion()
             && !message.is(IntentId.CANCEL_BOOKING)
         ? Optional.of(message.withIntent(IntentId.CANCELLATION_POLICY))
-        : Optional.empty();
-  }
-
-  /** "Oh no, wrong day, cancel that" right after a booking, whatever else the message says. */
-  Optional<NluResult> undoesBooking(NluResult message) {
-    return turn.conversation().lastAct() == SystemAct.DONE
-            && !turn.conversation().recentEvent().isEmpty()
-            && turn.says(turn.lexicon().undoPhrases())
-            && !turn.says(turn.cues().keep())
-        ? Optional.of(message.withIntent(IntentId.ABORT))
         : Optional.empty();
   }
 

@@ -6,6 +6,7 @@ import dev.usher.chat.language.Lexicon;
 import dev.usher.chat.language.Tokenizer;
 import dev.usher.chat.understanding.PhraseMatcher;
 import dev.usher.seats.SeatGroupView.Event;
+import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.proto.KindRecord;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,6 +20,9 @@ import java.util.TreeMap;
 public record KindWishes(Lexicon lexicon) {
   static final String FULL = "full";
   private static final String REDUCED = "reduced";
+
+  /** A kind that was chosen by a button is counted under its id, after this mark. */
+  private static final String BY_ID = "#";
 
   /** The count in "we are students". */
   private static final int ALL = -1;
@@ -58,6 +62,15 @@ public record KindWishes(Lexicon lexicon) {
               (group, count) ->
                   counts.compute(group, (same, now) -> now == null && count > 0 ? count : now));
     }
+    return slots.withKinds(counts);
+  }
+
+  /** The slots with exactly these kinds, one id for each ticket. The full price has an empty id. */
+  public SlotValues with(SlotValues slots, List<String> kindIds) {
+    var counts = new TreeMap<String, Integer>();
+    kindIds.stream()
+        .filter(id -> !id.isEmpty())
+        .forEach(id -> counts.merge(BY_ID + id, 1, Integer::sum));
     return slots.withKinds(counts);
   }
 
@@ -129,6 +142,13 @@ public record KindWishes(Lexicon lexicon) {
         continue;
       }
       var kind = find(event, wish.getKey()).or(() -> general);
+      // A button replaces all wishes, so words for the same kind are newer.
+      if (wish.getKey().startsWith(BY_ID)
+          && slots.kinds().keySet().stream()
+              .filter(group -> !group.startsWith(BY_ID))
+              .anyMatch(group -> find(event, group).or(() -> general).equals(kind))) {
+        continue;
+      }
       int count =
           wish.getValue() == ALL || slots.quantity() == 1 ? slots.quantity() : wish.getValue();
       if (kind.isEmpty() || count == 0 || ids.size() + count > slots.quantity()) {
@@ -140,8 +160,43 @@ public record KindWishes(Lexicon lexicon) {
     return ids;
   }
 
+  public static boolean isSoldFor(KindRecord kind, Seat seat) {
+    return kind.getPricesList().stream()
+        .anyMatch(price -> price.getCategory().equals(seat.category()));
+  }
+
+  /**
+   * Moves each kind to a seat that it is sold for, which a companion's free seat is not. Returns
+   * the ids unchanged if there is no such order.
+   */
+  public static List<String> fitted(Event event, List<String> kindIds, List<Seat> seats) {
+    if (kindIds.size() != seats.size()) {
+      return kindIds;
+    }
+    var fitted = new ArrayList<>(Collections.nCopies(seats.size(), ""));
+    for (var kind : of(event)) {
+      int left = Collections.frequency(kindIds, kind.getKindId());
+      for (int i = seats.size() - 1; i >= 0 && left > 0; i--) {
+        if (fitted.get(i).isEmpty() && isSoldFor(kind, seats.get(i))) {
+          fitted.set(i, kind.getKindId());
+          left--;
+        }
+      }
+      if (left > 0) {
+        return kindIds;
+      }
+    }
+    return fitted;
+  }
+
   /** The id of the event's only kind of this group. */
   private Optional<String> find(Event event, String group) {
+    if (group.startsWith(BY_ID)) {
+      return of(event).stream()
+          .map(KindRecord::getKindId)
+          .filter(id -> group.equals(BY_ID + id))
+          .findFirst();
+    }
     var words = groups();
     words.values().removeIf(other -> !other.equals(group));
     words.put(group, group);

@@ -9,12 +9,14 @@ import java.util.function.UnaryOperator;
 
 /** Reinterprets a message where the conversation or its wording says more than the model knows. */
 public final class MessageInterpreter {
-  // The dialogue has answers of its own to these five.
+  // The dialogue asks whether these have applied.
   public static final String SHOP_TOPIC = "shop_topic";
   public static final String CODE_ALONE = "code_alone";
   public static final String UNKNOWN_TITLE = "unknown_title";
   public static final String ASKS_FOR_TIME = "asks_for_time";
   public static final String SEAT_LOCATION = "seat_location";
+  public static final String AFTER_SALE = "after_sale";
+  public static final String UNCLEAR_MESSAGE = "unclear_message";
 
   private MessageInterpreter() {}
 
@@ -50,17 +52,16 @@ public final class MessageInterpreter {
         rule("chosen_from_list", events::chosenFromList),
         rule("this_event", events::thisEvent),
         finalRule("payment_outcome", intents::paymentOutcome),
-        finalRule("after_sale", intents::afterSale),
+        finalRule(AFTER_SALE, intents::afterSale),
         rule("described_event", events::described),
         rule("days_of_event", events::daysOfEvent),
         rule("shifted_date", events::shiftedDate),
         finalRule("returns_tickets", intents::returnsTickets),
-        finalRule("undoes_booking", intents::undoesBooking),
         rule("time_of_hold", intents::timeOfHold),
         finalRule("repeats_amount", numbers::repeatedAmount),
         finalRule("changes_number", numbers::changedNumber),
         rule("complaint_or_visit", intents::complaintOrVisit),
-        rule("unclear_message", intents::unclearMessage),
+        rule(UNCLEAR_MESSAGE, intents::unclearMessage),
         rule("only_values", numbers::onlyValues),
         rule("search", events::search),
         rule("kinds_add_up", numbers::sumOfKinds),
@@ -70,7 +71,6 @@ public final class MessageInterpreter {
         rule("follow_up", events::followUp),
         rule("event_of_page", events::eventOfPage),
         rule("one_quantity", numbers::oneQuantity),
-        rule("event_just_booked", events::justBooked),
         rule("total_budget", numbers::totalBudget),
         rule("mid_price", numbers::midPrice),
         rule("seat_wish", intents::seatWish),

@@ -288,29 +288,6 @@ public record SubjectRules(RuleContext turn) {
         : message.with(SlotId.EVENT, kept);
   }
 
-  /** After a booking, "how long is it?" and "two more" are about its event. */
-  NluResult justBooked(NluResult message) {
-    var conversation = turn.conversation();
-    var booked = conversation.recentEvent();
-    if (booked.isEmpty()
-        || !conversation.isIdle()
-        || (conversation.form() != null && !conversation.slots().eventIds().equals(booked))) {
-      return message;
-    }
-    var about =
-        message.has(SlotId.EVENT, SlotId.DATE) ? message : message.with(SlotId.EVENT, booked);
-    int more = new QuantityRules(turn).numberChange().orElse(0);
-    if (more > 0 && !message.is(IntentId.ASK_PRICE)) {
-      return about.withIntent(IntentId.BOOK_TICKETS).withQuantity(more);
-    }
-    if ((!turn.isQuestion() || message.is(IntentId.BOOK_TICKETS))
-        && turn.says(turn.cues().same())
-        && (message.hasValues() || turn.says(turn.cues().trade()))) {
-      return about.withIntent(IntentId.BOOK_TICKETS);
-    }
-    return asksAboutEvent(message) ? about : message;
-  }
-
   /**
    * Names the events that start at the message's time of day. An order for which there is none
    * keeps its events, and the reply says so.

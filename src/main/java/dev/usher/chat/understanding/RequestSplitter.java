@@ -24,7 +24,6 @@ public final class RequestSplitter {
 
   private final Lexicon lexicon;
   private final boolean booking;
-  private final boolean justBooked;
   private final Function<String, NluResult> parser;
 
   /**
@@ -43,7 +42,6 @@ public final class RequestSplitter {
 
   RequestSplitter(Lexicon lexicon, SystemAct lastAct, Function<String, NluResult> parser) {
     this.lexicon = lexicon;
-    this.justBooked = lastAct == SystemAct.DONE;
     this.booking =
         lastAct == SystemAct.CONFIRMATION_REQUEST
             || lastAct == SystemAct.BOOKING_SUGGESTION
@@ -69,10 +67,6 @@ public final class RequestSplitter {
   private Part parse(String text) {
     var message = parser.apply(text);
     var wording = new PhraseMatcher(text, message.entities());
-    if (justBooked && !message.hasValues() && wording.beginsWith(lexicon.undoPhrases())) {
-      return new Part(
-          text, message.asExactMatch(IntentId.CANCEL_BOOKING, "undo", "undoes the booking"));
-    }
     // "One of them reduced" belongs to the order before it, and asks for no prices.
     if (message.is(IntentId.ASK_PRICE)
         && wording.has(lexicon.cues().part())
@@ -222,7 +216,7 @@ public final class RequestSplitter {
           quantity
                   && (message.has(SlotId.EVENT)
                       || (message.intent() != IntentId.OUT_OF_SCOPE
-                          && (booking || justBooked || message.has(SlotId.DATE, SlotId.SECTION))))
+                          && (booking || message.has(SlotId.DATE, SlotId.SECTION))))
               ? Kind.BOOKING
               : kind;
     };

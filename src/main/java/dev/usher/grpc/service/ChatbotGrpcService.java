@@ -18,6 +18,7 @@ import dev.usher.auth.Role;
 import dev.usher.booking.ResourceIds;
 import dev.usher.chat.ChatClient;
 import dev.usher.chat.conversation.DialogueReply;
+import dev.usher.chat.conversation.Press;
 import dev.usher.chat.understanding.PromoCodeMention;
 import dev.usher.error.ErrorReason;
 import dev.usher.error.ViolationCode;
@@ -28,12 +29,15 @@ import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.Violations;
+import dev.usher.grpc.account.BookingAccess;
 import dev.usher.grpc.account.BuyerLimits;
 import dev.usher.grpc.booking.BuyerRules;
 import dev.usher.grpc.limit.CallLimiter;
+import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.promo.PromoCodeRules;
 import java.util.HexFormat;
 import java.util.IllformedLocaleException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -127,7 +131,12 @@ final class ChatbotGrpcService {
               call.client(),
               call.isGuest() ? call.client().network() : user.userId()));
     }
-    var code = PromoCodeMention.in(text).map(PromoCodeMention::code).orElse(given);
+    var code =
+        PromoCodeMention.in(text)
+            .filter(mention -> Press.parse(text).isEmpty())
+            .map(PromoCodeMention::code)
+            .orElse(given);
+    var byAddress = byAddress(user, call);
     IntFunction<ChatClient.Turn> turn =
         guestSeats ->
             new ChatClient.Turn(
@@ -144,7 +153,8 @@ final class ChatbotGrpcService {
                 booking.map(ids -> ids.get(1)).orElse(""),
                 in.getEventIsNew(),
                 code,
-                buyers.bind(call) ? allowance(guestSeats, call) : null);
+                buyers.bind(call) ? allowance(guestSeats, call) : null,
+                byAddress);
     rules.admitCode(code, call);
     var reply = await(chats.send(turn.apply(0), call.timeout()));
     if (buyers.bind(call) && seatsWanted(reply) > 0) {
@@ -154,6 +164,18 @@ final class ChatbotGrpcService {
     return ChatMessages.response(conversation, reply)
         .setNeedsSession(call.caller().isEmpty() && seatsWanted(reply) > 0)
         .build();
+  }
+
+  /** The bookings that ListBookings has for the caller besides the caller's own. */
+  private List<ChatClient.ReachedBooking> byAddress(Principal user, CallContext call) {
+    var newest = UserBookingsQuery.newest(user.userId(), ChatClient.MAX_BOOKINGS);
+    return rules.access().ofGuests(newest, call).stream()
+        .map(BookingAccess.UserBooking::booking)
+        .map(
+            each ->
+                new ChatClient.ReachedBooking(
+                    each.getEventId(), each.getBookingId(), each.getUserId()))
+        .toList();
   }
 
   private Principal sender(CallContext call) {
@@ -315,7 +337,10 @@ final class ChatbotGrpcService {
     private static SuggestedAction action(
         String conversation, ChatClient.Reply reply, DialogueReply.SuggestedAction suggestion) {
       var action =
-          SuggestedAction.newBuilder().setLabel(suggestion.label()).setText(suggestion.text());
+          SuggestedAction.newBuilder()
+              .setLabel(suggestion.label())
+              .setText(suggestion.text())
+              .setCoded(suggestion.isPress());
       if (suggestion.page() != null) {
         return action.setPage(suggestion.page()).build();
       }

@@ -13,7 +13,10 @@ import com.google.protobuf.Message;
 import com.google.type.Money;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingPdf;
+import dev.usher.api.booking.v1.ListBookingsResponse;
 import dev.usher.api.booking.v1.PurchaseBalance;
+import dev.usher.api.chatbot.v1.SendMessageResponse;
+import dev.usher.api.chatbot.v1.SuggestedAction;
 import dev.usher.api.customer.v1.CustomerFile;
 import dev.usher.api.order.v1.Bill;
 import dev.usher.api.report.v1.ExportReportResponse;
@@ -39,12 +42,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.BinaryOperator;
+import java.util.UUID;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -156,9 +162,13 @@ class PurchaseReadersTest {
   @AutoClose private final StaffScene house = new StaffScene();
   private final EdgeFixture edge = house.edge;
   private final TestOutbox outbox = new TestOutbox(edge);
-  private final BinaryOperator<String> assistant = TestAssistant.of(edge);
   private final String key =
       edge.accounts.addKey("office", Set.of(Role.BOX_OFFICE, Role.FINANCE), List.of());
+
+  @BeforeAll
+  void startAssistant() {
+    TestAssistant.install(edge);
+  }
 
   private static List<String> split(String text, char separator) {
     return Splitter.on(separator).trimResults().omitEmptyStrings().splitToList(text);
@@ -199,7 +209,38 @@ class PurchaseReadersTest {
         readers::pdfs,
         () -> readers.commands(home),
         readers::assistant,
+        readers::assistantsButtons,
         readers::outsiders);
+  }
+
+  @Test
+  void theAssistantCancelsWhatTheCounterSoldToAnAddressOnceThatIsConfirmed() {
+    var things = new ApiScene(edge);
+    var userId = things.fill("later-$n");
+    edge.accounts.add(userId, Role.CUSTOMER);
+    things.put("$token", userId).put("$user", "users/" + userId);
+    things.put("$email", userId + "@example.org");
+    var name =
+        things.field(
+            "clerk",
+            "SellTickets name",
+            "parent: '$event' choice { $seats } customer { email: '$email' } free_reason: 'Press'"
+                + " request_id: 's$n'");
+    Function<String, String> say =
+        text ->
+            things.field(
+                "owner",
+                "SendMessage text",
+                "conversation: 'conversations/c$n' text: '%s' request_id: '%s'"
+                    .formatted(text, UUID.randomUUID()));
+
+    assertThat(say.apply("press:cancel " + name.replaceAll("events/|bookings/", "")))
+        .contains("I did nothing");
+    things.get("$confirmed");
+    assertThat(say.apply("cancel my booking")).startsWith("Cancel ");
+    assertThat(say.apply("yes")).contains("is cancelled");
+    assertThat(things.call(Booking.class, "clerk", "GetBooking", "name: '" + name + "'").getState())
+        .isEqualTo(Booking.State.STATE_CANCELLED);
   }
 
   /** Each method is a column of the table. */
@@ -414,9 +455,48 @@ class PurchaseReadersTest {
       assertThat(amount(found, "(\\d+).00 EUR (owed|failed)")).isEqualTo(row.get("owed"));
     }
 
+    private SendMessageResponse ask(String text) {
+      return things.call(
+          SendMessageResponse.class,
+          "owner",
+          "SendMessage",
+          "text: '%s' in_page: true booking: '$it' request_id: '%s'"
+              .formatted(text, UUID.randomUUID()));
+    }
+
+    /** The assistant has the buttons of the booking's page, and says the value of its balance. */
+    void assistantsButtons() {
+      var own = scene.booking("owner");
+      var shown = ask("press:booking " + own.getName().replaceAll("events/|bookings/", ""));
+      var labels = shown.getSuggestedActionsList().stream().map(SuggestedAction::getLabel).toList();
+      Map.of(
+              Booking.Action.ACTION_CANCEL, "Cancel the booking",
+              Booking.Action.ACTION_EXCHANGE_ONLINE, "Another date",
+              Booking.Action.ACTION_RETURN, "Return some tickets",
+              Booking.Action.ACTION_SEND_ON, "Send to a friend")
+          .forEach(
+              (action, label) -> {
+                boolean isPointless =
+                    action == Booking.Action.ACTION_RETURN && own.getSeatsCount() == 1;
+                assertThat(labels.contains(label))
+                    .as("%s in %s", label, shown)
+                    .isEqualTo(own.getActionsList().contains(action) && !isPointless);
+              });
+      if (labels.contains("Open the booking") && row.get("value") > 0) {
+        assertThat(shown.getText()).contains(", €" + row.get("value") + ".00");
+      }
+    }
+
     void assistant() {
-      var reply = assistant.apply(booking.getUser().replace("users/", ""), "my bookings");
+      var reply = ask("my bookings").getText();
       assertThat(reply).startsWith("Your bookings");
+      assertThat(
+              reply.lines().filter(line -> line.contains(": ") && !line.startsWith("Box office")))
+          .as(reply)
+          .hasSize(
+              things
+                  .call(ListBookingsResponse.class, "owner", "ListBookings", "parent: 'events/-'")
+                  .getBookingsCount());
       assertThat(reply.contains("reserved, to be paid by")).as(reply).isEqualTo(row.isReserved());
       assertThat(amount(reply, "€(\\d+)\\S* of the invoice")).as(reply).isEqualTo(row.invoiced());
       if (row.events().contains("failed") && row.get("owed") > 0) {

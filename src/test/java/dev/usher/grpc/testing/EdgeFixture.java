@@ -112,6 +112,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -162,6 +163,7 @@ public final class EdgeFixture implements AutoCloseable {
   /** Runs on the log time of {@link #first}, as do the sagas that pay there. */
   public final SandboxFixture sandbox;
 
+  private final TestChatClient chats = new TestChatClient();
   private final PaymentProvider provider;
   private final AccountDirectoryClient directory;
   private final ActorRef<AuthActorMessages.Request> auth;
@@ -361,7 +363,7 @@ public final class EdgeFixture implements AutoCloseable {
                 setupCheck()::run,
                 reconciliation(backend),
                 ways),
-            new EdgeServices.ChatBackend(new TestChatClient(), seed -> "node-1~" + seed),
+            new EdgeServices.ChatBackend(chats, seed -> "node-1~" + seed),
             new EdgeServices.ClusterBackend(
                 cluster,
                 new TestMemberControl(),
@@ -453,6 +455,12 @@ public final class EdgeFixture implements AutoCloseable {
         sandbox.provider,
         new StripeSetupCheck.Setup(
             Optional.empty(), Optional.empty(), false, true, TIMEOUT, List.of()));
+  }
+
+  /** Replaces the echo that answers SendMessage. */
+  public void answerChatsWith(
+      Function<ChatClient.Turn, CompletionStage<ChatClient.Reply>> assistant) {
+    chats.assistant = assistant;
   }
 
   /** What the real assistant acts through. */
@@ -741,6 +749,8 @@ public final class EdgeFixture implements AutoCloseable {
 
   /** Echoes messages; some texts make it fail in the ways in which a handler can fail. */
   private static final class TestChatClient implements ChatClient {
+    private volatile Function<Turn, CompletionStage<Reply>> assistant = TestChatClient::echo;
+
     /** "Hold N" holds seats like a conversation, and "lose N" asks for them and gets none. */
     private static @Nullable SeatUse seatUse(Turn turn) {
       if (!turn.text().matches("(hold|lose) [0-9]+")) {
@@ -755,6 +765,10 @@ public final class EdgeFixture implements AutoCloseable {
 
     @Override
     public CompletionStage<Reply> send(Turn turn, Duration timeout) {
+      return assistant.apply(turn);
+    }
+
+    private static CompletionStage<Reply> echo(Turn turn) {
       return switch (turn.text()) {
         case "throw" -> throw new IllegalStateException("card 4242424242424242 was rejected");
         case "fail without trailers" ->

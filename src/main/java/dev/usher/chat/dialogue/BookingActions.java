@@ -1,0 +1,114 @@
+package dev.usher.chat.dialogue;
+
+import dev.usher.api.booking.v1.Booking.Action;
+import dev.usher.chat.conversation.Conversation;
+import dev.usher.chat.conversation.DialogueAction;
+import dev.usher.chat.conversation.DialogueAction.EventSeats;
+import dev.usher.chat.conversation.DialogueAction.OwnBooking;
+import dev.usher.chat.conversation.DialogueAction.ReadSeats;
+import dev.usher.chat.conversation.DialogueAction.Respond;
+import dev.usher.chat.conversation.DialogueReply;
+import dev.usher.chat.conversation.DialogueReply.SuggestedAction;
+import dev.usher.chat.conversation.Press.Kind;
+import dev.usher.chat.conversation.TurnInput;
+import dev.usher.chat.language.ReplyId;
+import dev.usher.seats.SeatGroupView.Seat;
+import dev.usher.text.Characters;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Gives a reply about bookings the buttons for what each booking's status allows. */
+record BookingActions(ReplyFormatter formatter) {
+
+  /** Ends the turn with one booking's buttons. That booking is then the conversation's subject. */
+  DialogueAction offer(
+      Conversation conversation, DialogueReply reply, OwnBooking own, TurnInput input) {
+    return new ReadSeats(
+        own.booking().getEventId(),
+        read ->
+            new Respond(
+                conversation.withForm(null).afterShowing(own.key()),
+                reply.withSuggestions(buttons(own, read, input.nowMs()))));
+  }
+
+  /** Ends the turn with a button for each of several bookings. */
+  Respond offerChoice(Conversation conversation, DialogueReply reply, List<OwnBooking> bookings) {
+    var buttons = new ArrayList<SuggestedAction>();
+    for (var own : bookings.stream().limit(EventResolver.MAX_LINES).toList()) {
+      String title = Characters.printable(formatter.translated(formatter.eventName(own.event())));
+      boolean isTwin =
+          bookings.stream().filter(other -> other.event().equals(own.event())).count() > 1;
+      String day = own.event().map(e -> formatter.shortStart(ReplyId.SHORT_DAY, e)).orElse("");
+      String seats = formatter.seats(own.booking().getEventId(), own.booking().getSeatIdsList());
+      buttons.add(
+          Kind.BOOKING.button(title + ", " + day + (isTwin ? ", " + seats : ""), own.key()));
+    }
+    buttons.add(bookSomethingElse());
+    return new Respond(
+        conversation.withForm(null).afterShowing(""), reply.withSuggestions(buttons));
+  }
+
+  /** Whether the booking allows what a press asks for. */
+  boolean allows(OwnBooking own, Kind kind, long nowMs) {
+    return switch (kind) {
+      case CANCEL -> MyBookingsHandler.canCancel(own);
+      case EXCHANGE -> own.status().allows(Action.ACTION_EXCHANGE_ONLINE, nowMs);
+      case RETURN ->
+          own.status().allows(Action.ACTION_RETURN, nowMs) && own.booking().getSeatIdsCount() > 1;
+      case SEND ->
+          own.status().allows(Action.ACTION_SEND_ON, nowMs)
+              && formatter.facts().hasMail()
+              && own.isAhead(nowMs);
+      default -> true;
+    };
+  }
+
+  /** Whether this many seats beside the booking's are free and on sale. */
+  boolean hasRoomBeside(OwnBooking own, EventSeats read, int count, long nowMs) {
+    var seats = SeatMatcher.withIds(read.seats(), own.booking().getSeatIdsList());
+    return read.event().filter(event -> formatter.saleNotice(event, nowMs).isEmpty()).isPresent()
+        && count <= read.event().get().seatLimitPerBooking()
+        && !seats.isEmpty()
+        && (seats.stream().allMatch(Seat::isStanding)
+            ? SeatMatcher.inSection(read.seats(), seats.getFirst().section()).stream()
+                    .filter(SeatMatcher::isFree)
+                    .count()
+                >= count
+            : !SeatMatcher.beside(read.seats(), seats, count).isEmpty());
+  }
+
+  private List<SuggestedAction> buttons(OwnBooking own, EventSeats read, long nowMs) {
+    var buttons = new ArrayList<SuggestedAction>();
+    if (allows(own, Kind.CANCEL, nowMs)) {
+      buttons.add(Kind.CANCEL.button(formatter.text(ReplyId.BUTTON_ASK_CANCEL), own.key()));
+    }
+    if (allows(own, Kind.EXCHANGE, nowMs)) {
+      buttons.add(onPage(own, Kind.EXCHANGE, ReplyId.BUTTON_DATE, "/exchange"));
+    }
+    if (allows(own, Kind.RETURN, nowMs)) {
+      buttons.add(onPage(own, Kind.RETURN, ReplyId.BUTTON_RETURN, ""));
+    }
+    if (allows(own, Kind.SEND, nowMs)) {
+      buttons.add(onPage(own, Kind.SEND, ReplyId.BUTTON_SEND, ""));
+    }
+    if (hasRoomBeside(own, read, 1, nowMs)) {
+      buttons.add(Kind.BESIDE.button(formatter.text(ReplyId.BUTTON_BESIDE), own.key()));
+    }
+    if (formatter.inPage()) {
+      buttons.add(SuggestedAction.link(formatter.text(ReplyId.LINK_BOOKING), own.name()));
+    }
+    buttons.add(bookSomethingElse());
+    return buttons;
+  }
+
+  /** A client that cannot open pages is told how to do it. */
+  private SuggestedAction onPage(OwnBooking own, Kind kind, ReplyId label, String subpage) {
+    return formatter.inPage()
+        ? SuggestedAction.link(formatter.text(label), own.name() + subpage)
+        : kind.button(formatter.text(label), own.key());
+  }
+
+  private SuggestedAction bookSomethingElse() {
+    return Kind.PROGRAMME.button(formatter.text(ReplyId.BUTTON_PROGRAMME));
+  }
+}
