@@ -77,7 +77,7 @@ public final class DialogueManager {
   private final AfterSaleHandler afterSale;
   private final RemarkHandler remarks;
   private final ShopHandler shop;
-  private final CorrectionHandler corrections;
+  private final ReadBackCorrector corrections;
 
   /**
    * @param zone for events that have no time zone of their own
@@ -110,7 +110,7 @@ public final class DialogueManager {
     this.myBookingsHandler =
         new MyBookingsHandler(
             formatter, eventFilter, confirmationPrompt, new BookingActions(formatter));
-    this.corrections = new CorrectionHandler(formatter, bookingHandler, kinds);
+    this.corrections = new ReadBackCorrector(formatter, bookingHandler, kinds);
     this.interruptionHandler = new InterruptionHandler(formatter, confirmationPrompt);
     this.afterSale = new AfterSaleHandler(formatter, lexicon, myBookingsHandler, bookingHandler);
     this.remarks = new RemarkHandler(formatter, lexicon, eventResolver, interruptionHandler);

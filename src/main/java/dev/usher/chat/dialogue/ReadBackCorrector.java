@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  * Corrects an order by buttons: its kinds, number, date or seats. The first press shows the options
  * and keeps the hold. The second holds seats again and reads them back.
  */
-record CorrectionHandler(
+record ReadBackCorrector(
     ReplyFormatter formatter, BookingFormHandler bookingHandler, KindWishes kinds) {
   /** More options than this do not fit on a phone. */
   private static final int MAX_OPTIONS = 10;
