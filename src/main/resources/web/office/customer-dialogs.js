@@ -1,10 +1,10 @@
-/** Edits, merges and erases a customer, and ends their links. */
+/** Edits, merges and erases a customer, ends their links, and gives their account back. */
 import { html, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
 import { language } from '../shared/words.js';
 import { api, useRequestId } from '../staff/api.js';
 import { Confirm, Dialog } from '../staff/dialog.js';
-import { Form, TextField, useValues } from '../staff/fields.js';
+import { CheckField, Form, TextField, useValues } from '../staff/fields.js';
 import { Facts, Loaded } from '../staff/layout.js';
 import { notify } from '../staff/notice.js';
 import {
@@ -133,6 +133,28 @@ export function EndLinksDialog({ customer, onDone, onClose }) {
       <p><b>${c.loggedOut}</b> ${c.loggedOutText}</p>
       <p><b>${c.codesStay}</b> ${c.codesStayText}</p>
       <p>${c.mailboxText}</p>
+    <//>`;
+}
+
+/** @param {Props} props */
+export function GiveBackDialog({ customer, onDone, onClose }) {
+  const { values, field } = useValues(() => ({ email: '', removeSecondFactor: false }));
+  const once = useRequestId();
+  const action = async () => {
+    await once({ name: customer.name, ...values }, (request) => api('auth.AuthService', 'GiveBackAccount', request));
+    notify(c.givenBack);
+    onClose();
+    onDone(customer);
+  };
+  return html`
+    <${Dialog} title=${c.giveBack} onClose=${onClose}>
+      <${Form} label=${c.giveBack} isDanger texts=${c.problems} action=${action} onCancel=${onClose}>
+        <${CustomerSummary} customer=${customer} />
+        <p>${c.giveBackText}</p>
+        <${TextField} label=${c.ownersEmail} hint=${c.ownersEmailHint} required inputmode="email" autocomplete="off" ...${field('email')} />
+        <${CheckField} label=${c.removeFactor} hint=${c.removeFactorHint} ...${field('removeSecondFactor')} />
+        <p><b>${c.codesStay}</b> ${c.codesStayText}</p>
+      <//>
     <//>`;
 }
 

@@ -24,6 +24,7 @@ import {
   EndLinksDialog,
   EraseDialog,
   KeptReceipts,
+  GiveBackDialog,
   MergeDialog,
   UndoMergeDialog,
 } from './customer-dialogs.js';
@@ -84,6 +85,7 @@ function CustomerFile({ file, onDone, onErased }) {
   const { customer = {}, bookings = [], orders, vouchers = [], unpaid = [], owed = [], donated = [] } = file;
   const [dialog, setDialog] = useState(/** @type {Content} */ (null));
   const props = { customer, onDone, onClose: () => setDialog(null) };
+  const account = [customer, ...(file.merged ?? [])].find((each) => each.account);
   const download = () =>
     saveFile(new File([JSON.stringify(file, null, 2)], 'customer.json', { type: 'application/json' }));
   const rows = foldSubscriptions(bookings);
@@ -113,6 +115,7 @@ function CustomerFile({ file, onDone, onErased }) {
       ${hasRole('BOX_OFFICE') && customer.hasProfile && html`<button class="quiet" onClick=${() => beginSale(customer)}>${t.newSale}</button>`}
       ${hasRole('BOX_OFFICE') && html`<button class="quiet" onClick=${() => setDialog(html`<${EditDialog} ...${props} />`)}>${c.edit}</button>`}
       ${hasRole('BOX_OFFICE') && html`<button class="quiet" name="endLinks" onClick=${() => setDialog(html`<${EndLinksDialog} ...${props} />`)}>${c.endLinks}</button>`}
+      ${hasRole('OPERATOR') && account && html`<button class="quiet" name="giveBack" onClick=${() => setDialog(html`<${GiveBackDialog} ...${props} customer=${account} onDone=${() => onDone(customer)} />`)}>${c.giveBack}</button>`}
       <button class="quiet" onClick=${download}>${c.export}</button>
       ${hasRole('OPERATOR') && html`<button class="quiet" onClick=${() => setDialog(html`<${EraseDialog} ...${props} file=${file} onDone=${onErased} />`)}>${c.erase}</button>`}
     <//>

@@ -28,7 +28,7 @@ export const c = ownWords({
     email: 'Email',
     emailHint:
       'A new address ends the links in earlier mails, and gets new ones. An empty field ends them too. Both also count for merged duplicates, except accounts.',
-    ownEmail: 'This address is the login of an account. Only its owner can change it, and nobody can remove it.',
+    ownEmail: 'This address is the login of an account. Its owner changes it in the shop. An operator can give a stolen account back.',
     telephone: 'Telephone',
     needsDigits: 'A telephone number has at least three digits. Put words into the note.',
     address: 'Postal address',
@@ -91,9 +91,17 @@ export const c = ownWords({
       'Their purchases are not on this page, and do not follow a new email address. Merge those that are this person first.',
     newLinksByEmail: 'No email is sent. The customer gets new links in the shop, with “Get your tickets by email”.',
     newLinksByLetter: 'This customer has no email address. Print the letter for open reservations again.',
-    loggedOut: 'An account of this customer, or with the same address, is logged out.',
+    loggedOut: 'An account of this customer, or with the same address, loses its password and is logged out.',
     loggedOutText:
-      'Its address is no longer confirmed. A thief may know the password, so the owner should ask for a reset link at the shop’s login, and set a new one.',
+      'Its owner asks for a reset link at the shop’s login, and sets a new password. A second factor stays.',
+    giveBack: 'Give the account back',
+    giveBackText:
+      'For an account that somebody else has taken over. Its password, its logins and all its links end. The address below gets a link to choose a password, and new links to the purchases.',
+    ownersEmail: 'The owner’s email address',
+    ownersEmailHint: 'Whoever reads this mailbox gets the account. Make sure who is asking, and check the spelling.',
+    removeFactor: 'Remove the second factor',
+    removeFactorHint: 'Unless the owner has set one up and still has it.',
+    givenBack: 'The account is given back. The codes of tickets and vouchers are still valid.',
     codesStay: 'The codes in those emails stay valid.',
     codesStayText:
       'Open each coming booking on this page and choose “Reissue”, with “Give tickets that were sent on back to the buyer” if the thief has sent any on and this customer is the buyer. Open each voucher, also the gifts of an order, and choose “Replace the code”.',
@@ -140,7 +148,7 @@ export const c = ownWords({
     email: 'E-Mail',
     emailHint:
       'Eine neue Adresse beendet die Links in früheren E-Mails und erhält neue. Auch ein leeres Feld beendet sie. Beides gilt auch für zusammengeführte Dubletten, außer für Konten.',
-    ownEmail: 'Mit dieser Adresse meldet sich ein Konto an. Ändern kann sie nur, wem es gehört, und entfernen niemand.',
+    ownEmail: 'Mit dieser Adresse meldet sich ein Konto an. Wem es gehört, ändert sie im Shop. Ein gestohlenes Konto kann die Administration zurückgeben.',
     telephone: 'Telefon',
     needsDigits: 'Eine Telefonnummer hat mindestens drei Ziffern. Anmerkungen gehören in die Notiz.',
     address: 'Anschrift',
@@ -203,9 +211,17 @@ export const c = ownWords({
       'Diese Käufe stehen nicht auf dieser Seite und folgen keiner neuen E-Mail-Adresse. Führen Sie zuerst zusammen, was zu dieser Person gehört.',
     newLinksByEmail: 'Es wird keine E-Mail verschickt. Neue Links gibt es im Shop unter „Karten per E-Mail erhalten“.',
     newLinksByLetter: 'Diese Person hat keine E-Mail-Adresse. Drucken Sie den Brief zu offenen Reservierungen neu.',
-    loggedOut: 'Ein Konto dieser Person oder mit derselben Adresse wird abgemeldet.',
+    loggedOut: 'Ein Konto dieser Person oder mit derselben Adresse verliert sein Passwort und wird abgemeldet.',
     loggedOutText:
-      'Seine Adresse gilt nicht mehr als bestätigt. Ein Dieb kennt vielleicht das Passwort. Die Person sollte deshalb bei der Anmeldung im Shop einen Link anfordern und damit ein neues setzen.',
+      'Die Person fordert bei der Anmeldung im Shop einen Link an und wählt ein neues Passwort. Ein zweiter Faktor bleibt.',
+    giveBack: 'Konto zurückgeben',
+    giveBackText:
+      'Für ein Konto, das jemand anderes übernommen hat. Passwort, Anmeldungen und alle Links enden. Die Adresse unten bekommt einen Link für ein neues Passwort und neue Links zu den Käufen.',
+    ownersEmail: 'E-Mail-Adresse der Person, der das Konto gehört',
+    ownersEmailHint: 'Wer dieses Postfach liest, bekommt das Konto. Prüfen Sie, wer fragt, und die Schreibweise.',
+    removeFactor: 'Zweiten Faktor entfernen',
+    removeFactorHint: 'Außer die Person hat selbst einen eingerichtet und besitzt ihn noch.',
+    givenBack: 'Das Konto ist zurückgegeben. Die Codes der Karten und Gutscheine gelten weiter.',
     codesStay: 'Die Codes in diesen E-Mails bleiben gültig.',
     codesStayText:
       'Öffnen Sie auf dieser Seite jede kommende Buchung und wählen Sie „Neu ausstellen“; geben Sie dabei Karten zurück, die ein Dieb weitergegeben hat, sofern diese Person sie gekauft hat. Öffnen Sie jeden Gutschein, auch die einer Bestellung, und wählen Sie „Code ersetzen“.',

@@ -78,20 +78,20 @@ export function AccountPage() {
 }
 
 /** @param {{ person: UserJson, canMail: boolean }} props */
-function Address({ person: { email = '', emailConfirmed, language = '' }, canMail }) {
+function Address({ person: { email = '', emailConfirmed, pendingEmail, language = '' }, canMail }) {
   const [outcome, setOutcome] = useState('');
   const { run, isBusy, error } = useAction(async (/** @type {() => Promise<string>} */ action) => {
     setOutcome('');
     setOutcome(await action());
   });
   const sendLink = () =>
-    run(() => withSession(() => call(AUTH, 'SendConfirmationLink', {})).then(() => t.linkSent(email)));
+    run(() => withSession(() => call(AUTH, 'SendConfirmationLink', {})).then(() => t.linkSent(pendingEmail ?? email)));
   const chooseLanguage = (/** @type {{ target: HTMLSelectElement }} */ { target: { value } }) =>
     run(() => updateContact({ language: value }).then(() => t.saved));
   const change = async (/** @type {Record<string, string>} */ values) => {
     await updateContact({ email: values.email, password: values.password });
     setOutcome('');
-    return t.emailChanged;
+    return user.value?.pendingEmail ? t.linkSent(user.value.pendingEmail) : t.emailChanged;
   };
   const code = language.split('-')[0] ?? '';
   const confirmation = emailConfirmed
@@ -99,6 +99,15 @@ function Address({ person: { email = '', emailConfirmed, language = '' }, canMai
     : html`
       <p class="hint">${t.unconfirmed}</p>
       <button class="quiet" disabled=${isBusy} onClick=${sendLink}>${t.sendAgain}</button>`;
+  const keep = () => run(() => updateContact({ email }).then(() => t.saved));
+  const pending =
+    pendingEmail &&
+    html`
+    <p class="hint">${t.pending(pendingEmail)}</p>
+    <p class="actions">
+      <button class="quiet" disabled=${isBusy} onClick=${sendLink}>${t.sendAgain}</button>
+      <button class="link" disabled=${isBusy} onClick=${keep}>${t.keepEmail}</button>
+    </p>`;
   const languages = html`
     <label class="field select">
       <span>${t.mailLanguage}</span>
@@ -111,7 +120,7 @@ function Address({ person: { email = '', emailConfirmed, language = '' }, canMai
     <section>
       <h2>${w.email}</h2>
       <p><b>${email}</b></p>
-      ${canMail && confirmation}
+      ${canMail && (pending || confirmation)}
       ${canMail && languages}
       ${error && html`<${Refusal} error=${error} />`}
       <p class="done" role="status">${outcome}</p>

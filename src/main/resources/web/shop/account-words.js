@@ -20,6 +20,10 @@ export const t = ownWords({
     wrongPassword: 'This is not your current password.',
     save: 'Save',
     emailChanged: 'Your address is changed.',
+    pending: (/** @type {string} */ email) =>
+      `Your address changes to ${email} once you open the link that we sent there. Until then nothing changes.`,
+    keepEmail: 'Keep the present address',
+    codeHint: 'This account has a second factor. If you have no code, please ask the box office.',
     mailLanguage: 'Language of our emails',
     houseLanguage: 'As the box office writes',
     saved: 'Saved.',
@@ -76,6 +80,10 @@ export const t = ownWords({
     wrongPassword: 'Das ist nicht Ihr bisheriges Passwort.',
     save: 'Speichern',
     emailChanged: 'Ihre Adresse ist geändert.',
+    pending: (email) =>
+      `Ihre Adresse wird zu ${email}, sobald Sie den Link öffnen, den wir dorthin geschickt haben. Bis dahin ändert sich nichts.`,
+    keepEmail: 'Bisherige Adresse behalten',
+    codeHint: 'Dieses Konto hat einen zweiten Faktor. Wenn Sie keinen Code haben, wenden Sie sich bitte an die Kasse.',
     mailLanguage: 'Sprache unserer E-Mails',
     houseLanguage: 'Wie die Kasse schreibt',
     saved: 'Gespeichert.',

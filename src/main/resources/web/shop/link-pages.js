@@ -115,7 +115,7 @@ function Reset({ token }) {
         <${AccountForm} button=${t.save} onSubmit=${recover}>
           <${Field} name="newPassword" type="password" label=${w.newPassword} minlength="8"
             autocomplete="new-password" hint=${w.passwordRule} />
-          ${step === 'code' && html`<${Field} name="totpCode" label=${w.code} autocomplete="one-time-code" />`}
+          ${step === 'code' && html`<${Field} name="totpCode" label=${w.code} hint=${t.codeHint} autocomplete="one-time-code" />`}
         <//>
       </section>
     </div>`;

@@ -266,10 +266,7 @@ final class AccountService {
                   password.equals(request.credentials().password())
                       ? Optional.of(AuthErrors.passwordWeak("must differ from the current one"))
                       : PasswordPolicy.check(
-                          password,
-                          user.email(),
-                          user.roles(),
-                          !user.account().getTotpSecret().isEmpty());
+                          password, user.email(), user.roles(), user.hasSecondFactor());
               if (weakness.isPresent()) {
                 throw new RefusedException(weakness.get());
               }

@@ -284,11 +284,13 @@ public final class AuthActorMessages {
    *
    * @param contact an empty address or language stays as it is. The password is that of the account
    * @param byStaff the user must be a guest
+   * @param canConfirm whether an account's new address can be mailed a link, and so waits for it
    */
   public record SetContact(
       String userId,
       ContactChange contact,
       boolean byStaff,
+      boolean canConfirm,
       Duration timeout,
       ActorRef<AccountReply> replyTo)
       implements AccountRequest {}
@@ -311,7 +313,7 @@ public final class AuthActorMessages {
       implements AccountReply {}
 
   /**
-   * Reply: {@link ContactChanged}.
+   * Reply: {@link ContactChanged}, with the account as it was before.
    *
    * @param callerId the user of the session; empty without one
    */

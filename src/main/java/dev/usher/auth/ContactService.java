@@ -122,6 +122,9 @@ final class ContactService {
                           user.guest() ? -1 : user.account().getCredentialsVersion())
                       .addAllKeptBookings(contact.keptBookings())
                       .setByStaff(request.byStaff());
+              if (request.canConfirm() && !user.guest() && !request.byStaff() && !email.isEmpty()) {
+                command.setEmail(email).setAwaitsConfirmation(true);
+              }
               return allowed
                   .thenCompose(
                       checked -> call.apply(DirectoryCommand.newBuilder().setSetContact(command)))
@@ -134,18 +137,20 @@ final class ContactService {
     return userOf(LinkKind.CONFIRM_EMAIL, request.token(), call)
         .thenCompose(
             user -> {
-              if (user.emailConfirmed()) {
+              if (!user.hasEmailToConfirm()) {
                 return CompletableFuture.completedStage(new ContactChanged(user, false));
               }
+              boolean isVouchedFor =
+                  user.account().getByOperator() && user.pendingEmail().isEmpty();
               if (call.hasAddressRules()
-                  && !user.account().getByOperator()
+                  && !isVouchedFor
                   && !user.userId().equals(request.callerId())) {
                 throw new RefusedException(AuthErrors.notTheAccount());
               }
               var command =
                   dev.usher.directory.proto.ConfirmEmail.newBuilder()
                       .setUserId(user.userId())
-                      .setEmail(user.email());
+                      .setEmail(user.emailToConfirm());
               return call.apply(DirectoryCommand.newBuilder().setConfirmEmail(command))
                   .thenApply(done -> new ContactChanged(user, true));
             });
@@ -155,22 +160,18 @@ final class ContactService {
     return userOf(LinkKind.RESET_PASSWORD, request.token(), call)
         .thenCompose(
             user -> {
-              boolean hasSecondFactor = !user.account().getTotpSecret().isEmpty();
               PasswordPolicy.check(
-                      request.newPassword(), user.email(), user.roles(), hasSecondFactor)
+                      request.newPassword(), user.email(), user.roles(), user.hasSecondFactor())
                   .ifPresent(
                       weakness -> {
                         throw new RefusedException(weakness);
                       });
-              // A stranger who has signed up with this address must not keep its owner out.
-              boolean takesOver = call.hasAddressRules() && user.isUnproved();
+              // A stranger may have signed up with this address, and saved cards. An owner who
+              // gives the one-time code is no stranger.
+              boolean takesOver =
+                  call.hasAddressRules() && user.isUnproved() && !user.hasSecondFactor();
               // The log accepts a version once, so concurrent calls cannot share the link.
-              var proof =
-                  takesOver
-                      ? CheckedCredentials.newBuilder()
-                          .setVersion(user.account().getCredentialsVersion())
-                          .build()
-                      : check.checkCode(user, request.totpCode());
+              var proof = check.checkCode(user, request.totpCode());
               var command =
                   SetPassword.newBuilder()
                       .setUserId(user.userId())

@@ -78,12 +78,13 @@ public final class PasswordHasher {
    * response times do not reveal which accounts exist. Fails with {@link BusyException}.
    */
   public CompletableFuture<Boolean> matches(Secret password, @Nullable String encoded) {
-    var hash = encoded == null ? dummyHash : encoded;
+    // A report of theft leaves an account with an empty hash, which no password matches.
+    var hash = encoded == null || encoded.isEmpty() ? dummyHash : encoded;
     if (fresh.take(password, hash)) {
       return CompletableFuture.completedFuture(true);
     }
     return run(
-        () -> forms(password).anyMatch(form -> Argon2.matches(form, hash)) && encoded != null);
+        () -> forms(password).anyMatch(form -> Argon2.matches(form, hash)) && hash.equals(encoded));
   }
 
   /** Releases hashed a password as it arrived. One in ASCII has only one form. */

@@ -11,6 +11,7 @@ import dev.usher.api.auth.v1.DisableTotpRequest;
 import dev.usher.api.auth.v1.EnableTotpRequest;
 import dev.usher.api.auth.v1.EraseUserRequest;
 import dev.usher.api.auth.v1.GetUserRequest;
+import dev.usher.api.auth.v1.GiveBackAccountRequest;
 import dev.usher.api.auth.v1.ListSessionsRequest;
 import dev.usher.api.auth.v1.ListUsersRequest;
 import dev.usher.api.auth.v1.ListUsersResponse;
@@ -62,6 +63,7 @@ final class UserCommands {
         new ChangePassword(),
         new SetEmail(),
         new ResetPassword(),
+        new GiveBack(),
         new Sessions(),
         new EndSessions(),
         new EnableTotp(),
@@ -234,6 +236,47 @@ final class UserCommands {
               UpdateContactRequest.newBuilder()
                   .setName(ShortNames.expand("users", guest))
                   .setEmail(email)
+                  .build());
+      return print(changed, () -> describe(changed));
+    }
+  }
+
+  @Command(
+      name = "give-back",
+      header = "Give a stolen account back to its owner.",
+      description = {
+        "",
+        "For operators. Sets the account's email address, and ends its password, its sessions and"
+            + " all its links. The address is mailed a link to choose a password, so check it"
+            + " twice. Tickets keep their codes until the box office reissues them."
+      },
+      footer = {"", "Example:", "  usher user give-back u5f0c… ada@example.org"})
+  static final class GiveBack extends ApiCommand {
+    @Parameters(
+        index = "0",
+        paramLabel = "USER",
+        description = "Id of the account, or the email address that it has now.")
+    String user = "";
+
+    @Parameters(index = "1", paramLabel = "EMAIL", description = "The owner's email address.")
+    String email = "";
+
+    @Option(
+        names = "--remove-second-factor",
+        description = "Also remove the second factor, which the thief may have set up.",
+        order = 1)
+    boolean removesSecondFactor;
+
+    @Override
+    protected int run(UsherClient client) {
+      User changed =
+          client.call(
+              AuthServiceGrpc.getGiveBackAccountMethod(),
+              GiveBackAccountRequest.newBuilder()
+                  .setName(resolve(client, user))
+                  .setEmail(email)
+                  .setRemoveSecondFactor(removesSecondFactor)
+                  .setRequestId(newRequestId())
                   .build());
       return print(changed, () -> describe(changed));
     }

@@ -64,6 +64,8 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
   private final TicketKeyTable ticketKeys = new TicketKeyTable();
   private final HouseTable house = new HouseTable();
   private final ConsentTable consents = new ConsentTable(AccountDirectoryLimits.MAX_CONSENTS);
+  private final AccountAddresses accountAddresses =
+      new AccountAddresses(users, consents, linkCounts);
   private final ShiftTable shifts = new ShiftTable();
   private final ApiKeyTable apiKeys = new ApiKeyTable();
   private final WebhookTable webhooks = new WebhookTable();
@@ -129,7 +131,8 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       case CREATE_RECIPIENT -> contacts.createRecipient(timeMs, command.getCreateRecipient());
       case CREATE_RECIPIENTS -> contacts.createRecipients(timeMs, command.getCreateRecipients());
       case SET_CONTACT -> setContact(command.getSetContact());
-      case END_ALL_LINKS -> linkCounts.endAll(timeMs, command.getEndAllLinks().getUserId());
+      case END_ALL_LINKS ->
+          linkCounts.endAll(timeMs, command.getEndAllLinks().getUserId(), clusterVersion);
       case END_PURCHASE_LINKS -> linkCounts.endPurchase(timeMs, command.getEndPurchaseLinks());
       case SET_BOOKING_ADDRESS -> contacts.setBookingAddress(command.getSetBookingAddress());
       case SET_RECEIPT_BUYER -> receiptBuyers.set(timeMs, command.getSetReceiptBuyer());
@@ -140,7 +143,8 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
               ClusterFeature.ONE_CONTACT.isOn(clusterVersion));
       case SAVE_CUSTOMER -> saveCustomer(command.getSaveCustomer());
       case MERGE_CUSTOMER -> customers.merge(timeMs, command.getMergeCustomer());
-      case CONFIRM_EMAIL -> contacts.confirmEmail(command.getConfirmEmail());
+      case CONFIRM_EMAIL -> accountAddresses.confirm(timeMs, command.getConfirmEmail());
+      case GIVE_BACK_ACCOUNT -> accountAddresses.giveBack(timeMs, command.getGiveBackAccount());
       case REVIEW_GUESTS -> contacts.review(timeMs, command.getReviewGuests());
       case CREATE_LINK_SECRET -> createLinkSecret(command.getCreateLinkSecret());
       case RECORD_LOGIN_FAILURE ->
@@ -235,6 +239,9 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
   }
 
   private DirectoryResult setContact(SetContact command) {
+    if (command.getAwaitsConfirmation()) {
+      return accountAddresses.request(command);
+    }
     var leaving =
         users
             .find(command.getUserId())

@@ -212,7 +212,7 @@ public interface AccountDirectoryView {
 
   /**
    * @param email empty for a guest who has not given one
-   * @param passwordHash Argon2id, encoded; empty for a guest
+   * @param passwordHash Argon2id, encoded; empty for a guest, and after a report of theft
    * @param roles names without the prefix, for example CUSTOMER
    * @param loginFailures always 0 from {@code ClusterVersion.V3} on
    * @param lockedUntilMs log time before which no login succeeds; 0 when not locked
@@ -262,6 +262,24 @@ public interface AccountDirectoryView {
 
     public boolean emailConfirmed() {
       return account.getEmailConfirmed();
+    }
+
+    /** The address that this account gets once it has confirmed it; empty for none. */
+    public String pendingEmail() {
+      return account.getPendingEmail();
+    }
+
+    /** The address that a confirmation link is mailed to, and confirms. */
+    public String emailToConfirm() {
+      return pendingEmail().isEmpty() ? email : pendingEmail();
+    }
+
+    public boolean hasEmailToConfirm() {
+      return !emailConfirmed() || !pendingEmail().isEmpty();
+    }
+
+    public boolean hasSecondFactor() {
+      return !account.getTotpSecret().isEmpty();
     }
 
     /**
@@ -328,7 +346,7 @@ public interface AccountDirectoryView {
               .build());
     }
 
-    /** Also true of staff who have given themselves another address, and not confirmed it. */
+    /** Also true of staff who took another address while it needed no confirmation. */
     public boolean hasUnprovedAddress() {
       return isUnproved() || (account.getEmailChanged() && !emailConfirmed());
     }

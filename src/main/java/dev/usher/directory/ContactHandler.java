@@ -1,7 +1,6 @@
 package dev.usher.directory;
 
 import dev.usher.directory.AccountDirectoryView.User;
-import dev.usher.directory.proto.ConfirmEmail;
 import dev.usher.directory.proto.CreateGuest;
 import dev.usher.directory.proto.CreateRecipient;
 import dev.usher.directory.proto.CreateRecipients;
@@ -159,15 +158,7 @@ final class ContactHandler {
       problem =
           problem
               .or(() -> UserTable.checkVersion(user, command.getCredentialsVersion()))
-              .or(
-                  () ->
-                      users
-                          .findByEmail(email)
-                          .map(
-                              other ->
-                                  DirectoryResults.refused(
-                                      ErrorReason.USER_EXISTS,
-                                      "Another account has this email address.")));
+              .or(() -> users.checkFree(user, email));
     }
     if (problem.isPresent()) {
       return problem.get();
@@ -186,6 +177,7 @@ final class ContactHandler {
         isNew
             ? UserTable.nextVersion(changed)
                 .clearEmailConfirmed()
+                .clearPendingEmail()
                 .clearByOperator()
                 .setEmailChanged(endsLinks && !user.guest())
             : user.account().toBuilder();
@@ -226,19 +218,6 @@ final class ContactHandler {
           .findAccount(userId)
           .ifPresent(user -> users.put(BookingAddresses.endLinks(user, user.email())));
     }
-  }
-
-  DirectoryResult confirmEmail(ConfirmEmail command) {
-    var user =
-        users
-            .findByEmail(command.getEmail())
-            .filter(found -> found.userId().equals(command.getUserId()));
-    if (user.isEmpty()) {
-      return DirectoryResults.refused(
-          ErrorReason.LINK_INVALID, "The account no longer has this address; ask for a new link.");
-    }
-    users.put(user.get().withAccount(user.get().account().toBuilder().setEmailConfirmed(true)));
-    return DirectoryResults.done();
   }
 
   DirectoryResult review(long timeMs, ReviewGuests command) {

@@ -4,6 +4,8 @@ import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.proto.DirectoryResult;
 import dev.usher.directory.proto.EndPurchaseLinks;
 import dev.usher.directory.proto.EndedLinks;
+import dev.usher.replica.ClusterFeature;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -49,24 +51,45 @@ public final class LinkCounts {
    * Ends all links of a customer and its duplicates. It also ends the links of other users with the
    * same addresses, since those were mailed to the same mailbox.
    */
-  DirectoryResult endAll(long timeMs, String userId) {
+  DirectoryResult endAll(long timeMs, String userId, int clusterVersion) {
     var person = personOf(userId);
     if (person.isEmpty()) {
       return DirectoryResults.notFound("users/" + userId);
     }
-    var atSameAddress = person.stream().map(User::email).distinct().flatMap(this::usersAt);
+    var emails = new LinkedHashSet<String>();
+    person.forEach(user -> emails.add(user.email()));
+    var atSameAddress = emails.stream().flatMap(this::usersAt);
     var all = Stream.concat(person.stream(), atSameAddress).distinct().toList();
-    all.forEach(user -> store(timeMs, user, withAllEnded(user), ""));
-    all.stream()
-        .filter(user -> !user.guest() && !user.isStaff() && !user.isProgram())
-        .forEach(user -> distrust(user.userId()));
+    all.forEach(user -> endAllOf(timeMs, user));
+    for (var user : all) {
+      if (user.guest() || user.isStaff() || user.isProgram()) {
+        continue;
+      }
+      if (!ClusterFeature.KEPT_ADDRESSES.isOn(clusterVersion)) {
+        distrust(user.userId());
+      } else if (emails.contains(user.email())) {
+        lockOut(user.userId());
+      }
+    }
     return DirectoryResults.done();
   }
 
+  void endAllOf(long timeMs, User user) {
+    store(timeMs, user, withAllEnded(user), "");
+  }
+
   /**
-   * Whoever read the mailbox may have made this account or reset its password, so the account must
-   * prove its address again. It gets no date for a review, and is therefore not erased for that.
+   * Ends an account's password and sessions, since whoever read its mailbox may have chosen that
+   * password. Its address and its second factor stay, so its owner gets in by a reset link.
    */
+  void lockOut(String userId) {
+    var user = users.find(userId).orElseThrow();
+    var account = UserTable.nextVersion(user).clearPasswordExpireMillis().clearPendingEmail();
+    users.put(user.withPasswordHash("").withAccount(account));
+    sessions.endAll(userId, "");
+  }
+
+  /** What entries of cluster version 8 do in place of {@link #lockOut}. */
   private void distrust(String userId) {
     var user = users.find(userId).orElseThrow();
     users.put(user.withAccount(user.account().toBuilder().clearEmailConfirmed().clearByOperator()));

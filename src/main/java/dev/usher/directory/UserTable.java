@@ -164,6 +164,16 @@ final class UserTable {
     return DirectoryResults.checkText("email", email, AccountDirectoryLimits.MAX_EMAIL_LENGTH);
   }
 
+  /** Refuses an address that an account other than this one has. */
+  Optional<DirectoryResult> checkFree(User user, String email) {
+    return findByEmail(email)
+        .filter(other -> !other.userId().equals(user.userId()))
+        .map(
+            other ->
+                DirectoryResults.refused(
+                    ErrorReason.USER_EXISTS, "Another account has this email address."));
+  }
+
   static Optional<DirectoryResult> checkLanguage(String language) {
     return DirectoryResults.checkText(
         "language", language, AccountDirectoryLimits.MAX_LANGUAGE_LENGTH);
@@ -216,6 +226,7 @@ final class UserTable {
     var changed = get(user.userId());
     var account =
         nextVersion(changed)
+            .clearPendingEmail()
             .setEmailConfirmed(changed.emailConfirmed() || command.getConfirmsEmail())
             .setPasswordExpireMillis(temporaryMs == 0 ? 0 : timeMs + temporaryMs);
     if (takesOver(user, command)) {

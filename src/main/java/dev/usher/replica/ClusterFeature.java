@@ -123,6 +123,11 @@ public enum ClusterFeature {
   ONE_CONTACT(ClusterVersion.V8),
   /** A report of theft ends links in the system group, and a reservation knows when it closed. */
   ENDED_LINKS(ClusterVersion.V8),
+  /**
+   * An account's new address waits for its confirmation, a report of theft ends its password, a
+   * buyer's correction corrects the guest, and a merge lends no address.
+   */
+  KEPT_ADDRESSES(ClusterVersion.V9),
   /** One order changes or ends all dates of a subscription, and a reserved date keeps its share. */
   REBOOKINGS(ClusterVersion.V8),
   /** A buyer is not mailed when the provider refuses a refund that was sent again. */

@@ -128,8 +128,16 @@ public final class RandomDirectoryCommands {
                       .setEmail(number % 3 == 0 ? "" : newId + "@example.com")
                       .setRemoveEmail(number % 3 == 0)
                       .setByStaff(random.nextInt(4) == 0)
+                      .setAwaitsConfirmation(number % 4 == 1)
                       .addKeptBookings(booking())
                       .setCredentialsVersion(version));
+      case GIVE_BACK_ACCOUNT ->
+          command(
+              c ->
+                  c.getGiveBackAccountBuilder()
+                      .setUserId(userId)
+                      .setEmail(newId + "@example.com")
+                      .setRemoveSecondFactor(number % 2 == 0));
       case SET_BOOKING_ADDRESS ->
           command(
               c ->
@@ -213,7 +221,7 @@ public final class RandomDirectoryCommands {
               c ->
                   c.getConfirmEmailBuilder()
                       .setUserId(userId)
-                      .setEmail(account.map(User::email).orElse("")));
+                      .setEmail(account.map(User::emailToConfirm).orElse("")));
       case REVIEW_GUESTS ->
           command(
               c ->

@@ -408,7 +408,7 @@ class GuestIT {
     tab.getByText("This is not your current password").waitFor();
     address.getByLabel("Current password").fill(PASSWORD);
     address.getByText("Save").click();
-    tab.getByText("Not confirmed yet").waitFor();
+    tab.getByText("Until then nothing changes").waitFor();
     assertThat(fixture.mail().await("new-" + email, "confirm").subject()).contains("E-Mail");
 
     var erasure = unfold(tab, "Delete your account");

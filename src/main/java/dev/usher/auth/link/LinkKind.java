@@ -36,7 +36,9 @@ public enum LinkKind {
    */
   PAY("BILL", Duration.ofDays(30)),
 
-  /** Scope: confirms an account's address. End: the lifetime. Version: the address. */
+  /**
+   * Scope: confirms an account's address, or its new one. End: the lifetime. Version: that address.
+   */
   CONFIRM_EMAIL("CONFIRM_EMAIL", Duration.ofDays(7)),
 
   /**

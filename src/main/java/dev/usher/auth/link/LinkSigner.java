@@ -150,7 +150,8 @@ public final class LinkSigner {
         kind == LinkKind.RESET_PASSWORD
             ? Long.toString(user.account().getCredentialsVersion())
             : "";
-    return signed + "." + sign(kind, kind.endedCounts(user, ""), signed, user.email(), version);
+    var email = kind == LinkKind.RESET_PASSWORD ? user.email() : user.emailToConfirm();
+    return signed + "." + sign(kind, kind.endedCounts(user, ""), signed, email, version);
   }
 
   /**

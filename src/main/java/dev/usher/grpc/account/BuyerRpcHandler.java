@@ -3,6 +3,7 @@ package dev.usher.grpc.account;
 import com.google.protobuf.Empty;
 import dev.usher.api.auth.v1.ConfirmEmailRequest;
 import dev.usher.api.auth.v1.CreateGuestSessionRequest;
+import dev.usher.api.auth.v1.GiveBackAccountRequest;
 import dev.usher.api.auth.v1.RecoverAccountRequest;
 import dev.usher.api.auth.v1.Session;
 import dev.usher.api.auth.v1.SignUpRequest;
@@ -19,6 +20,7 @@ import dev.usher.error.ErrorReason;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
+import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.limit.CallLimiter;
@@ -130,7 +132,13 @@ public final class BuyerRpcHandler {
         auth.request(
             AuthActorMessages.ContactChanged.class,
             replyTo ->
-                new AuthActorMessages.SetContact(userId, contact, byStaff, call.timeout(), replyTo),
+                new AuthActorMessages.SetContact(
+                    userId,
+                    contact,
+                    byStaff,
+                    links.confirmsNewAddresses(),
+                    call.timeout(),
+                    replyTo),
             call);
     if (changed.hasNewEmail()) {
       mailNewAddress(changed.user(), byStaff, call);
@@ -160,15 +168,54 @@ public final class BuyerRpcHandler {
   }
 
   private void mailNewAddress(AccountDirectoryView.User user, boolean byStaff, CallContext call) {
-    if (!user.guest()) {
-      call.user()
-          .filter(before -> before.emailConfirmed())
-          .ifPresent(before -> links.notify(before, AccountMails.Change.ADDRESS, call));
-      links.offerConfirmation(user, call);
-    }
-    if (byStaff || !user.guest()) {
+    if (byStaff) {
       links.offerNewLinks(user.userId(), any -> true, call);
+    } else if (!user.guest()) {
+      links.offerConfirmation(user, call);
+      if (user.pendingEmail().isEmpty()) {
+        call.user().ifPresent(before -> mailMove(before, call));
+      }
     }
+  }
+
+  /** Tells the address that an account has left, and mails the new links to its new one. */
+  private void mailMove(AccountDirectoryView.User before, CallContext call) {
+    if (before.emailConfirmed()) {
+      links.notify(before, AccountMails.Change.ADDRESS, call);
+    }
+    links.offerNewLinks(before.userId(), any -> true, call);
+  }
+
+  public User giveBack(GiveBackAccountRequest in, CallContext call) {
+    var userId = ResourceNames.parse(in.getName(), "users", "name", call.fields());
+    if (userId.equals("me") || userId.equals(call.userId())) {
+      call.fields()
+          .add("name", "must not be your own account, which you could no longer log in to");
+    }
+    call.checkWithRequestId();
+    var email = email(in.getEmail());
+    ApiErrors.requireSupported(ClusterFeature.KEPT_ADDRESSES.isOn(call.directory().replica()));
+    var before =
+        call.readDirectory(view -> view.user(userId))
+            .orElseThrow(() -> ApiErrors.notFound(in.getName()));
+    var command = DirectoryCommand.newBuilder();
+    command
+        .getGiveBackAccountBuilder()
+        .setUserId(userId)
+        .setEmail(email)
+        .setRemoveSecondFactor(in.getRemoveSecondFactor());
+    var digest = RequestIds.sha256(userId, email, Boolean.toString(in.getRemoveSecondFactor()));
+    call.propose(call.requestKey(), Bytes.wrap(digest), command.build());
+    var user =
+        ApiErrors.readBack(() -> call.readDirectory(view -> view.user(userId)))
+            .orElseThrow(() -> ApiErrors.notFound(in.getName()));
+    links.offerPasswordLink(user);
+    if (before.email().equals(email)) {
+      links.offerNewLinks(userId, any -> true, call);
+    } else {
+      mailMove(before, call);
+    }
+    return UserMapper.user(user);
   }
 
   private void countLogin(CallContext call) {
@@ -239,6 +286,9 @@ public final class BuyerRpcHandler {
             call);
     if (confirmed.hasNewEmail()) {
       limits.guests().addressConfirmed(call.client());
+      if (!confirmed.user().pendingEmail().isEmpty()) {
+        mailMove(confirmed.user(), call);
+      }
     }
     return Empty.getDefaultInstance();
   }

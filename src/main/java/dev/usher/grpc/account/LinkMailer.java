@@ -107,6 +107,11 @@ public final class LinkMailer {
     return mails.isOn() && ClusterFeature.PROVED_ADDRESSES.isOn(directory.replica());
   }
 
+  /** Whether an account's new address waits for its confirmation. */
+  boolean confirmsNewAddresses() {
+    return mails.isOn() && ClusterFeature.KEPT_ADDRESSES.isOn(directory.replica());
+  }
+
   /**
    * Fails unless accounts can prove their addresses. Nodes of an earlier release would erase a
    * guest who is only on a waiting list.
@@ -188,9 +193,9 @@ public final class LinkMailer {
 
   public Empty sendConfirmation(CallContext call) {
     var user = call.user().orElseThrow();
-    return user.emailConfirmed()
-        ? Empty.getDefaultInstance()
-        : start(call, "confirm", user.email(), signer -> confirm(signer, user));
+    return user.hasEmailToConfirm()
+        ? start(call, "confirm", user.emailToConfirm(), signer -> confirm(signer, user))
+        : Empty.getDefaultInstance();
   }
 
   /**
@@ -200,14 +205,17 @@ public final class LinkMailer {
   void offerConfirmation(User user, CallContext call) {
     offer(
         "confirm",
-        signer -> mayMail(user, user.email(), "confirm", call) ? confirm(signer, user) : ACCEPTED);
+        signer ->
+            mayMail(user, user.emailToConfirm(), "confirm", call)
+                ? confirm(signer, user)
+                : ACCEPTED);
   }
 
   private CompletionStage<?> confirm(LinkSigner signer, User user) {
     var kind = LinkKind.CONFIRM_EMAIL;
+    var to = new AccountMails.Addressee(mailbox(user.emailToConfirm()), user.language());
     var unused =
-        mails.confirmAddress(
-            addressee(user, ""), signer.accountLink(kind, user, clock.millis()), kind.lifetime());
+        mails.confirmAddress(to, signer.accountLink(kind, user, clock.millis()), kind.lifetime());
     return ACCEPTED;
   }
 
@@ -373,32 +381,45 @@ public final class LinkMailer {
    * go to a stranger, so a thief cannot keep the owner from being told.
    */
   private boolean mayMail(User user, String email, String kind, CallContext call) {
-    boolean isKnown = user.emailConfirmed() || call.has(Role.OPERATOR) || call.has(Role.BOX_OFFICE);
+    boolean isKnown =
+        (user.emailConfirmed() && !email.equals(user.pendingEmail()))
+            || call.has(Role.OPERATOR)
+            || call.has(Role.BOX_OFFICE);
     return limits.countMail(isKnown ? ClientAddress.UNKNOWN : call.client(), kind, email).isEmpty();
   }
 
   public Empty sendPasswordLink(SendPasswordLinkRequest in, CallContext call) {
     var language = language(in.getLanguage());
     var email = BuyerRpcHandler.email(in.getEmail());
-    var kind = LinkKind.RESET_PASSWORD;
     return start(
         call,
         "reset",
         email,
         signer ->
             directory
-                .read(
-                    view ->
-                        CredentialFormat.account(view, in.getEmail()).filter(LinkMailer::mayReset),
-                    TIMEOUT)
-                .thenAccept(
-                    found ->
-                        found.ifPresent(
-                            user ->
-                                mails.resetPassword(
-                                    addressee(user, language),
-                                    signer.accountLink(kind, user, clock.millis()),
-                                    kind.lifetime()))));
+                .read(view -> CredentialFormat.account(view, in.getEmail()), TIMEOUT)
+                .thenAccept(found -> found.ifPresent(user -> reset(signer, user, language))));
+  }
+
+  /** Sends the link that sets a password, if that is possible now. It counts for no limit. */
+  void offerPasswordLink(User user) {
+    offer(
+        "reset",
+        signer -> {
+          reset(signer, user, "");
+          return ACCEPTED;
+        });
+  }
+
+  private void reset(LinkSigner signer, User user, String language) {
+    if (mayReset(user)) {
+      var kind = LinkKind.RESET_PASSWORD;
+      var unused =
+          mails.resetPassword(
+              addressee(user, language),
+              signer.accountLink(kind, user, clock.millis()),
+              kind.lifetime());
+    }
   }
 
   /**

@@ -45,7 +45,8 @@ public final class UserMapper {
             .setGuest(user.guest())
             .setLanguage(user.language())
             .setEmailConfirmed(user.emailConfirmed())
-            .setTotpEnabled(!user.account().getTotpSecret().isEmpty());
+            .setPendingEmail(user.pendingEmail())
+            .setTotpEnabled(user.hasSecondFactor());
     if (user.account().getPasswordExpireMillis() != 0) {
       message.setPasswordExpireTime(
           Timestamps.fromMillis(user.account().getPasswordExpireMillis()));

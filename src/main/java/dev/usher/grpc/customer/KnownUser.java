@@ -70,6 +70,7 @@ record KnownUser(User user, List<ReceiptBuyer> receipts, List<ReservationContact
   List<String> texts() {
     var texts = new ArrayList<>(emails());
     texts.add(user.displayName());
+    texts.addAll(user.account().getFormerEmailsList());
     texts.add(user.account().getProfile().getPostalAddress());
     for (var receipt : receipts) {
       texts.add(receipt.getDisplayName());

@@ -85,6 +85,7 @@ final class AuthGrpcService {
     rpcs.unary(AuthServiceGrpc.getEraseUserMethod(), this::eraseUser);
     rpcs.expensive(AuthServiceGrpc.getChangePasswordMethod(), this::changePassword);
     rpcs.unary(AuthServiceGrpc.getResetPasswordMethod(), this::resetPassword);
+    rpcs.unary(AuthServiceGrpc.getGiveBackAccountMethod(), buyers::giveBack);
     rpcs.unary(AuthServiceGrpc.getCreateTotpSecretMethod(), this::createTotpSecret);
     rpcs.unary(AuthServiceGrpc.getEnableTotpMethod(), this::enableTotp);
     rpcs.unary(AuthServiceGrpc.getDisableTotpMethod(), this::disableTotp);

@@ -40,9 +40,15 @@ class AccountChangesNoticeTest {
         Map.of("email", email, "password", PASSWORD, "newPassword", PASSWORD + "!"));
     assertThat(nextSubject()).isEqualTo("Your password was changed");
 
+    var next = shop.newEmail();
     owner.ok(
         "auth/UpdateContact",
-        Map.of("name", "users/me", "email", shop.newEmail(), "password", PASSWORD + "!"));
+        Map.of("name", "users/me", "email", next, "password", PASSWORD + "!"));
+    // A link to an address that may be a stranger's does count for the caller's network.
+    var elsewhere = shop.visitor();
+    elsewhere.cookie = owner.cookie;
+    elsewhere.ok("auth/SendConfirmationLink", Map.of());
+    owner.confirm(next);
     assertThat(nextSubject()).isEqualTo("Your email address was changed");
   }
 

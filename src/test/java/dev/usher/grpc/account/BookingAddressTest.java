@@ -257,7 +257,7 @@ class BookingAddressTest {
     var booking = buyer.confirmed(other).book(buyer.hold(event, "a-1"));
     var old = mailedLink(other);
 
-    buyer.ok("auth/UpdateContact", Map.of("name", "users/me", "email", anna, "password", PASSWORD));
+    buyer.moveTo(anna, PASSWORD);
 
     assertThat(refusalOf(old, booking)).isEqualTo(ENDED);
     assertThat(refusalOf(mailedLink(anna), booking)).isEmpty();

@@ -713,15 +713,7 @@ class LinkRuleTest {
 
     assertThat(scene.reason("owner", "GetUser", "name: 'users/me'")).startsWith("SESSION_");
     var login = "email: '$email' password: '$password'";
-    scene.put("$token", scene.field("anonymous", "CreateSession token", login));
-    assertThat(scene.reason("owner", "GetBooking", "name: '$another'"))
-        .isEqualTo("RESOURCE_NOT_FOUND");
-    var id = scene.get("$user").substring("users/".length());
-    var account =
-        EdgeFixture.await(edge.system.readStale(view -> view.user(id)).toCompletableFuture())
-            .orElseThrow();
-    assertThat(account.isUnproved()).isTrue();
-    assertThat(account.account().getReviewMillis()).as("time of its erasure").isZero();
+    assertThat(scene.reason("anonymous", "CreateSession", login)).isEqualTo("CREDENTIALS_INVALID");
 
     scene.call("anonymous", "SendPasswordLink", "email: '$email'");
     var reset = scene.mailedToken(scene.get("$email"), "/account/reset#");

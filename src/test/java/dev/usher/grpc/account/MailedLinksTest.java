@@ -69,12 +69,13 @@ class MailedLinksTest {
         owner.ok(
             "auth/UpdateContact", Map.of("name", "users/me", "email", next, "password", PASSWORD));
 
-    assertThat(changed.path("emailConfirmed").asBoolean()).isFalse();
+    assertThat(changed.get("email").asText()).isEqualTo(email);
+    assertThat(changed.get("pendingEmail").asText()).isEqualTo(next);
+    owner.confirm(next);
     assertThat(other.reason("auth/ConfirmEmail", Map.of("token", confirmation)))
         .isEqualTo("LINK_INVALID");
     assertThat(other.reason("auth/RecoverAccount", recovery(reset, NEW_PASSWORD, "")))
         .isEqualTo("LINK_INVALID");
-    owner.confirm(next);
     assertThat(other.logIn(next).at("/user/emailConfirmed").asBoolean()).isTrue();
     shop.visitor().signUp(email);
     assertThat(

@@ -192,9 +192,7 @@ class NewsletterServiceTest {
     reader.confirmed(email).ok("auth/UpdateContact", Map.of("name", "users/me", "language", "de"));
     assertThat(stored("state")).isEqualTo("STATE_GIVEN");
 
-    reader.ok(
-        "auth/UpdateContact",
-        Map.of("name", "users/me", "email", SHOP.newEmail(), "password", PASSWORD));
+    reader.moveTo(SHOP.newEmail(), PASSWORD);
     assertThat(stored("state")).isEqualTo("STATE_WITHDRAWN");
     assertThat(reader.ok(GET, Map.of())).isEmpty();
 

@@ -214,6 +214,12 @@ final class ShopFixture implements AutoCloseable {
       return confirm(email);
     }
 
+    /** Gives the account another address, and opens the mailed link. */
+    Visitor moveTo(String email, String password) {
+      ok("auth/UpdateContact", Map.of("name", "users/me", "email", email, "password", password));
+      return confirm(email);
+    }
+
     Visitor confirm(String email) {
       ok("auth/ConfirmEmail", Map.of("token", mailedToken(email, "/account/confirm#")));
       return this;

@@ -58,15 +58,34 @@ class UnprovedAddressTest {
   }
 
   @Test
-  void aResetLinkTakesTheAddressOverWithoutTheStrangersFactorAndCards() {
+  void noResetPassesASecondFactorAndAnOperatorGivesSuchAnAccountToTheMailboxsOwner(
+      @TempDir Path home) throws IOException {
     stranger.signUp(email);
     stranger.enableTotp();
+    assertThat(owner.reason("auth/RecoverAccount", recovery())).isEqualTo("TOTP_CODE_REQUIRED");
+
+    var given =
+        shop.staff("OPERATOR")
+            .cli(home)
+            .run("", "user", "give-back", email, email, "--remove-second-factor");
+
+    assertThat(given.out()).containsPattern("second factor +no");
+    owner.ok(
+        "auth/RecoverAccount",
+        Map.of("token", shop.mailedToken(email, "/account/reset#"), "newPassword", PASSWORD + "!"));
+    assertThat(stranger.reason("auth/GetUser", Map.of("name", "users/me")))
+        .isEqualTo("SESSION_EXPIRED");
+  }
+
+  @Test
+  void aResetLinkTakesTheAddressOverWithoutTheStrangersCards() {
+    stranger.signUp(email);
     stranger.ok("payment/CreatePaymentMethod", Map.of("providerPaymentMethod", GOOD_CARD));
 
     var user = owner.ok("auth/RecoverAccount", recovery()).get("user");
 
     assertThat(user.path("emailConfirmed").asBoolean()).isTrue();
-    assertThat(user.path("totpEnabled").asBoolean()).isFalse();
+
     assertThat(owner.ok("payment/ListPaymentMethods", Map.of())).isEmpty();
     assertThat(stranger.reason("auth/GetUser", Map.of("name", "users/me")))
         .isEqualTo("SESSION_EXPIRED");
@@ -125,18 +144,13 @@ class UnprovedAddressTest {
       throws IOException {
     var cli = shop.staff("OPERATOR").cli(home);
     var gate = shop.staff("GATE");
-    var account =
-        gate.ok(
-                "auth/UpdateContact",
-                Map.of("name", "users/me", "email", email, "password", PASSWORD))
-            .get("name");
+    gate.ok("auth/UpdateContact", Map.of("name", "users/me", "email", email, "password", PASSWORD));
 
-    assertThat(cli.run("", "user", "roles", email, "finance").err()).contains("has not confirmed");
+    assertThat(cli.run("", "user", "roles", email, "finance").err()).contains("no account has");
     assertThat(
             shop.staff("BOX_OFFICE")
-                .ok("counter/SellTickets", saleToAccount(shop.event(), "a-1"))
-                .get("user"))
-        .isNotEqualTo(account);
+                .reason("counter/SellTickets", saleToAccount(shop.event(), "a-1")))
+        .isEqualTo("RESOURCE_NOT_FOUND");
 
     gate.confirm(email);
     assertThat(cli.run("", "user", "roles", email, "finance").out()).contains("finance");

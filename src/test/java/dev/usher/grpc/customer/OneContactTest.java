@@ -14,11 +14,14 @@ import dev.usher.api.order.v1.Bill;
 import dev.usher.api.order.v1.Order;
 import dev.usher.api.report.v1.BookingHistory;
 import dev.usher.auth.Role;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.document.TestPdfs;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.BooksFixture;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.GrpcTestClient;
+import dev.usher.raft.Bytes;
 import io.grpc.Metadata;
 import java.util.List;
 import java.util.Set;
@@ -484,14 +487,11 @@ class OneContactTest {
           email: 'victim$n@example.org' account: true | true
           """)
   void anAccountThatTakesAnothersAddressIsMarkedAndGetsNoSale(String customer, boolean isSaved) {
-    scene.get("$confirmed");
+    scene.put("$email", scene.fill("victim$n@example.org")).get("$token");
     if (isSaved) {
-      merge(scene.get("$user"), scene.get("$customer"));
+      giveProfile("");
     }
-    scene.call(
-        "owner",
-        "UpdateContact",
-        "name: 'users/me' email: 'victim$n@example.org' password: '$password'");
+
     assertThat(search("query: 'victim$n@example.org'"))
         .map(CustomerRecord::getUnprovedAddress)
         .containsExactly(true);
@@ -502,17 +502,26 @@ class OneContactTest {
         .isEqualTo("RESOURCE_NOT_FOUND");
     assertThat(emailOf(booking)).isEqualTo(scene.fill("victim$n@example.org"));
     assertThat(sell(customer, "a").getName()).isEqualTo(booking.getName());
-    assertThat(file(booking.getUser()).getMergedCount()).isEqualTo(isSaved ? 2 : 0);
+    assertThat(file(booking.getUser()).getMergedCount()).isEqualTo(isSaved ? 1 : 0);
+  }
+
+  /** An account with a profile has an unproved address only in a cluster that had no mail. */
+  private void giveProfile(String note) {
+    var command = DirectoryCommand.newBuilder();
+    command
+        .getSaveCustomerBuilder()
+        .setUserId(scene.get("$user").substring("users/".length()))
+        .setNote(note);
+    EdgeFixture.await(
+        new AccountDirectoryClient(edge.system)
+            .propose("", Bytes.EMPTY, command.build(), EdgeFixture.TIMEOUT)
+            .toCompletableFuture());
   }
 
   @Test
   void anUnprovedAccountThatIsToStayInAMergeBecomesADuplicateItself() {
-    scene.get("$confirmed");
-    save("name: '$user' note: 'Aisle'");
-    scene.call(
-        "owner",
-        "UpdateContact",
-        "name: 'users/me' email: 'victim$n@example.org' password: '$password'");
+    scene.put("$email", scene.fill("victim$n@example.org"));
+    giveProfile("Aisle");
 
     var stays = record(merge(scene.get("$user"), scene.get("$customer")));
 

@@ -7,6 +7,7 @@ import dev.usher.api.auth.v1.CreateSessionRequest;
 import dev.usher.api.auth.v1.DeleteSessionRequest;
 import dev.usher.api.auth.v1.EraseUserRequest;
 import dev.usher.api.auth.v1.GetUserRequest;
+import dev.usher.api.auth.v1.GiveBackAccountRequest;
 import dev.usher.api.auth.v1.ListSessionsRequest;
 import dev.usher.api.auth.v1.RecoverAccountRequest;
 import dev.usher.api.auth.v1.SendBookingLinksRequest;
@@ -251,6 +252,35 @@ final class Patrons {
       checks.forEach(Runnable::run);
       house.count(Reached.PASSWORD_IS_CHANGED);
     }
+  }
+
+  /** A thief moves an account to another address, and an operator gives the account back. */
+  void loseAccount(ApiCaller operator) {
+    var account = signUp(newAddress());
+    var thiefs = newAddress();
+    var change =
+        UpdateContactRequest.newBuilder()
+            .setName(account.user)
+            .setEmail(thiefs)
+            .setPassword(account.password);
+    var token =
+        house.mailboxes.awaitToken(thiefs, "/account/confirm", () -> account.caller.call(change));
+    var read = GetUserRequest.newBuilder().setName(account.user);
+    Expect.equal(
+        operator.<User>call(read).getEmail(), account.email, "the address of %s", account.user);
+    if (token.isPresent()) {
+      account.caller.call(ConfirmEmailRequest.newBuilder().setToken(token.get()));
+      Expect.equal(operator.<User>call(read).getEmail(), thiefs, "the address of %s", account.user);
+    }
+    User back =
+        operator.call(
+            GiveBackAccountRequest.newBuilder().setName(account.user).setEmail(account.email));
+    Expect.equal(back.getEmail(), account.email, "the address of %s", account.user);
+    new ApiCaller(house, "thief")
+        .expectRefusal(
+            CreateSessionRequest.newBuilder()
+                .setEmail(account.email)
+                .setPassword(account.password));
   }
 
   void logOut(Patron account) {

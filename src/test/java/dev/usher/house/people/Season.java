@@ -146,6 +146,7 @@ public final class Season {
         new Errand(() -> patrons.withAccount(patrons::saveCard), 1, 1, 0),
         new Errand(() -> patrons.withAccount(patrons::changePassword), 1, 1, 1),
         new Errand(() -> patrons.withAccount(patrons::logOut), 1, 0, 0),
+        new Errand(() -> patrons.loseAccount(operators.caller()), 1, 1, 0),
         new Errand(() -> patrons.with(any -> true, patrons::findTickets), 1, 1, 1),
         new Errand(new NewsletterReaders(house, patrons, boxOffice)::comeAndGo, 2, 1, 1),
         new Errand(
