@@ -6,7 +6,7 @@ import { newRequestId } from '../shared/ids.js';
 import { announce, Note, Refusal } from '../shared/parts.js';
 import { html, useState } from '../shared/preact.js';
 import { CallError, call, serverNow } from '../shared/rpc.js';
-import { setUser, user } from '../shared/session.js';
+import { loadUser, user } from '../shared/session.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { w } from '../shared/words.js';
 import { useHasMail } from './booking-parts.js';
@@ -95,16 +95,14 @@ function WrongAddress({ email, source, words = t, onDone }) {
     setWasOpen(true);
   };
   const send = useAction(async () => {
-    const booking = await call(BOOKINGS, 'RedirectBooking', { name: source.name, ...order });
+    const booking = await call(BOOKINGS, 'RedirectBooking', { name: source.name, ...order, correctGuest: true });
     const right = booking.email ?? '';
     await source.replaceLink(booking.link ?? '');
     onDone(right);
     close();
     announce(words.mailedTo(right));
     // The next checkout begins with the guest's last address.
-    if (user.value?.email === email) {
-      await call('auth.AuthService', 'UpdateContact', { name: 'users/me', email: right }).then(setUser, () => {});
-    }
+    await loadUser();
   });
   if (!order) {
     return html`<p><button class="link" ref=${wasOpen ? focus : undefined} onClick=${() => type(email)}>${t.wrongAddress}</button></p>`;

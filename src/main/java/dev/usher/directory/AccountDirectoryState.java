@@ -231,7 +231,9 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     var userId = command.getCreate() ? command.getDoubleId() : command.getUserId();
     var before = view.contactOf(userId).map(Contact::telephone);
     var result = customers.save(timeMs, command);
+    // Only at cluster version 8 does a customer's new number replace those of its reservations.
     if (ClusterFeature.ONE_CONTACT.isOn(clusterVersion)
+        && !ClusterFeature.KEPT_ADDRESSES.isOn(clusterVersion)
         && !before.equals(view.contactOf(userId).map(Contact::telephone))) {
       view.idsOfCustomer(userId).forEach(reservationContacts::outdate);
     }

@@ -503,6 +503,14 @@ public interface AccountDirectoryView {
       long expireTimeMs,
       long idleLifetimeMs,
       long lastUseMs) {
+    /**
+     * Whether the link of a waiting list has given this session to its guest. A guest cannot log
+     * in, so that holds for every session that is newer than the guest.
+     */
+    public boolean isByLink(User guest) {
+      return createTimeMs > guest.createTimeMs();
+    }
+
     long endMs() {
       return idleLifetimeMs == 0
           ? expireTimeMs

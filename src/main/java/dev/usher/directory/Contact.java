@@ -91,7 +91,10 @@ public record Contact(
     return either(givenTelephone(reservation), telephone);
   }
 
-  /** Empty if the reservation has no number of its own, or staff have corrected that since. */
+  /**
+   * Empty if the reservation has no number of its own, or an edit at cluster version 8 has replaced
+   * it.
+   */
   public static String givenTelephone(ReservationContact reservation) {
     return reservation.getOutdated() ? "" : reservation.getTelephone();
   }

@@ -168,7 +168,7 @@ final class ContactHandler {
       customers.correctWith(user, email).forEach(id -> sessions.endAll(id, ""));
     }
     var changed = user;
-    if (isNew && (command.getByStaff() || (endsLinks && !user.guest()))) {
+    if (isNew && (command.getByStaff() || command.getCorrects() || (endsLinks && !user.guest()))) {
       changed = BookingAddresses.endLinks(user, email);
     } else if (isNew && user.guest()) {
       changed = BookingAddresses.keep(user, command.getKeptBookingsList());

@@ -48,8 +48,8 @@ public final class LinkCounts {
   }
 
   /**
-   * Ends all links of a customer and its duplicates. It also ends the links of other users with the
-   * same addresses, since those were mailed to the same mailbox.
+   * Ends all links of a customer and its duplicates. It also ends the links of other users with an
+   * address of them or of their purchases, since those were mailed to the same mailbox.
    */
   DirectoryResult endAll(long timeMs, String userId, int clusterVersion) {
     var person = personOf(userId);
@@ -57,7 +57,13 @@ public final class LinkCounts {
       return DirectoryResults.notFound("users/" + userId);
     }
     var emails = new LinkedHashSet<String>();
-    person.forEach(user -> emails.add(user.email()));
+    boolean keepsProof = ClusterFeature.KEPT_ADDRESSES.isOn(clusterVersion);
+    for (var user : person) {
+      emails.add(user.email());
+      if (keepsProof) {
+        user.account().getBookingAddressesList().forEach(each -> emails.add(each.getEmail()));
+      }
+    }
     var atSameAddress = emails.stream().flatMap(this::usersAt);
     var all = Stream.concat(person.stream(), atSameAddress).distinct().toList();
     all.forEach(user -> endAllOf(timeMs, user));
@@ -65,7 +71,7 @@ public final class LinkCounts {
       if (user.guest() || user.isStaff() || user.isProgram()) {
         continue;
       }
-      if (!ClusterFeature.KEPT_ADDRESSES.isOn(clusterVersion)) {
+      if (!keepsProof) {
         distrust(user.userId());
       } else if (emails.contains(user.email())) {
         lockOut(user.userId());
@@ -164,16 +170,15 @@ public final class LinkCounts {
   }
 
   /**
-   * Stores the user's new counts. A guest cannot log in, so each session that is newer than the
-   * guest came from the link of a waiting list. Such a session would be given the new links, and
-   * therefore ends with the old.
+   * Stores the user's new counts. A session that a link has given to a guest would be given the new
+   * links, and therefore ends with the old.
    */
   private void store(long timeMs, User user, EndedLinks.Builder ended, String keptSessionId) {
     users.put(
         user.withAccount(user.account().toBuilder().setEndedLinks(ended.setTimeMillis(timeMs))));
     if (user.guest()
         && sessions.sessionsOf(user.userId()).stream()
-            .anyMatch(session -> session.createTimeMs() > user.createTimeMs())) {
+            .anyMatch(session -> session.isByLink(user))) {
       sessions.endAll(user.userId(), keptSessionId);
     }
   }

@@ -1,11 +1,15 @@
 package dev.usher.grpc;
 
+import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.table.v1.ContactDetails;
 import dev.usher.auth.Role;
+import dev.usher.auth.link.PurchaseAddress;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.Contact;
 import dev.usher.directory.proto.ReservationContact;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.ticket.BookingName;
+import java.util.List;
 import java.util.Optional;
 
 /** Maps how the house reaches a person to the API. */
@@ -32,6 +36,19 @@ public final class Contacts {
                     .setTelephone(contact.telephoneFor(reservation))
                     .build())
         .orElse(ContactDetails.getDefaultInstance());
+  }
+
+  /**
+   * Returns how to reach the buyer of a booking about it; empty if the buyer is unknown or erased.
+   */
+  public static Optional<Contact> ofBuyer(AccountDirectoryView view, Booking booking) {
+    var ids = ResourceNames.match(booking.getName(), "events", "bookings").orElseThrow();
+    var orderId = ResourceNames.match(booking.getOrder(), "orders").map(List::getFirst).orElse("");
+    return ResourceNames.match(booking.getUser(), "users")
+        .flatMap(
+            user ->
+                PurchaseAddress.contactOf(
+                    view, user.getFirst(), Exchanges.ref(ids.getFirst(), ids.getLast()), orderId));
   }
 
   public static ContactDetails withNote(Contact contact) {

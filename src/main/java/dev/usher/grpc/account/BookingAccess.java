@@ -258,12 +258,12 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, 
    * Returns the purchases that keep their old address if the caller, a guest, changes to this
    * address: bookings, unfinished payments, orders, and the parts that those orders will make.
    */
-  List<String> keptBookings(CallContext call, String email) {
+  public static List<String> keptBookings(CallContext call, String email) {
     var guest = call.user().filter(user -> user.guest() && !user.email().isEmpty()).orElse(null);
     if (guest == null
         || email.isEmpty()
         || email.equals(guest.email())
-        || !ClusterFeature.PROVED_ADDRESSES.isOn(directory.replica())) {
+        || !ClusterFeature.PROVED_ADDRESSES.isOn(call.directory().replica())) {
       return List.of();
     }
     // One more than there is room for, so that the log refuses instead of leaving some out.

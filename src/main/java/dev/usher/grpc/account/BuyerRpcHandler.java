@@ -47,13 +47,12 @@ public final class BuyerRpcHandler {
   private final AuthClient auth;
   private final LinkMailer links;
   private final CallLimiter limits;
-  private final BookingAccess bookings;
+
   private final BuyerLimits buyerLimits;
 
-  public BuyerRpcHandler(
-      AuthClient auth, BookingAccess bookings, BuyerLimits buyerLimits, CallLimiter limits) {
+  public BuyerRpcHandler(AuthClient auth, BuyerLimits buyerLimits, CallLimiter limits) {
     this.auth = auth;
-    this.bookings = bookings;
+
     this.links = buyerLimits.links();
     this.limits = limits;
     this.buyerLimits = buyerLimits;
@@ -95,9 +94,9 @@ public final class BuyerRpcHandler {
     return UserMapper.newSession(created);
   }
 
-  private AuthActorMessages.ContactChange contact(
+  private static AuthActorMessages.ContactChange contact(
       String email, String language, String password, boolean byStaff, CallContext call) {
-    var kept = bookings.keptBookings(call, byStaff ? "" : email);
+    var kept = BookingAccess.keptBookings(call, byStaff ? "" : email);
     return new AuthActorMessages.ContactChange(
         email, language, new Secret(password), call.client().ip(), kept);
   }

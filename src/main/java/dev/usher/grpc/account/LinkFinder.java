@@ -137,11 +137,10 @@ record LinkFinder(BookingAccess bookings, Clock clock) {
 
   private static boolean goesTo(
       String email, User user, BookingRecord booking, Set<User> atCustomersAddress) {
-    var purchase = PurchaseAddress.of(user, booking);
-    var address = user.addressOf(purchase.getEventId(), purchase.getBookingId()).getEmail();
-    return (!address.isEmpty() && mailbox(address).equals(mailbox(email)))
-        || (user.hasNoEmailFor(booking.getEventId(), booking.getBookingId())
-            && atCustomersAddress.contains(user));
+    var address = PurchaseAddress.emailOf(user, booking);
+    return address.isEmpty()
+        ? atCustomersAddress.contains(user)
+        : mailbox(address).equals(mailbox(email));
   }
 
   /** Returns the purchases of these users that are mailed to this address, the soonest first. */

@@ -13,6 +13,7 @@ import dev.usher.auth.link.ConsentTokens;
 import dev.usher.auth.link.LinkKind;
 import dev.usher.auth.link.LinkSigner;
 import dev.usher.auth.link.LinkSigners;
+import dev.usher.auth.link.PurchaseAddress;
 import dev.usher.auth.link.WaitlistTokens;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
@@ -315,7 +316,9 @@ public final class LinkMailer {
       left.removeIf(
           each ->
               (Orders.isPartOf(each, orderId) || keyOf(each).equals(keyOf(order)))
-                  && buyer.get().hasSameEmail(keyOf(each), keyOf(order)));
+                  && buyer
+                      .get()
+                      .hasSameEmail(PurchaseAddress.keyOf(buyer.get(), each), keyOf(order)));
     }
     return left;
   }
@@ -333,9 +336,7 @@ public final class LinkMailer {
           view ->
               ended.stream()
                   .filter(each -> each.getUserId().equals(userId))
-                  .flatMap(
-                      each ->
-                          view.contactOf(userId, each.getEventId(), each.getBookingId()).stream())
+                  .flatMap(each -> PurchaseAddress.contactOf(view, userId, each).stream())
                   .map(Contact::email);
       var buyer = await(directory.read(view -> view.user(userId).stream().toList(), TIMEOUT));
       for (var email :

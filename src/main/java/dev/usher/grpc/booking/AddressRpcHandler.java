@@ -3,14 +3,17 @@ package dev.usher.grpc.booking;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.RedirectBookingRequest;
 import dev.usher.auth.Role;
+import dev.usher.auth.link.PurchaseAddress;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.Contact;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
+import dev.usher.grpc.Contacts;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.account.BookingAccess;
 import dev.usher.grpc.account.BuyerRpcHandler;
 import dev.usher.grpc.account.LinkMailer;
 import dev.usher.grpc.account.TheftReports;
@@ -49,8 +52,7 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
         && (!buyerId.equals(call.userId()) || call.principal().sessionId().isEmpty())) {
       return booking;
     }
-    var ids = ResourceNames.match(booking.getName(), "events", "bookings").orElseThrow();
-    var buyer = call.readDirectory(view -> view.contactOf(buyerId, ids.getFirst(), ids.getLast()));
+    var buyer = call.readDirectory(view -> Contacts.ofBuyer(view, booking));
     return booking.toBuilder().setEmail(buyer.map(Contact::email).orElse("")).build();
   }
 
@@ -100,9 +102,11 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
   private void setAddress(
       User buyer, BookingRecord booking, String email, boolean correctsGuest, CallContext call) {
     var address = buyer.addressOf(booking.getEventId(), booking.getBookingId());
-    if (!call.has(Role.BOX_OFFICE)) {
-      if (address.getLinkVersion() >= MAX_CORRECTIONS_BY_BUYER
-          && !address.getEmail().equals(email)) {
+    var wrong = PurchaseAddress.emailOf(buyer, booking);
+    boolean isNew = !wrong.equals(email);
+    boolean isStaff = call.has(Role.BOX_OFFICE);
+    if (!isStaff) {
+      if (address.getLinkVersion() >= MAX_CORRECTIONS_BY_BUYER && isNew) {
         throw ApiErrors.of(
             ErrorReason.TRANSFER_LIMIT,
             "This booking's address has been changed too often; ask the box office.",
@@ -114,7 +118,9 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
       }
       mails.count(call.client(), "tickets", email);
     }
-    boolean isNew = !address.getEmail().equals(email);
+    if (!isNew && !wrong.equals(address.getEmail())) {
+      return; // It goes on following its order.
+    }
     var ended = isNew ? TheftReports.endLinks(booking, call) : List.<BookingRecord>of();
     var parts = booking.getOrder().getPartsList().stream().map(OrderPart::getBooking).toList();
     Predicate<BookingRecord> isOther =
@@ -122,16 +128,26 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
             each ->
                 Exchanges.refOf(each).equals(Exchanges.refOf(booking))
                     || parts.contains(Exchanges.refOf(each)));
-    // A buyer may only mean a gift, and a limited key only its events.
+    boolean isGuests = buyer.guest() && wrong.equals(buyer.email()) && speaksForGuest(buyer, call);
     boolean movesGuest =
-        correctsGuest
-            && call.has(Role.BOX_OFFICE)
-            && call.eventScope().isEmpty()
-            && buyer.guest()
-            && buyer.isAtOwnAddress(address.getBooking());
+        isGuests
+            && correctsGuest
+            && (isStaff || ClusterFeature.KEPT_ADDRESSES.isOn(call.directory().replica()));
+    if (isNew && isGuests && !movesGuest && !isStaff) {
+      setLaterAddress(email, call);
+    }
+    if (isNew) {
+      pinParts(buyer, booking, call);
+    }
     var change = DirectoryCommand.newBuilder();
     if (movesGuest) {
-      change.getSetContactBuilder().setUserId(buyer.userId()).setEmail(email).setByStaff(true);
+      change
+          .getSetContactBuilder()
+          .setUserId(buyer.userId())
+          .setEmail(email)
+          .setCredentialsVersion(isStaff ? 0 : -1)
+          .setByStaff(isStaff)
+          .setCorrects(!isStaff);
     } else {
       change
           .getSetBookingAddressBuilder()
@@ -151,6 +167,54 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
       mails.offerNewLinksExceptAt(email, others, call);
     } else {
       mails.offerNewLinks(others, call);
+    }
+  }
+
+  /**
+   * Whether the caller may move more than one purchase of a guest. A limited key reaches only its
+   * events, and a session that a link has given only what that link was mailed for.
+   */
+  private static boolean speaksForGuest(User guest, CallContext call) {
+    if (call.has(Role.BOX_OFFICE)) {
+      return call.eventScope().isEmpty();
+    }
+    return call.readDirectory(view -> view.sessionsOf(guest.userId())).stream()
+        .anyMatch(
+            session ->
+                session.sessionId().equals(call.principal().sessionId())
+                    && !session.isByLink(guest));
+  }
+
+  /** Gives the calling guest an address for its later purchases. */
+  private static void setLaterAddress(String email, CallContext call) {
+    var command = DirectoryCommand.newBuilder();
+    command
+        .getSetContactBuilder()
+        .setUserId(call.userId())
+        .setEmail(email)
+        // No account has this version, so a guest who has just signed up is refused.
+        .setCredentialsVersion(-1)
+        .addAllKeptBookings(BookingAccess.keptBookings(call, email));
+    call.propose("", Bytes.EMPTY, command.build());
+  }
+
+  /**
+   * Stores an order's address with the parts that have none, so that they move with the order and
+   * get new codes.
+   */
+  private static void pinParts(User buyer, BookingRecord order, CallContext call) {
+    var parts =
+        order.getOrder().getPartsList().stream()
+            .map(OrderPart::getBooking)
+            .filter(part -> buyer.hasNoEmailFor(part.getEventId(), part.getBookingId()))
+            .flatMap(part -> call.readBooking(part).stream())
+            .filter(part -> Orders.isPartOf(part, order.getBookingId()))
+            .map(part -> User.bookingKey(part.getEventId(), part.getBookingId()))
+            .toList();
+    if (!parts.isEmpty()) {
+      buyer
+          .passAddressOn(User.bookingKey(order.getEventId(), order.getBookingId()), parts)
+          .ifPresent(command -> call.propose("", Bytes.EMPTY, command));
     }
   }
 
@@ -213,14 +277,13 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
   }
 
   private Booking mailAgain(User buyer, BookingRecord booking, CallContext call) {
-    var address = buyer.addressOf(booking.getEventId(), booking.getBookingId());
     boolean isBuyer = buyer.userId().equals(call.userId());
     var command = renewal(buyer, Exchanges.refOf(booking), call);
     var record =
         call.propose(SeatCommand.newBuilder().setRedirectTickets(command).build()).getBooking();
     var seen =
         HolderViews.of(record, call.userId(), !isBuyer).orElseThrow().toBuilder()
-            .setEmail(address.getEmail())
+            .setEmail(PurchaseAddress.emailOf(buyer, booking))
             .build();
     return isBuyer ? BuyerRules.withLink(seen, buyer, record, buyers.signer(call)) : seen;
   }

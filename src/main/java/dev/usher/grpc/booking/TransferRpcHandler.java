@@ -6,6 +6,7 @@ import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.ReissueTicketRequest;
 import dev.usher.api.booking.v1.Ticket;
 import dev.usher.api.booking.v1.TransferTicketRequest;
+import dev.usher.auth.link.PurchaseAddress;
 import dev.usher.booking.ResourceIds;
 import dev.usher.booking.recovery.PassOnRecovery;
 import dev.usher.directory.AccountDirectoryView;
@@ -178,7 +179,7 @@ record TransferRpcHandler(LinkMailer mails, BuyerRules buyers) {
               ? TicketHolders.sentBy(record, seatId, userId).map(TicketIssue::getHolderId)
               : Optional.of(TicketHolders.holderOf(record, seatId));
       recipient
-          .flatMap(id -> users.contactOf(id, record.getEventId(), record.getBookingId()))
+          .flatMap(id -> PurchaseAddress.contactOf(users, id, record))
           .ifPresent(contact -> ticket.setRecipientEmail(contact.email()));
     }
     return described.build();

@@ -14,6 +14,7 @@ import dev.usher.api.counter.v1.ListReservationsResponse;
 import dev.usher.api.counter.v1.PayBookingRequest;
 import dev.usher.api.counter.v1.RecordPayoutRequest;
 import dev.usher.api.counter.v1.Tender;
+import dev.usher.auth.link.PurchaseAddress;
 import dev.usher.booking.ResourceIds;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.document.receipt.ReceiptParties;
@@ -244,7 +245,7 @@ record OpenBookingRpcHandler(CounterLog log, Clock clock) {
     var message =
         CounterBooking.newBuilder()
             .setBooking(subscriptions.addTo(BookingProtoMapper.booking(booking).orElseThrow()));
-    view.contactOf(booking.getUserId(), booking.getEventId(), booking.getBookingId())
+    PurchaseAddress.contactOf(view, booking.getUserId(), booking)
         .ifPresent(to -> message.setCustomerDisplayName(to.name()).setCustomerEmail(to.email()));
     message.setBuyerDisplayName(ReceiptParties.of(view, booking).buyer().getDisplayName());
     return message.setOverdue(Invoices.isOverdue(booking, clock.millis())).build();

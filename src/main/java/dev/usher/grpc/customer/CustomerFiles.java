@@ -7,6 +7,7 @@ import dev.usher.api.customer.v1.CustomerBooking;
 import dev.usher.api.customer.v1.CustomerFile;
 import dev.usher.api.customer.v1.GetCustomerRequest;
 import dev.usher.api.ledger.v1.RecordedEvent;
+import dev.usher.auth.link.PurchaseAddress;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.Contact;
 import dev.usher.directory.proto.ConsentRecord;
@@ -188,7 +189,7 @@ record CustomerFiles(ReportSources sources, CustomerRpcHandler records) {
     }
     return message
         .setBooking(booking)
-        .setEmail(contact.at(row.owner().user(), eventId, id).email())
+        .setEmail(PurchaseAddress.at(contact, row.owner().user(), row.booking()).email())
         .build();
   }
 

@@ -9,6 +9,7 @@ import dev.usher.api.exchange.v1.ExchangeSums;
 import dev.usher.api.exchange.v1.ExchangeTicketsRequest;
 import dev.usher.api.exchange.v1.ExchangeTicketsResponse;
 import dev.usher.api.exchange.v1.MoveTicketRequest;
+import dev.usher.auth.link.PurchaseAddress;
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.ResourceIds;
 import dev.usher.booking.exchange.ExchangeOrder;
@@ -153,17 +154,12 @@ public record ExchangeRpcHandler(
   private void passAddress(ExchangeOrder order, CallContext call) {
     var old = order.oldBooking();
     var next = order.newBooking();
-    var userId =
-        call.read(
-            old.getEventId(),
-            view ->
-                view.booking(old.getEventId(), old.getBookingId()).map(BookingRecord::getUserId));
-    var from = User.bookingKey(old.getEventId(), old.getBookingId());
+    var booking = call.readBooking(old);
     var to = List.of(User.bookingKey(next.getEventId(), next.getBookingId()));
-    call.readDirectory(view -> userId.flatMap(view::user))
+    call.readDirectory(view -> booking.map(BookingRecord::getUserId).flatMap(view::user))
         // After a repeated request the new booking may have been redirected since.
         .filter(user -> user.isAtOwnAddress(to.getFirst()))
-        .flatMap(user -> user.passAddressOn(from, to))
+        .flatMap(user -> user.passAddressOn(PurchaseAddress.keyOf(user, booking.orElseThrow()), to))
         .ifPresent(command -> call.propose("", Bytes.EMPTY, command));
   }
 

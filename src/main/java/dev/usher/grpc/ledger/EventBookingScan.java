@@ -10,6 +10,7 @@ import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
+import dev.usher.grpc.Contacts;
 import dev.usher.grpc.Paginator;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.BookingMessages;
@@ -126,10 +127,7 @@ public final class EventBookingScan {
 
   private static EventBooking withBuyer(Booking booking, AccountDirectoryView directory) {
     var message = EventBooking.newBuilder().setBooking(booking);
-    var ids = ResourceNames.match(booking.getName(), "events", "bookings").orElseThrow();
-    var userId = booking.getUser().substring(booking.getUser().indexOf('/') + 1);
-    directory
-        .contactOf(userId, ids.getFirst(), ids.getLast())
+    Contacts.ofBuyer(directory, booking)
         .ifPresent(buyer -> message.setBuyerDisplayName(buyer.name()).setBuyerEmail(buyer.email()));
     return message.build();
   }

@@ -8,6 +8,7 @@ import dev.usher.api.mail.v1.ResendTicketsRequest;
 import dev.usher.api.mail.v1.ResendTicketsResponse;
 import dev.usher.api.mail.v1.UnreachableBooking;
 import dev.usher.api.table.v1.ContactDetails;
+import dev.usher.auth.link.PurchaseAddress;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.Contact;
 import dev.usher.error.ErrorReason;
@@ -72,7 +73,7 @@ final class HolderMails {
     var booking = found.orElseThrow(() -> ApiErrors.notFound(in.getName()));
     requireTickets(booking, in.getName());
     var buyer =
-        call.readDirectory(view -> view.contactOf(booking.getUserId(), name.eventId(), name.id()));
+        call.readDirectory(view -> PurchaseAddress.contactOf(view, booking.getUserId(), booking));
     var email =
         buyer
             .map(Contact::email)
@@ -287,8 +288,7 @@ final class HolderMails {
         MailRules.readers(booking).stream()
             .map(issue -> TicketHolders.holderOfIssue(booking, issue))
             .filter(id -> view.mailboxSinceMs(id) <= toldMs)
-            .flatMap(
-                id -> view.contactOf(id, booking.getEventId(), booking.getBookingId()).stream())
+            .flatMap(id -> PurchaseAddress.contactOf(view, id, booking).stream())
             .map(Contact::email)
             .filter(JobMailer::isMailable)
             .count();

@@ -139,9 +139,8 @@ final class Bills {
   }
 
   /**
-   * Gives a new order the address that its payer has typed. Only the order gets the address. If a
-   * pay link could set the address of the customer or of a reservation, its holder would receive
-   * tickets that others have paid for.
+   * Gives a new order the address that its payer has typed. The bookings have it once the order has
+   * paid them; see {@link dev.usher.auth.link.PurchaseAddress}.
    *
    * @param typed empty for none
    */

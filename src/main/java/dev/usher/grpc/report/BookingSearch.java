@@ -9,6 +9,7 @@ import dev.usher.api.report.v1.FoundBooking;
 import dev.usher.api.report.v1.FoundBooking.Match;
 import dev.usher.api.report.v1.SearchBookingsRequest;
 import dev.usher.api.report.v1.SearchBookingsResponse;
+import dev.usher.auth.link.PurchaseAddress;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.error.ViolationCode;
@@ -322,9 +323,7 @@ public final class BookingSearch {
         booking ->
             person.hasNumber()
                 ? Fit.WHOLE_WORDS
-                : query.fit(
-                    person.names(),
-                    user.addressOf(booking.getEventId(), booking.getBookingId()).getEmail());
+                : query.fit(person.names(), PurchaseAddress.emailOf(user, booking));
     var match = person.hasNumber() ? Match.MATCH_TELEPHONE : Match.MATCH_BUYER;
     var hits = new ArrayList<Hit>();
     for (var group : sources.seats().all()) {

@@ -4,6 +4,7 @@ import static dev.usher.environment.Waiting.await;
 
 import dev.usher.api.ledger.v1.RecordedEvent;
 import dev.usher.api.report.v1.Person;
+import dev.usher.auth.link.PurchaseAddress;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
@@ -110,7 +111,7 @@ public record ReportSources(
       if (known == null) {
         return person.setErased(true).build();
       }
-      var contact = known.contact().at(known.user(), booking.getEventId(), booking.getBookingId());
+      var contact = PurchaseAddress.at(known.contact(), known.user(), booking);
       return person
           .setDisplayName(contact.name())
           .setEmail(contact.email())

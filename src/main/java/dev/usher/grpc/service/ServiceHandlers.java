@@ -151,7 +151,7 @@ final class ServiceHandlers {
             deps.payments().declines(),
             buyerLimits,
             deps.payments().acceptsCardNumbers());
-    new AuthGrpcService(auth, new BuyerRpcHandler(auth, access, buyerLimits, limits), links, cards)
+    new AuthGrpcService(auth, new BuyerRpcHandler(auth, buyerLimits, limits), links, cards)
         .register(rpcs);
     new ApiKeyGrpcService(environment.random()).register(rpcs);
     new WebhookGrpcService(deps.webhooks(), environment).register(rpcs);

@@ -3,6 +3,7 @@ package dev.usher.mail.outbox;
 import com.google.protobuf.ByteString;
 import dev.usher.auth.link.LinkSigner;
 import dev.usher.auth.link.LinkSigners;
+import dev.usher.auth.link.PurchaseAddress;
 import dev.usher.auth.link.WaitlistTokens;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
@@ -59,14 +60,20 @@ public record JobMailer(
   /** RFC 2606 reserves this domain. The buyers of benchmarks and load tests have it. */
   private static final String NO_MAIL = ".invalid";
 
-  /** The user whose links a mail has, with the address and language of the job's purchase. */
-  record Addressee(User user, String address, String language) {
-    static Optional<Addressee> find(AccountDirectoryView view, String userId, MailJob job) {
-      return view.contactOf(userId, job.getEventId(), job.getBookingId())
+  /**
+   * The user whose links a mail has, with the address and language of the job's purchase.
+   *
+   * @param orderId the order that has paid the job's booking; empty for none
+   */
+  record Addressee(User user, String orderId, String address, String language) {
+    static Optional<Addressee> find(AccountDirectoryView view, Reader reader, MailJob job) {
+      var booking = Exchanges.ref(job.getEventId(), job.getBookingId());
+      return PurchaseAddress.contactOf(view, reader.userId(), booking, reader.orderId())
           .map(
               to ->
                   new Addressee(
-                      view.user(userId).orElseThrow(),
+                      view.user(reader.userId()).orElseThrow(),
+                      reader.orderId(),
                       EmailAddresses.find(to.email()).orElse(to.email()),
                       to.language()));
     }
@@ -76,9 +83,14 @@ public record JobMailer(
     }
   }
 
+  /** What the seat group knows of a job's recipient. */
+  private record Reader(String userId, String orderId) {}
+
   /** Linearizable. Empty if the user is erased or gets no mail any more. */
   Optional<Addressee> readAgain(Addressee to, MailJob job) {
-    return await(directory.read(view -> Addressee.find(view, to.userId(), job), TIMEOUT))
+    return await(
+            directory.read(
+                view -> Addressee.find(view, new Reader(to.userId(), to.orderId()), job), TIMEOUT))
         .filter(now -> isMailable(now.address()));
   }
 
@@ -92,7 +104,7 @@ public record JobMailer(
     if (jobs.isEmpty()) {
       return List.of();
     }
-    var userIds =
+    var readers =
         await(group.readStale(view -> jobs.stream().map(job -> readerOf(view, job)).toList()));
     return await(
         directory.read(
@@ -100,15 +112,20 @@ public record JobMailer(
                 IntStream.range(0, jobs.size())
                     .mapToObj(
                         i ->
-                            userIds
+                            readers
                                 .get(i)
-                                .flatMap(id -> Addressee.find(view, id, jobs.get(i)))
+                                .flatMap(reader -> Addressee.find(view, reader, jobs.get(i)))
                                 .filter(to -> isMailable(to.address())))
                     .toList(),
             TIMEOUT));
   }
 
-  private static Optional<String> readerOf(SeatGroupView view, MailJob job) {
+  private static Optional<Reader> readerOf(SeatGroupView view, MailJob job) {
+    var orderId = view.booking(job.getEventId(), job.getBookingId()).map(BookingRecord::getOrderId);
+    return userOf(view, job).map(userId -> new Reader(userId, orderId.orElse("")));
+  }
+
+  private static Optional<String> userOf(SeatGroupView view, MailJob job) {
     if (job.getForWish()) {
       return view.waitlist().find(job.getEventId(), job.getBookingId()).map(WishRecord::getUserId);
     }
@@ -273,7 +290,8 @@ public record JobMailer(
         job.getKind() == MailJob.Kind.KIND_SENT
             ? TicketHolders.holderOfIssue(booking, issue)
             : TicketHolders.senderOfIssue(booking, issue);
-    return await(directory.replica().readStale(view -> Addressee.find(view, userId, job)))
+    var other = new Reader(userId, booking.getOrderId());
+    return await(directory.replica().readStale(view -> Addressee.find(view, other, job)))
         .map(Addressee::address)
         .orElse("");
   }

@@ -394,10 +394,11 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
 
   /** Matches the bookings and orders that are mailed to the same address as the job's. */
   private Predicate<BookingRecord> membersOpenTo(Addressee to) {
-    var key = User.bookingKey(job.getEventId(), job.getBookingId());
-    return other ->
-        to.user().hasSameEmail(User.bookingKey(other.getEventId(), other.getBookingId()), key)
-            || to.user().hasSameEmail(PurchaseAddress.keyOf(to.user(), other), key);
+    var own =
+        PurchaseAddress.of(
+            to.user(), Exchanges.ref(job.getEventId(), job.getBookingId()), to.orderId());
+    var key = User.bookingKey(own.getEventId(), own.getBookingId());
+    return other -> to.user().hasSameEmail(PurchaseAddress.keyOf(to.user(), other), key);
   }
 
   Function<BookingRecord, Optional<String>> links(Addressee to) {

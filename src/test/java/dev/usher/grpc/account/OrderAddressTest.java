@@ -70,8 +70,10 @@ class OrderAddressTest {
   @Test
   void anOrderDoesNotLeadToAPartWithAnotherAddress() {
     var order = buy(anna);
-    buyer.ok(
-        "booking/RedirectBooking", Map.of("name", order.at("/parts/0/booking"), "email", other));
+    shop.staff("BOX_OFFICE")
+        .ok(
+            "booking/RedirectBooking",
+            Map.of("name", order.at("/parts/0/booking"), "email", other));
     var newLinks =
         shop.edge.inbox.take(
             mail -> mail.to().equals(anna) && mail.subject().startsWith("New links"));

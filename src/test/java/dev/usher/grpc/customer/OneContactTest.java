@@ -288,7 +288,7 @@ class OneContactTest {
   }
 
   @Test
-  void aNumberThatIsTypedOnTheCustomersPageCountsEverywhere() {
+  void aNumberThatIsTypedOnTheCustomersPageCountsForReservationsWithoutOne() {
     var ann = save(ANN);
     var first = reserveWith("clerk", "user: '" + ann + "'", "040 111", "a");
     var second = reserveWith("clerk", "user: '" + ann + "'", "", "b");
@@ -296,14 +296,14 @@ class OneContactTest {
     edit(record(ann).toBuilder().setTelephone(scene.fill("089 7654 $n 9")));
     assertThat(file(ann).getBookingsList())
         .map(CustomerBooking::getTelephone)
-        .containsOnly(scene.fill("089 7654 $n 9"));
+        .containsExactlyInAnyOrder("040 111", scene.fill("089 7654 $n 9"));
     assertThat(scene.call("clerk", "SearchBookings", "query: '089 7654 $n 9'").toString())
         .contains(first, second, "MATCH_TELEPHONE");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"040 222", ""})
-  void aReservationKeepsItsOwnNumberUntilTheCustomersIsCorrected(String right) {
+  void aReservationKeepsItsOwnNumberWhenTheCustomersIsCorrected(String right) {
     var booking = reserveWith("clerk", "display_name: 'A.'", "040 111", "a");
     var guest = scene.field("clerk", "GetBooking user", "name: '" + booking + "'");
     var ann = merge(save("display_name: 'Ann' telephone: '030 999'"), guest);
@@ -313,7 +313,8 @@ class OneContactTest {
     edit(record(ann).toBuilder().setTelephone(right));
 
     assertThat(record(ann).getTelephone()).isEqualTo(right);
-    assertThat(numbers("clerk", booking)).isEqualTo(right + "|" + right);
+    assertThat(numbers("clerk", booking))
+        .isEqualTo("040 111|" + (right.isEmpty() ? "040 111" : right));
     undo(ann, guest);
     assertThat(numbers("clerk", booking)).isEqualTo("040 111|040 111");
   }
@@ -473,7 +474,7 @@ class OneContactTest {
     correct(reservation, "telephone: '040 222'", "u");
     assertThat(numbers("key", reservation)).isEqualTo("040 222|040 222");
     edit(record(ann).toBuilder().setTelephone("030 888"));
-    assertThat(numbers("key", reservation)).isEqualTo("|");
+    assertThat(numbers("key", reservation)).isEqualTo("040 222|040 222");
   }
 
   @ParameterizedTest

@@ -185,6 +185,10 @@ public final class ModelOrder extends ModelPayer {
     return gifts.keySet();
   }
 
+  public boolean isMailedTo(String email) {
+    return address.equals(email);
+  }
+
   public List<ModelBooking> partsAtItsAddress() {
     return parts.stream().filter(part -> part.mail.buyer().equals(address)).toList();
   }

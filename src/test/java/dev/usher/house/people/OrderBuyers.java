@@ -258,6 +258,9 @@ record OrderBuyers(SimulatedHouse house, Patrons patrons, OrderBook book) {
     try {
       guest.caller.call(
           RedirectBookingRequest.newBuilder().setName(order.name()).setEmail(address));
+      if (order.isMailedTo(guest.email) && !guest.hasSessionByLink) {
+        guest.email = address;
+      }
       order.redirected(address);
       errands.forEach((part, errand) -> part.readdressed(errand, address));
       checks.forEach(Runnable::run);

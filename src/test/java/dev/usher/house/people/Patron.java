@@ -36,4 +36,9 @@ final class Patron {
     this.email = email;
     this.isGuest = isGuest;
   }
+
+  /** Whether the address is this guest's, or a call that is under way may have made it so. */
+  boolean mayBeAt(String address) {
+    return email.equals(address) || gaveAsGuest.contains(address);
+  }
 }

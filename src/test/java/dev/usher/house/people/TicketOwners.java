@@ -369,21 +369,28 @@ final class TicketOwners {
       return;
     } else if (guest == null) {
       correctGuest(booking, address, own, () -> redirect.accept(boxOffice));
-    } else if (guest.isOccupied || house.chance(50)) {
-      redirect.accept(guest.caller);
+    } else if (guest.isOccupied && guest.mayBeAt(booking.mail().buyer())) {
+      return; // Another errand relies on the guest's address.
     } else if (!guest.email.equals(booking.mail().buyer())) {
-      patrons.occupy(guest, any -> redirect.accept(boxOffice));
+      if (guest.isOccupied || house.chance(50)) {
+        redirect.accept(guest.caller);
+      } else {
+        patrons.occupy(guest, any -> redirect.accept(boxOffice));
+      }
+    } else if (guest.hasSessionByLink && house.chance(50)) {
+      redirect.accept(guest.caller);
     } else {
+      var caller = guest.hasSessionByLink || house.chance(50) ? boxOffice : guest.caller;
       Runnable call =
           () -> {
-            redirect.accept(boxOffice);
+            redirect.accept(caller);
             guest.email = address;
           };
       patrons.occupy(guest, any -> correctGuest(booking, address, own, call));
     }
   }
 
-  /** The address that staff correct is the guest's own, so all its purchases there follow. */
+  /** The corrected address is the guest's own, so all its purchases there follow. */
   private void correctGuest(
       ModelBooking booking, String address, List<ModelBooking> own, Runnable call) {
     var wrong = booking.mail().buyer();
