@@ -68,10 +68,21 @@ export function MergeDialog({ customer, other: suggested, onDone, onClose }) {
   const rank = (/** @type {Customer} */ { account, email, hasProfile, unprovedAddress }) =>
     unprovedAddress ? -1 : (account ? 4 : 0) + (hasProfile ? 2 : 0) + (email ? 1 : 0);
   const [stays, joins] = other && rank(other) > rank(customer) !== isSwapped ? [other, customer] : [customer, other];
+  // A merge lends no address. The one that stays keeps its own if it has one, and an account's is its login.
+  const [giver, taker] = stays.email ? [stays, joins] : [joins, stays];
+  const offered = taker && !taker.account && giver?.email !== taker.email ? giver?.email : undefined;
+  const [copied, setCopied] = useState('');
+  const isCopying = Boolean(offered) && copied === offered;
   const action = async () => {
     const merged = await once({ name: stays.name, other: joins?.name }, (request) =>
       api(CUSTOMERS, 'MergeCustomer', request),
     );
+    if (isCopying) {
+      await api('auth.AuthService', 'UpdateContact', {
+        name: taker === stays ? merged.name : taker?.name,
+        email: offered,
+      });
+    }
     notify(c.isMerged);
     onDone(merged);
   };
@@ -79,7 +90,7 @@ export function MergeDialog({ customer, other: suggested, onDone, onClose }) {
   return html`
     <${Confirm} title=${c.merge} label=${c.merge} text=${c.mergeText} disabled=${!other} texts=${c.problems} ...${{ action, onClose }}>
       <${Facts} rows=${[[c.stays, summary(stays)], [c.joins, summary(joins)]]} />
-      ${!stays.email && joins?.email && (joins.account || !joins.hasProfile) && html`<p class="hint">${c.emailStaysBehind(joins.email)}</p>`}
+      ${offered && html`<${CheckField} label=${c.copyEmail(offered)} hint=${c.copyEmailHint} value=${isCopying} onChange=${(/** @type {boolean} */ isOn) => setCopied(isOn ? offered : '')} />`}
       ${other && html`<div><button type="button" class="link" onClick=${() => setSwapped(!isSwapped)}>${c.swap}</button></div>`}
       ${
         !other &&

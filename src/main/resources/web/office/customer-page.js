@@ -23,8 +23,8 @@ import {
   EditDialog,
   EndLinksDialog,
   EraseDialog,
-  KeptReceipts,
   GiveBackDialog,
+  KeptReceipts,
   MergeDialog,
   UndoMergeDialog,
 } from './customer-dialogs.js';

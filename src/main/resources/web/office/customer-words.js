@@ -27,8 +27,9 @@ export const c = ownWords({
     name: 'Name',
     email: 'Email',
     emailHint:
-      'A new address ends the links in earlier mails, and gets new ones. An empty field ends them too. Both also count for merged duplicates, except accounts.',
-    ownEmail: 'This address is the login of an account. Its owner changes it in the shop. An operator can give a stolen account back.',
+      'A new address ends the links in earlier mails, and gets new ones. An empty field ends them too. Both also count for merged duplicates with this address, except accounts.',
+    ownEmail:
+      'This address is the login of an account. Its owner changes it in the shop. An operator can give a stolen account back.',
     telephone: 'Telephone',
     needsDigits: 'A telephone number has at least three digits. Put words into the note.',
     address: 'Postal address',
@@ -68,9 +69,10 @@ export const c = ownWords({
     another: 'Find another',
     merge: 'Merge',
     mergeText:
-      'Staff then see one customer with one bill. Empty fields are filled, and notes are joined. Earlier purchases keep their email address, and no buyer sees more than before. You can undo this.',
-    emailStaysBehind: (/** @type {string} */ email) =>
-      `Later sales will not be mailed to ${email}, since the buyer can change that address. To use it, press “The other way round”.`,
+      'Staff then see one customer with one bill. Empty fields are filled, and notes are joined. Each keeps its email address, or stays without one, and no buyer sees more than before. You can undo this.',
+    copyEmail: (/** @type {string} */ email) => `Mail the tickets of both to ${email}`,
+    copyEmailHint:
+      'Only if you are sure that they are one person. Earlier links end, and “Undo” does not take the address back.',
     stays: 'Stays, and gets later sales',
     joins: 'Is merged',
     swap: 'The other way round',
@@ -147,8 +149,9 @@ export const c = ownWords({
     name: 'Name',
     email: 'E-Mail',
     emailHint:
-      'Eine neue Adresse beendet die Links in früheren E-Mails und erhält neue. Auch ein leeres Feld beendet sie. Beides gilt auch für zusammengeführte Dubletten, außer für Konten.',
-    ownEmail: 'Mit dieser Adresse meldet sich ein Konto an. Wem es gehört, ändert sie im Shop. Ein gestohlenes Konto kann die Administration zurückgeben.',
+      'Eine neue Adresse beendet die Links in früheren E-Mails und erhält neue. Auch ein leeres Feld beendet sie. Beides gilt auch für zusammengeführte Dubletten mit dieser Adresse, außer für Konten.',
+    ownEmail:
+      'Mit dieser Adresse meldet sich ein Konto an. Wem es gehört, ändert sie im Shop. Ein gestohlenes Konto kann die Administration zurückgeben.',
     telephone: 'Telefon',
     needsDigits: 'Eine Telefonnummer hat mindestens drei Ziffern. Anmerkungen gehören in die Notiz.',
     address: 'Anschrift',
@@ -188,9 +191,10 @@ export const c = ownWords({
     another: 'Andere suchen',
     merge: 'Zusammenführen',
     mergeText:
-      'Das Team sieht dann eine Person mit allen Reservierungen. Leere Felder werden ergänzt, Notizen verbunden. Frühere Käufe behalten ihre E-Mail-Adresse, und wer gekauft hat, sieht nicht mehr als zuvor. Sie können das zurücknehmen.',
-    emailStaysBehind: (email) =>
-      `Spätere Käufe gehen nicht an ${email}, denn wer gekauft hat, kann diese Adresse ändern. Um sie zu verwenden, wählen Sie „Andersherum“.`,
+      'Das Team sieht dann eine Person mit allen Reservierungen. Leere Felder werden ergänzt, Notizen verbunden. Beide behalten ihre E-Mail-Adresse oder bleiben ohne, und wer gekauft hat, sieht nicht mehr als zuvor. Sie können das zurücknehmen.',
+    copyEmail: (email) => `Die Karten beider an ${email} senden`,
+    copyEmailHint:
+      'Nur wenn Sie sicher sind, dass es eine Person ist. Frühere Links enden, und das Zurücknehmen ändert die Adresse nicht wieder.',
     stays: 'Bleibt, auch für spätere Käufe',
     joins: 'Kommt hinzu',
     swap: 'Andersherum',

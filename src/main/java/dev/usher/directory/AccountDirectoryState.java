@@ -301,6 +301,9 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     if (ClusterFeature.ONE_CONTACT.isOn(version)) {
       customers.keepOneContact();
     }
+    if (ClusterFeature.KEPT_ADDRESSES.isOn(version)) {
+      customers.keepAddresses();
+    }
     if (ClusterFeature.CUSTOMERS.isOn(version)) {
       receiptBuyers.keepForYears();
     }

@@ -6,6 +6,7 @@ import dev.usher.directory.proto.ReservationContact;
 import dev.usher.directory.proto.SaveCustomer;
 import dev.usher.replica.statemachine.ContentEtag;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -16,10 +17,12 @@ import java.util.stream.Stream;
  * merged into a customer by mistake.
  *
  * @param userId the customer into which the user is merged, or else that user
+ * @param users the customer first, and then its duplicates
  * @param isEmailProved false if a stranger could have claimed the address
  */
 public record Contact(
     String userId,
+    List<User> users,
     String name,
     String email,
     boolean isEmailProved,
@@ -32,13 +35,14 @@ public record Contact(
   static Contact of(List<User> users, AccountDirectoryView view) {
     var customer = users.getFirst();
     var texts = new MergedTexts(users, view);
-    var proved = CustomerHandler.provedMailbox(users);
+    var proved = SharedAddresses.provedFor(customer, users);
     var mailbox = proved.orElse(customer);
     // Buyers write their receipts themselves, so a duplicate's receipt must not redirect letters.
     var receipts =
         customer.isCustomer() ? List.<ReceiptBuyer>of() : view.receiptBuyersOf(customer.userId());
     return new Contact(
         customer.userId(),
+        users,
         texts.first(MergedTexts.Field.NAME),
         mailbox.email(),
         proved.isPresent(),
@@ -52,19 +56,21 @@ public record Contact(
 
   /**
    * This contact with the address and the language of the mail about one purchase. A purchase keeps
-   * its own address through a merge; one without an address gets the customer's, if that is proved.
+   * its own address through a merge; for one without an address, see {@link SharedAddresses}.
    *
    * @param owner the user who has the purchase: this customer or one of its duplicates
    */
   public Contact at(User owner, String eventId, String bookingId) {
     var own = owner.addressOf(eventId, bookingId).getEmail();
-    var address = either(own, isEmailProved ? email : "");
+    var shared = own.isEmpty() ? SharedAddresses.provedFor(owner, users) : Optional.<User>empty();
+    var address = shared.map(User::email).orElse(own);
     return new Contact(
         userId,
+        users,
         name,
         address,
         isEmailProved && address.equals(email),
-        address.equals(own) ? owner.language() : language,
+        shared.map(user -> either(user.language(), language)).orElse(owner.language()),
         postalAddress,
         telephone,
         note);
@@ -77,6 +83,7 @@ public record Contact(
   Contact with(ReservationContact reservation, ReceiptBuyer receipt) {
     return new Contact(
         userId,
+        users,
         either(name, receipt.getDisplayName()),
         email,
         isEmailProved,

@@ -22,6 +22,7 @@ final class CustomerHandler {
   private final UserTable users;
   private final GuestTable guests;
   private boolean hasOneContact;
+  private boolean keepsAddresses;
 
   CustomerHandler(UserTable users, GuestTable guests) {
     this.users = users;
@@ -31,6 +32,11 @@ final class CustomerHandler {
   /** Switches on the rules of cluster version 8, by which a customer has one contact. */
   void keepOneContact() {
     hasOneContact = true;
+  }
+
+  /** From cluster version 9 on. */
+  void keepAddresses() {
+    keepsAddresses = true;
   }
 
   DirectoryResult save(long timeMs, SaveCustomer command) {
@@ -52,22 +58,6 @@ final class CustomerHandler {
     return DirectoryResults.done();
   }
 
-  /**
-   * The user whose address is the customer's, unless that is unproved. A customer without an
-   * address gets that of a duplicate that staff have made. Any other duplicate may be a stranger,
-   * who could change its address later. The log depends on this rule.
-   *
-   * @param all the customer, and then its duplicates
-   */
-  static Optional<User> provedMailbox(List<User> all) {
-    var customer = all.getFirst();
-    return customer.guest()
-        ? all.stream()
-            .filter(user -> user.guest() && user.isCustomer() && user.hasEmail())
-            .findFirst()
-        : Optional.of(customer).filter(user -> user.hasEmail() && !user.hasUnprovedAddress());
-  }
-
   /** The user's customer, and then its duplicates. */
   List<User> allOf(User user) {
     var customer = user.mergedInto().isEmpty() ? user : get(user.mergedInto());
@@ -77,17 +67,20 @@ final class CustomerHandler {
 
   /** Where mail goes about the purchases of a user that have no address of their own. */
   String mailboxOf(User user) {
-    return user.hasEmail() ? user.email() : provedMailbox(allOf(user)).map(User::email).orElse("");
+    return user.hasEmail()
+        ? user.email()
+        : SharedAddresses.provedFor(user, allOf(user)).map(User::email).orElse("");
   }
 
   /**
-   * Staff are about to correct this user's address. If it is the customer itself, all guests among
-   * its duplicates follow. If it is a duplicate, only the guests whose mail goes to the same wrong
-   * address do. A first address moves nobody. Ends the links of those that follow, and returns
-   * their ids.
+   * Staff are about to correct this user's address. The guests of its customer whose mail goes to
+   * the same wrong address follow. A first address moves nobody. Ends the links of those that
+   * follow, and returns their ids.
    */
   List<String> correctWith(User user, String email) {
     var wrong = mailboxOf(user);
+    // At cluster version 8, a correction of the customer itself also moves its other addresses.
+    boolean movesAll = !keepsAddresses && user.mergedInto().isEmpty();
     var others =
         allOf(user).stream()
             .filter(other -> other.guest() && !other.userId().equals(user.userId()))
@@ -96,7 +89,7 @@ final class CustomerHandler {
                     hasOneContact
                         && !wrong.isEmpty()
                         && !wrong.equals(email)
-                        && (user.mergedInto().isEmpty() || mailboxOf(other).equals(wrong)))
+                        && (movesAll || mailboxOf(other).equals(wrong)))
             .toList();
     for (var other : others) {
       users.put(BookingAddresses.endLinks(named(other, email), other.hasEmail() ? email : ""));
@@ -213,10 +206,12 @@ final class CustomerHandler {
     if (isMerged != command.getUndo()) {
       return DirectoryResults.done();
     }
-    return isMerged ? separate(timeMs, customer, other) : join(timeMs, customer, other);
+    return isMerged
+        ? separate(timeMs, customer, other)
+        : join(timeMs, customer, other, command.getKeepsApart());
   }
 
-  private DirectoryResult join(long timeMs, User customer, User other) {
+  private DirectoryResult join(long timeMs, User customer, User other, boolean keepsApart) {
     if (!customer.mergedInto().isEmpty() || !other.mergedInto().isEmpty()) {
       return changedMeanwhile();
     }
@@ -230,6 +225,8 @@ final class CustomerHandler {
       users.put(
           get(id).withAccount(reviewedSoon(timeMs, get(id)).setMergedInto(customer.userId())));
     }
+    var joined = get(other.userId());
+    users.put(joined.withAccount(joined.account().toBuilder().setKeptApart(keepsApart)));
     var account = edited(timeMs, customer);
     account.getProfileBuilder().addAllMergedIds(joining);
     users.put(customer.withAccount(account));
@@ -245,12 +242,12 @@ final class CustomerHandler {
     for (var id : own) {
       users.put(get(id).withAccount(reviewedSoon(timeMs, get(id)).setMergedInto(other.userId())));
     }
-    var freed = other.withAccount(reviewedSoon(timeMs, other).clearMergedInto());
+    var freed = other.withAccount(reviewedSoon(timeMs, other).clearMergedInto().clearKeptApart());
     keepDuplicates(freed, own::contains);
     keepDuplicates(
         customer.withAccount(edited(timeMs, customer)),
         id -> !own.contains(id) && !id.equals(other.userId()));
-    // Links that went to the address of somebody else must not outlast the merge.
+    // Links that went to a shared address must not outlast the merge that shared it.
     borrowed.forEach(
         (id, email) -> {
           if (!mailboxOf(get(id)).equals(email)) {
@@ -268,7 +265,7 @@ final class CustomerHandler {
     }
     for (var id : user.mergedIds()) {
       var other = get(id);
-      var account = reviewedSoon(timeMs, other).clearMergedInto();
+      var account = reviewedSoon(timeMs, other).clearMergedInto().clearKeptApart();
       account.setReviewMillis(Math.min(account.getReviewMillis(), GuestTable.reviewMs(other)));
       keepDuplicates(other.withAccount(account), any -> false);
     }

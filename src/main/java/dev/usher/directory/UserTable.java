@@ -89,7 +89,8 @@ final class UserTable {
       account
           .setLinkVersion(former.getLinkVersion())
           .addAllBookingAddresses(former.getBookingAddressesList())
-          .setMergedInto(former.getMergedInto());
+          .setMergedInto(former.getMergedInto())
+          .setKeptApart(former.getKeptApart());
       if (former.hasProfile()) {
         account.setProfile(former.getProfile());
       }

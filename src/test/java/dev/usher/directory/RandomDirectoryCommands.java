@@ -182,6 +182,7 @@ public final class RandomDirectoryCommands {
         yield command(
             c ->
                 c.getMergeCustomerBuilder()
+                    .setKeepsApart(number % 2 == 0)
                     .setUserId(customerId)
                     .setDoubleId(userId)
                     .setUndo(account.filter(user -> !user.mergedInto().isEmpty()).isPresent()));

@@ -110,7 +110,7 @@ class ReportsIT {
     page.locator("dialog .customer-choices button").click();
     office.button("Merge").click();
     page.locator("dialog dd").last().getByText("Address not confirmed").waitFor();
-    page.getByText("Later sales will not be mailed to " + EMAIL).waitFor();
+    page.getByLabel("Mail the tickets of both to " + EMAIL).check();
     office.button("The other way round").click();
     page.locator("dialog dd").first().getByText(EMAIL).waitFor();
     office.confirm("Merge");
@@ -119,6 +119,11 @@ class ReportsIT {
     page.reload();
     page.getByText("Nobody else has").waitFor();
     office.assertAccessible();
+    office.button("Give the account back").click();
+    office.field("The owner’s email address").fill(EMAIL);
+    office.assertAccessible();
+    office.confirm("Give the account back");
+    page.getByText("The account is given back").waitFor();
     var export = page.waitForDownload(() -> office.button("Export").click());
     assertThat(Files.readString(export.path())).contains(EMAIL, "Aisle seat", booking.getName());
 

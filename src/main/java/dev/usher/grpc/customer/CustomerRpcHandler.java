@@ -169,7 +169,8 @@ public record CustomerRpcHandler(Predicate<User> isUnproved) {
           .getMergeCustomerBuilder()
           .setUserId(customerId)
           .setDoubleId(otherId)
-          .setUndo(in.getUndo());
+          .setUndo(in.getUndo())
+          .setKeepsApart(ClusterFeature.KEPT_ADDRESSES.isOn(call.directory().replica()));
       call.propose(call.requestKey(), fingerprint(in), command.build());
     }
     return readBack(customerId, call);

@@ -23,6 +23,12 @@ public record EventScope(Set<String> eventIds) {
   private static final Pattern ORDER_OR_VOUCHER =
       Pattern.compile("(orders/o|vouchers/v)[0-9a-f]{32,}");
 
+  /** A link can lead to a buyer's purchases at any event, so no such key gets one. */
+  private static final Pattern LINK_FIELD = Pattern.compile("(.*_)?link");
+
+  /** What a link names in place of an event's id. No key has it among its events. */
+  private static final String ANY_EVENT = "*";
+
   /** The fields that say to which event a part of a response belongs. */
   private static final List<String> OWNER_FIELDS = List.of("name", "parent", "event", "event.name");
 
@@ -37,7 +43,10 @@ public record EventScope(Set<String> eventIds) {
         && mentionedEvents(request).allMatch(eventIds::contains);
   }
 
-  /** The response without the parts that belong to other events, and the fields that name one. */
+  /**
+   * The response without its links, the parts that belong to other events, and the fields that name
+   * one.
+   */
   public Message filter(Message response) {
     if (mentionedEvents(response).allMatch(eventIds::contains)) {
       return response;
@@ -77,6 +86,7 @@ public record EventScope(Set<String> eventIds) {
   private static Stream<String> mentionedEvents(FieldDescriptor field, Object value) {
     return switch (value) {
       case Message nested -> mentionedEvents(nested);
+      case String link when LINK_FIELD.matcher(field.getName()).matches() -> Stream.of(ANY_EVENT);
       case String id when field.getName().matches("(.*_)?event_ids?") -> Stream.of(id);
       case String text -> eventOf(text).stream();
       default -> Stream.empty();

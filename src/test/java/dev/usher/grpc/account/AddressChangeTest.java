@@ -3,6 +3,7 @@ package dev.usher.grpc.account;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.api.order.v1.Order;
+import dev.usher.auth.Role;
 import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
@@ -11,6 +12,7 @@ import dev.usher.mail.outbox.TestOutbox;
 import dev.usher.mail.transport.Mail;
 import io.grpc.Metadata;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -55,10 +57,14 @@ class AddressChangeTest {
           account | confirms an address | $next | $next | ended
           account | is given back | $next | $next | ended
           account | has all links ended | $email | $email | ended
+          account | gets a duplicate | $email | $email | open
           customer | is edited | $next | $next | ended
           customer | has a booking corrected | $next | $next | ended
           customer | has a reservation corrected | $next | $next | ended
           customer | has all links ended | $email | $email | ended
+          customer | is merged | $email | $next | open
+          customer | is merged into one who is edited | $email | $next | open
+          customer | is merged and given its address | $next | $next | ended
           guest | is edited | $next | $next | ended
           guest | corrects a booking | $next | $next | ended
           guest | gives another address | $email | $next | open
@@ -148,6 +154,16 @@ class AddressChangeTest {
               "clerk", "UpdateReservation", "name: '$kept' email: '$next' request_id: 'u$n'");
       case "corrects a booking" -> scene.call("owner", "RedirectBooking", correction);
       case "gives another address" -> scene.call("owner", "UpdateContact", toNext);
+      case "gets a duplicate" -> merge("$buyer", save("email: '$next'"));
+      case "is merged" -> merge(save("email: '$next'"), "$buyer");
+      case "is merged into one who is edited" -> {
+        var stays = merge(save("email: 'third-$n@example.org'"), "$buyer");
+        scene.call("clerk", "UpdateContact", "name: '" + stays + "' email: '$next'");
+      }
+      case "is merged and given its address" -> {
+        change("is merged");
+        change("is edited");
+      }
       default -> throw new AssertionError(change);
     }
   }
@@ -170,11 +186,60 @@ class AddressChangeTest {
     buy("guest");
     scene.put("$ann", save("email: '$email'"));
     keep("$anns", "clerk", "SellTickets", sale("$otherEvent", "$ann", "anns"));
-    scene.call("clerk", "MergeCustomer", "name: '$ann' other: '$buyer'");
+    merge("$ann", "$buyer");
 
     change("corrects a booking");
 
     assertThat(recipientsOf("clerk", "ResendTickets", "name: '$anns'")).containsOnly("$email");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+  void aMergeGivesANamesakeNoneOfTheTickets(boolean isAccount, boolean stays) {
+    scene.put("$buyer", save(""));
+    keep("$ticket", "clerk", "SellTickets", sale("$event", "$buyer", "first"));
+    scene.put("$namesake", isAccount ? scene.fill("$user# $confirmed") : save("email: '$email'"));
+    keep("$own", "clerk", "SellTickets", sale("$otherEvent", "$namesake", "own"));
+
+    merge(stays ? "$namesake" : "$buyer", stays ? "$buyer" : "$namesake");
+
+    scene.call("anonymous", "SendBookingLinks", "email: '$email'");
+    var found =
+        edge.inbox.take(
+            mail ->
+                mail.to().equals(scene.get("$email"))
+                    && mail.subject().startsWith("Your tickets at"));
+    assertThat(found.text()).contains(idOf("$own")).doesNotContain(idOf("$ticket"));
+    assertThat(recipientsOf("ORGANIZER", "CancelEvent", "name: '$event' reason: 'Storm'"))
+        .isEmpty();
+  }
+
+  @Test
+  void aGuestThatStaffHaveSavedIsMailedAtTheFirstAddressOfItsCustomerAlsoAfterAMerge() {
+    keep(
+        "$ticket",
+        "clerk",
+        "SellTickets",
+        sale("$event", "", "first").replace("user: ''", "display_name: 'Ann'"));
+    var guest = scene.field("clerk", "GetBooking user", "name: '$ticket'");
+    scene.put("$buyer", save("name: '" + guest + "'"));
+    change("is edited");
+
+    merge(save("email: '$email'"), "$buyer");
+
+    assertThat(recipientsOf("clerk", "ResendTickets", "name: '$ticket'")).containsOnly("$next");
+  }
+
+  @Test
+  void aKeyThatIsLimitedToEventsGetsNoLink() {
+    buy("customer");
+    edge.accounts.addKey("key", Set.of(Role.BOX_OFFICE), List.of(scene.get("$eventId")));
+
+    assertThat(scene.call("clerk", "GetBooking", "name: '$kept'").toString())
+        .contains("payment_link", "bill_link");
+    assertThat(scene.call("key", "GetBooking", "name: '$kept'").toString())
+        .contains("pay_by_time")
+        .doesNotContain("link");
   }
 
   /** A $buyer without an address has $ticket and $kept on a bill, and $next pays the first. */
@@ -262,6 +327,11 @@ class AddressChangeTest {
   private String save(String email) {
     return scene.field(
         "clerk", "SaveCustomer name", "customer { display_name: 'Ann' " + email + " }");
+  }
+
+  private String merge(String stays, String other) {
+    return scene.field(
+        "clerk", "MergeCustomer name", "name: '%s' other: '%s'".formatted(stays, other));
   }
 
   private void reserve(String thing, String seat) {

@@ -58,6 +58,24 @@ class OneContactTest {
         "clerk", "MergeCustomer name", "name: '%s' other: '%s'".formatted(stays, other));
   }
 
+  /** Merges two customers as a node of cluster version 8 did. */
+  private void mergeAsBefore(String stays, String other) {
+    var command = DirectoryCommand.newBuilder();
+    command.getMergeCustomerBuilder().setUserId(idOf(stays)).setDoubleId(idOf(other));
+    propose(command);
+  }
+
+  private static String idOf(String user) {
+    return user.substring("users/".length());
+  }
+
+  private static void propose(DirectoryCommand.Builder command) {
+    EdgeFixture.await(
+        new AccountDirectoryClient(edge.system)
+            .propose("", Bytes.EMPTY, command.build(), EdgeFixture.TIMEOUT)
+            .toCompletableFuture());
+  }
+
   private void undo(String stays, String other) {
     scene.call(
         "clerk", "MergeCustomer", "name: '%s' other: '%s' undo: true".formatted(stays, other));
@@ -140,7 +158,7 @@ class OneContactTest {
 
     assertThat(texts(stays))
         .isEqualTo(
-            scene.fill("Ann$n|$email|1 Mill Street|030 44 $n 00|")
+            scene.fill("Ann$n|" + (annStays ? "" : "$email") + "|1 Mill Street|030 44 $n 00|")
                 + (annStays ? "Aisle\nDeaf" : "Deaf\nAisle"));
     undo(stays, annStays ? other : ann);
     assertThat(List.of(texts(ann), texts(other))).isEqualTo(before);
@@ -173,14 +191,17 @@ class OneContactTest {
   }
 
   @Test
-  void aCustomerWithoutAnAddressIsMailedAtThatOfItsDuplicateUntilTheUndoEndsThoseLinks() {
+  void anOlderMergeGoesOnSharingAnAddressThroughANewOneUntilItsUndoEndsThoseLinks() {
     var ann = save(ANN);
     var other = save("email: '$email'");
-    merge(ann, other);
+    mergeAsBefore(ann, other);
 
     var booking = reserve(ann);
 
     assertThat(emailOf(booking)).isEqualTo(scene.get("$email"));
+    var third = merge(save("email: 'third$n@example.org'"), ann);
+    assertThat(emailOf(booking)).isEqualTo(scene.get("$email"));
+    undo(third, ann);
     var link = linkOf(booking);
     assertThat(opens(link, booking)).isEmpty();
     undo(ann, other);
@@ -199,7 +220,7 @@ class OneContactTest {
             "ReserveTickets name",
             "parent: '$event' choice { best_available { count: 1 } } customer { user: '%s' } request_id: 'q$n'"
                 .formatted(other));
-    merge(ann, other);
+    mergeAsBefore(ann, other);
 
     scene.call(
         "clerk",
@@ -333,7 +354,7 @@ class OneContactTest {
   void aRemovedAddressEndsItsLinksAlsoIfADuplicateHasSuppliedIt(String ownAddress) {
     var ann = save(ANN + " " + ownAddress);
     var other = save("email: '$email'");
-    merge(ann, other);
+    mergeAsBefore(ann, other);
     var booking = reserve(ann);
     var link = linkOf(booking);
 
@@ -352,7 +373,7 @@ class OneContactTest {
   }
 
   @Test
-  void aDuplicatesBookingAtAnotherAddressIsToBeToldByHandUntilItFollowsTheCustomer() {
+  void aDuplicatesBookingAtAnotherAddressIsToBeToldByHandUntilItGetsTheCustomers() {
     var old = save("display_name: 'Una' email: 'old$n@example.org'");
     var booking = reserve(old);
     var link = linkOf(booking);
@@ -360,7 +381,9 @@ class OneContactTest {
     sellTo(una, "a");
 
     var before = audience();
-    scene.call("clerk", "UpdateContact", "name: '" + una + "' email: 'third$n@example.org'");
+    for (var user : List.of(una, old)) {
+      scene.call("clerk", "UpdateContact", "name: '" + user + "' email: 'third$n@example.org'");
+    }
 
     assertThat(before.getUnreachableBookingsList())
         .map(row -> row.getName() + " " + row.getContact().getEmail())
@@ -406,7 +429,7 @@ class OneContactTest {
   }
 
   @Test
-  void aCorrectedPurchaseCorrectsItsCustomerAndAllItsDuplicates() {
+  void aCorrectedPurchaseCorrectsItsCustomerAndItsDuplicatesAtTheWrongAddress() {
     var session = webGuest("wrong$n@example.org");
     var ann = save("name: '$guest' " + ANN);
     var elsewhere = save("email: 'work$n@example.org'");
@@ -434,10 +457,10 @@ class OneContactTest {
     var right = scene.get("$email");
     assertThat(file(ann).getBookingsList())
         .map(CustomerBooking::getEmail)
-        .containsExactly(right, right, right, right);
+        .containsExactlyInAnyOrder(right, right, right, scene.fill("work$n@example.org"));
     assertThat(file(ann).getMergedList())
         .map(CustomerRecord::getEmail)
-        .containsExactly(right, right);
+        .containsExactly(right, scene.fill("work$n@example.org"));
     assertThatThrownBy(() -> scene.call(session, "GetUser", "name: 'users/me'"))
         .hasMessageContaining("UNAUTHENTICATED");
   }
@@ -509,14 +532,8 @@ class OneContactTest {
   /** An account with a profile has an unproved address only in a cluster that had no mail. */
   private void giveProfile(String note) {
     var command = DirectoryCommand.newBuilder();
-    command
-        .getSaveCustomerBuilder()
-        .setUserId(scene.get("$user").substring("users/".length()))
-        .setNote(note);
-    EdgeFixture.await(
-        new AccountDirectoryClient(edge.system)
-            .propose("", Bytes.EMPTY, command.build(), EdgeFixture.TIMEOUT)
-            .toCompletableFuture());
+    command.getSaveCustomerBuilder().setUserId(idOf(scene.get("$user"))).setNote(note);
+    propose(command);
   }
 
   @Test

@@ -148,16 +148,6 @@ public final class HouseModel {
         .toList();
   }
 
-  /**
-   * The record whose address gets this one's mail: itself, or the first of its customer with one.
-   */
-  public ModelCustomer mailboxOf(ModelCustomer customer) {
-    return Stream.concat(Stream.of(customer), withDuplicates(customer.root()).stream())
-        .filter(each -> !each.address.isEmpty())
-        .findFirst()
-        .orElse(customer);
-  }
-
   /** Duplicates fill the empty fields and add their notes. */
   public ModelCustomer.Profile shownProfile(ModelCustomer customer) {
     var all = withDuplicates(customer);
@@ -168,10 +158,9 @@ public final class HouseModel {
                 .filter(text -> !text.isEmpty())
                 .findFirst()
                 .orElse("");
-    var language = customer.mergedInto.isEmpty() ? mailboxOf(customer).profile.language() : "";
     return new ModelCustomer.Profile(
         first.apply(ModelCustomer.Profile::displayName),
-        language.isEmpty() ? customer.profile.language() : language,
+        customer.profile.language(),
         first.apply(ModelCustomer.Profile::postalAddress),
         first.apply(ModelCustomer.Profile::telephone),
         all.stream()

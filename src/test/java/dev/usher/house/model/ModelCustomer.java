@@ -24,7 +24,7 @@ public final class ModelCustomer {
   /** Whether staff have taken this duplicate's note off its customer. */
   public boolean isNoteRemoved;
 
-  /** The users that got this one's new purchases, in the order of its merges and undos. */
+  /** The users that got this one's renewals, in the order of its merges, undos and corrections. */
   public final List<String> buyers = new ArrayList<>();
 
   public boolean isErased;
@@ -46,6 +46,11 @@ public final class ModelCustomer {
   /** The record under which staff see this customer. */
   public ModelCustomer root() {
     return mergedInto.orElse(this);
+  }
+
+  /** The record for which a subscription is renewed: the root, unless only this one gets mail. */
+  public ModelCustomer renewsAs(ModelCustomer root) {
+    return root.address.isEmpty() && !address.isEmpty() ? this : root;
   }
 
   public boolean isAvailable() {

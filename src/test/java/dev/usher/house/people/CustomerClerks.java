@@ -31,7 +31,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Staff who look after the saved customers, while other errands sell to them. */
@@ -235,64 +234,41 @@ record CustomerClerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, Ap
   }
 
   /**
-   * The correction of a duplicate counts for all records that have the wrong address, and that of
-   * the customer itself for all that have any. There is none after an UpdateContact, since a late
-   * copy of that would undo it.
+   * A correction counts for all records of the customer that have the wrong address. There is none
+   * after an UpdateContact, since a late copy of that would undo it.
    */
   void correct(ModelCustomer customer, String address, List<ModelBooking> own, Runnable call) {
     var all = house.model.withDuplicates(customer.root());
     if (house.model.isRenewing || all.stream().anyMatch(each -> each.wasCorrected)) {
       return;
     }
-    readdress(
-        all,
-        own,
-        () -> {
-          var wrong = house.model.mailboxOf(customer).address;
-          house.circumstances.noteTheft(usersOf(all));
-          call.run();
-          var corrected =
-              all.stream()
-                  .filter(
-                      each ->
-                          each.equals(customer)
-                              || (!each.address.isEmpty()
-                                  && (customer.mergedInto.isEmpty() || each.address.equals(wrong))))
-                  .toList();
-          corrected.forEach(each -> each.address = address);
-          if (corrected.stream().map(each -> each.profile.language()).distinct().count() == 1) {
-            house.model.reads(address, customer.profile.language());
-          }
-        });
-  }
-
-  /**
-   * Runs a change after which mail may go to other addresses. Links to the earlier ones must end.
-   */
-  private void readdress(List<ModelCustomer> all, List<ModelBooking> own, Runnable change) {
     changeAlone(
         all,
         own,
         () -> {
-          var before = all.stream().map(each -> house.model.mailboxOf(each).address).toList();
-          var checks =
-              IntStream.range(0, all.size())
-                  .mapToObj(
-                      i ->
-                          house.model.bookingsAt(all.get(i).user, before.get(i)).stream()
-                              .map(booking -> house.linksToEnd(booking, before.get(i)))
-                              .toList())
+          var wrong = customer.address;
+          var corrected =
+              all.stream()
+                  .filter(
+                      each ->
+                          each.equals(customer) || (!wrong.isEmpty() && each.address.equals(wrong)))
                   .toList();
-          change.run();
-          var due = new ArrayList<Runnable>();
-          for (int i = 0; i < all.size(); i++) {
-            var now = house.model.mailboxOf(all.get(i)).address;
-            if (!now.equals(before.get(i))) {
-              house.model.readdress(all.get(i).user, before.get(i), now);
-              due.addAll(checks.get(i));
-            }
+          var checks =
+              corrected.stream()
+                  .flatMap(each -> house.model.bookingsAt(each.user, wrong).stream())
+                  .map(booking -> house.linksToEnd(booking, wrong))
+                  .toList();
+          house.circumstances.noteTheft(usersOf(all));
+          call.run();
+          for (var each : corrected) {
+            each.address = address;
+            house.model.readdress(each.user, wrong, address);
           }
-          due.forEach(Runnable::run);
+          all.forEach(each -> each.buyers.add(each.renewsAs(each.root()).user));
+          if (corrected.stream().map(each -> each.profile.language()).distinct().count() == 1) {
+            house.model.reads(address, customer.profile.language());
+          }
+          checks.forEach(Runnable::run);
         });
   }
 
@@ -344,11 +320,11 @@ record CustomerClerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, Ap
   }
 
   void merge() {
-    withCustomer(customer -> merge(customer, List.of()));
+    withCustomer(this::merge);
   }
 
   /** Merges a customer without duplicates into another, or undoes its merge. */
-  private void merge(ModelCustomer other, List<ModelBooking> own) {
+  private void merge(ModelCustomer other) {
     other
         .mergedInto
         .or(
@@ -361,10 +337,10 @@ record CustomerClerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, Ap
                                     && each.mergedInto.isEmpty()
                                     && !each.equals(other))))
         .filter(any -> house.model.withDuplicates(other).size() == 1)
-        .ifPresent(root -> merge(root, other, own));
+        .ifPresent(root -> merge(root, other));
   }
 
-  private void merge(ModelCustomer root, ModelCustomer other, List<ModelBooking> own) {
+  private void merge(ModelCustomer root, ModelCustomer other) {
     boolean undoes = other.mergedInto.isPresent();
     var all =
         Stream.concat(house.model.withDuplicates(root).stream(), Stream.of(other))
@@ -372,7 +348,7 @@ record CustomerClerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, Ap
             .toList();
     Runnable merge =
         () -> {
-          other.buyers.add(undoes ? other.user : root.user);
+          other.buyers.add(other.renewsAs(undoes ? other : root).user);
           clerk.call(
               MergeCustomerRequest.newBuilder()
                   .setName(root.user)
@@ -383,9 +359,7 @@ record CustomerClerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, Ap
           other.isNoteRemoved = false;
           house.count(Reached.SAVED_CUSTOMERS_ARE_MERGED);
         };
-    if (all.stream().anyMatch(each -> each.address.isEmpty())) {
-      readdress(all, own, merge);
-    } else if (other.root().sales == 0) {
+    if (other.root().sales == 0) {
       // The model could not tell whose purchase a sale that is under way becomes.
       change(all, merge);
     }
@@ -424,7 +398,7 @@ record CustomerClerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, Ap
         .ifPresent(
             customer -> {
               if (house.chance(50)) {
-                merge(customer, reservations);
+                merge(customer);
               } else {
                 erase(customer, reservations);
               }

@@ -75,7 +75,7 @@ record CustomerLists(SimulatedHouse house, ApiCaller clerk) {
                     each -> each.user,
                     each ->
                         List.of(
-                            each.equals(root) ? house.model.mailboxOf(root).address : each.address,
+                            each.address,
                             house.model.shownProfile(each),
                             each.equals(root) ? "" : root.user))),
         "the records of %s",
@@ -196,7 +196,7 @@ record CustomerLists(SimulatedHouse house, ApiCaller clerk) {
                     Collectors.toMap(
                         ModelBooking::name, each -> List.of(each.total(), each.payByMs()))),
             extrasOf(open),
-            house.model.mailboxOf(customer).address,
+            customer.address,
             house.model.shownProfile(customer.root()).postalAddress()),
         "the bill of %s",
         customer.user);

@@ -75,9 +75,7 @@ final class Patrons {
       try {
         sale.accept(
             new Visitor(
-                saved.user,
-                house.model.mailboxOf(saved).address,
-                Customer.newBuilder().setUser(saved.user).build()));
+                saved.user, saved.address, Customer.newBuilder().setUser(saved.user).build()));
       } finally {
         root.sales--;
       }

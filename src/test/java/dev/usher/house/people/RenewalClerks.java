@@ -138,9 +138,7 @@ final class RenewalClerks {
             .toList();
     for (var each : house.model.customers()) {
       if (!missedDeadlinesMs.containsKey(each.user)) {
-        customersBefore.put(
-            each.user,
-            new Before(each.buyers.size() - 1, house.model.mailboxOf(each.root()).address));
+        customersBefore.put(each.user, new Before(each.buyers.size() - 1, each.address));
       }
     }
     seatsBefore.clear();
@@ -321,7 +319,7 @@ final class RenewalClerks {
         house
             .model
             .customer(buyer)
-            .map(saved -> house.model.mailboxOf(saved).address)
+            .map(saved -> saved.address)
             .orElseGet(() -> old.addressOf(user));
     var reservations = new ArrayList<ModelBooking>();
     for (var purchase : purchases) {
@@ -411,7 +409,7 @@ final class RenewalClerks {
                           house
                               .model
                               .customer(user)
-                              .map(saved -> house.model.mailboxOf(saved.root()).address)
+                              .map(saved -> saved.renewsAs(saved.root()).address)
                               .orElseGet(() -> old.addressOf(user))),
               "the subscriber %s is listed with the address '%s'",
               user,
