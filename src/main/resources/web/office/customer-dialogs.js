@@ -1,10 +1,10 @@
-/** Edits, merges and erases a customer, and ends their links. */
+/** Edits, merges and erases a customer, ends their links, and gives their account back. */
 import { html, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
 import { language } from '../shared/words.js';
 import { api, useRequestId } from '../staff/api.js';
 import { Confirm, Dialog } from '../staff/dialog.js';
-import { Form, TextField, useValues } from '../staff/fields.js';
+import { CheckField, Form, TextField, useValues } from '../staff/fields.js';
 import { Facts, Loaded } from '../staff/layout.js';
 import { notify } from '../staff/notice.js';
 import {
@@ -68,10 +68,21 @@ export function MergeDialog({ customer, other: suggested, onDone, onClose }) {
   const rank = (/** @type {Customer} */ { account, email, hasProfile, unprovedAddress }) =>
     unprovedAddress ? -1 : (account ? 4 : 0) + (hasProfile ? 2 : 0) + (email ? 1 : 0);
   const [stays, joins] = other && rank(other) > rank(customer) !== isSwapped ? [other, customer] : [customer, other];
+  // A merge lends no address. The one that stays keeps its own if it has one, and an account's is its login.
+  const [giver, taker] = stays.email ? [stays, joins] : [joins, stays];
+  const offered = taker && !taker.account && giver?.email !== taker.email ? giver?.email : undefined;
+  const [copied, setCopied] = useState('');
+  const isCopying = Boolean(offered) && copied === offered;
   const action = async () => {
     const merged = await once({ name: stays.name, other: joins?.name }, (request) =>
       api(CUSTOMERS, 'MergeCustomer', request),
     );
+    if (isCopying) {
+      await api('auth.AuthService', 'UpdateContact', {
+        name: taker === stays ? merged.name : taker?.name,
+        email: offered,
+      });
+    }
     notify(c.isMerged);
     onDone(merged);
   };
@@ -79,7 +90,7 @@ export function MergeDialog({ customer, other: suggested, onDone, onClose }) {
   return html`
     <${Confirm} title=${c.merge} label=${c.merge} text=${c.mergeText} disabled=${!other} texts=${c.problems} ...${{ action, onClose }}>
       <${Facts} rows=${[[c.stays, summary(stays)], [c.joins, summary(joins)]]} />
-      ${!stays.email && joins?.email && (joins.account || !joins.hasProfile) && html`<p class="hint">${c.emailStaysBehind(joins.email)}</p>`}
+      ${offered && html`<${CheckField} label=${c.copyEmail(offered)} hint=${c.copyEmailHint} value=${isCopying} onChange=${(/** @type {boolean} */ isOn) => setCopied(isOn ? offered : '')} />`}
       ${other && html`<div><button type="button" class="link" onClick=${() => setSwapped(!isSwapped)}>${c.swap}</button></div>`}
       ${
         !other &&
@@ -133,6 +144,28 @@ export function EndLinksDialog({ customer, onDone, onClose }) {
       <p><b>${c.loggedOut}</b> ${c.loggedOutText}</p>
       <p><b>${c.codesStay}</b> ${c.codesStayText}</p>
       <p>${c.mailboxText}</p>
+    <//>`;
+}
+
+/** @param {Props} props */
+export function GiveBackDialog({ customer, onDone, onClose }) {
+  const { values, field } = useValues(() => ({ email: '', removeSecondFactor: false }));
+  const once = useRequestId();
+  const action = async () => {
+    await once({ name: customer.name, ...values }, (request) => api('auth.AuthService', 'GiveBackAccount', request));
+    notify(c.givenBack);
+    onClose();
+    onDone(customer);
+  };
+  return html`
+    <${Dialog} title=${c.giveBack} onClose=${onClose}>
+      <${Form} label=${c.giveBack} isDanger texts=${c.problems} action=${action} onCancel=${onClose}>
+        <${CustomerSummary} customer=${customer} />
+        <p>${c.giveBackText}</p>
+        <${TextField} label=${c.ownersEmail} hint=${c.ownersEmailHint} required inputmode="email" autocomplete="off" ...${field('email')} />
+        <${CheckField} label=${c.removeFactor} hint=${c.removeFactorHint} ...${field('removeSecondFactor')} />
+        <p><b>${c.codesStay}</b> ${c.codesStayText}</p>
+      <//>
     <//>`;
 }
 

@@ -4,6 +4,8 @@ import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.proto.DirectoryResult;
 import dev.usher.directory.proto.EndPurchaseLinks;
 import dev.usher.directory.proto.EndedLinks;
+import dev.usher.replica.ClusterFeature;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -46,27 +48,54 @@ public final class LinkCounts {
   }
 
   /**
-   * Ends all links of a customer and its duplicates. It also ends the links of other users with the
-   * same addresses, since those were mailed to the same mailbox.
+   * Ends all links of a customer and its duplicates. It also ends the links of other users with an
+   * address of them or of their purchases, since those were mailed to the same mailbox.
    */
-  DirectoryResult endAll(long timeMs, String userId) {
+  DirectoryResult endAll(long timeMs, String userId, int clusterVersion) {
     var person = personOf(userId);
     if (person.isEmpty()) {
       return DirectoryResults.notFound("users/" + userId);
     }
-    var atSameAddress = person.stream().map(User::email).distinct().flatMap(this::usersAt);
+    var emails = new LinkedHashSet<String>();
+    boolean keepsProof = ClusterFeature.KEPT_ADDRESSES.isOn(clusterVersion);
+    for (var user : person) {
+      emails.add(user.email());
+      if (keepsProof) {
+        user.account().getBookingAddressesList().forEach(each -> emails.add(each.getEmail()));
+      }
+    }
+    var atSameAddress = emails.stream().flatMap(this::usersAt);
     var all = Stream.concat(person.stream(), atSameAddress).distinct().toList();
-    all.forEach(user -> store(timeMs, user, withAllEnded(user), ""));
-    all.stream()
-        .filter(user -> !user.guest() && !user.isStaff() && !user.isProgram())
-        .forEach(user -> distrust(user.userId()));
+    all.forEach(user -> endAllOf(timeMs, user));
+    for (var user : all) {
+      if (user.guest() || user.isStaff() || user.isProgram()) {
+        continue;
+      }
+      if (!keepsProof) {
+        distrust(user.userId());
+      } else if (emails.contains(user.email())) {
+        lockOut(user.userId());
+      }
+    }
     return DirectoryResults.done();
   }
 
+  void endAllOf(long timeMs, User user) {
+    store(timeMs, user, withAllEnded(user), "");
+  }
+
   /**
-   * Whoever read the mailbox may have made this account or reset its password, so the account must
-   * prove its address again. It gets no date for a review, and is therefore not erased for that.
+   * Ends an account's password and sessions, since whoever read its mailbox may have chosen that
+   * password. Its address and its second factor stay, so its owner gets in by a reset link.
    */
+  void lockOut(String userId) {
+    var user = users.find(userId).orElseThrow();
+    var account = UserTable.nextVersion(user).clearPasswordExpireMillis().clearPendingEmail();
+    users.put(user.withPasswordHash("").withAccount(account));
+    sessions.endAll(userId, "");
+  }
+
+  /** What entries of cluster version 8 do in place of {@link #lockOut}. */
   private void distrust(String userId) {
     var user = users.find(userId).orElseThrow();
     users.put(user.withAccount(user.account().toBuilder().clearEmailConfirmed().clearByOperator()));
@@ -141,16 +170,15 @@ public final class LinkCounts {
   }
 
   /**
-   * Stores the user's new counts. A guest cannot log in, so each session that is newer than the
-   * guest came from the link of a waiting list. Such a session would be given the new links, and
-   * therefore ends with the old.
+   * Stores the user's new counts. A session that a link has given to a guest would be given the new
+   * links, and therefore ends with the old.
    */
   private void store(long timeMs, User user, EndedLinks.Builder ended, String keptSessionId) {
     users.put(
         user.withAccount(user.account().toBuilder().setEndedLinks(ended.setTimeMillis(timeMs))));
     if (user.guest()
         && sessions.sessionsOf(user.userId()).stream()
-            .anyMatch(session -> session.createTimeMs() > user.createTimeMs())) {
+            .anyMatch(session -> session.isByLink(user))) {
       sessions.endAll(user.userId(), keptSessionId);
     }
   }

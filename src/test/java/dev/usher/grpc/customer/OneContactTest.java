@@ -14,11 +14,14 @@ import dev.usher.api.order.v1.Bill;
 import dev.usher.api.order.v1.Order;
 import dev.usher.api.report.v1.BookingHistory;
 import dev.usher.auth.Role;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.document.TestPdfs;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.BooksFixture;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.GrpcTestClient;
+import dev.usher.raft.Bytes;
 import io.grpc.Metadata;
 import java.util.List;
 import java.util.Set;
@@ -53,6 +56,24 @@ class OneContactTest {
   private String merge(String stays, String other) {
     return scene.field(
         "clerk", "MergeCustomer name", "name: '%s' other: '%s'".formatted(stays, other));
+  }
+
+  /** Merges two customers as a node of cluster version 8 did. */
+  private void mergeAsBefore(String stays, String other) {
+    var command = DirectoryCommand.newBuilder();
+    command.getMergeCustomerBuilder().setUserId(idOf(stays)).setDoubleId(idOf(other));
+    propose(command);
+  }
+
+  private static String idOf(String user) {
+    return user.substring("users/".length());
+  }
+
+  private static void propose(DirectoryCommand.Builder command) {
+    EdgeFixture.await(
+        new AccountDirectoryClient(edge.system)
+            .propose("", Bytes.EMPTY, command.build(), EdgeFixture.TIMEOUT)
+            .toCompletableFuture());
   }
 
   private void undo(String stays, String other) {
@@ -137,7 +158,7 @@ class OneContactTest {
 
     assertThat(texts(stays))
         .isEqualTo(
-            scene.fill("Ann$n|$email|1 Mill Street|030 44 $n 00|")
+            scene.fill("Ann$n|" + (annStays ? "" : "$email") + "|1 Mill Street|030 44 $n 00|")
                 + (annStays ? "Aisle\nDeaf" : "Deaf\nAisle"));
     undo(stays, annStays ? other : ann);
     assertThat(List.of(texts(ann), texts(other))).isEqualTo(before);
@@ -170,14 +191,17 @@ class OneContactTest {
   }
 
   @Test
-  void aCustomerWithoutAnAddressIsMailedAtThatOfItsDuplicateUntilTheUndoEndsThoseLinks() {
+  void anOlderMergeGoesOnSharingAnAddressThroughANewOneUntilItsUndoEndsThoseLinks() {
     var ann = save(ANN);
     var other = save("email: '$email'");
-    merge(ann, other);
+    mergeAsBefore(ann, other);
 
     var booking = reserve(ann);
 
     assertThat(emailOf(booking)).isEqualTo(scene.get("$email"));
+    var third = merge(save("email: 'third$n@example.org'"), ann);
+    assertThat(emailOf(booking)).isEqualTo(scene.get("$email"));
+    undo(third, ann);
     var link = linkOf(booking);
     assertThat(opens(link, booking)).isEmpty();
     undo(ann, other);
@@ -196,7 +220,7 @@ class OneContactTest {
             "ReserveTickets name",
             "parent: '$event' choice { best_available { count: 1 } } customer { user: '%s' } request_id: 'q$n'"
                 .formatted(other));
-    merge(ann, other);
+    mergeAsBefore(ann, other);
 
     scene.call(
         "clerk",
@@ -285,7 +309,7 @@ class OneContactTest {
   }
 
   @Test
-  void aNumberThatIsTypedOnTheCustomersPageCountsEverywhere() {
+  void aNumberThatIsTypedOnTheCustomersPageCountsForReservationsWithoutOne() {
     var ann = save(ANN);
     var first = reserveWith("clerk", "user: '" + ann + "'", "040 111", "a");
     var second = reserveWith("clerk", "user: '" + ann + "'", "", "b");
@@ -293,14 +317,14 @@ class OneContactTest {
     edit(record(ann).toBuilder().setTelephone(scene.fill("089 7654 $n 9")));
     assertThat(file(ann).getBookingsList())
         .map(CustomerBooking::getTelephone)
-        .containsOnly(scene.fill("089 7654 $n 9"));
+        .containsExactlyInAnyOrder("040 111", scene.fill("089 7654 $n 9"));
     assertThat(scene.call("clerk", "SearchBookings", "query: '089 7654 $n 9'").toString())
         .contains(first, second, "MATCH_TELEPHONE");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"040 222", ""})
-  void aReservationKeepsItsOwnNumberUntilTheCustomersIsCorrected(String right) {
+  void aReservationKeepsItsOwnNumberWhenTheCustomersIsCorrected(String right) {
     var booking = reserveWith("clerk", "display_name: 'A.'", "040 111", "a");
     var guest = scene.field("clerk", "GetBooking user", "name: '" + booking + "'");
     var ann = merge(save("display_name: 'Ann' telephone: '030 999'"), guest);
@@ -310,7 +334,8 @@ class OneContactTest {
     edit(record(ann).toBuilder().setTelephone(right));
 
     assertThat(record(ann).getTelephone()).isEqualTo(right);
-    assertThat(numbers("clerk", booking)).isEqualTo(right + "|" + right);
+    assertThat(numbers("clerk", booking))
+        .isEqualTo("040 111|" + (right.isEmpty() ? "040 111" : right));
     undo(ann, guest);
     assertThat(numbers("clerk", booking)).isEqualTo("040 111|040 111");
   }
@@ -329,7 +354,7 @@ class OneContactTest {
   void aRemovedAddressEndsItsLinksAlsoIfADuplicateHasSuppliedIt(String ownAddress) {
     var ann = save(ANN + " " + ownAddress);
     var other = save("email: '$email'");
-    merge(ann, other);
+    mergeAsBefore(ann, other);
     var booking = reserve(ann);
     var link = linkOf(booking);
 
@@ -348,7 +373,7 @@ class OneContactTest {
   }
 
   @Test
-  void aDuplicatesBookingAtAnotherAddressIsToBeToldByHandUntilItFollowsTheCustomer() {
+  void aDuplicatesBookingAtAnotherAddressIsToBeToldByHandUntilItGetsTheCustomers() {
     var old = save("display_name: 'Una' email: 'old$n@example.org'");
     var booking = reserve(old);
     var link = linkOf(booking);
@@ -356,7 +381,9 @@ class OneContactTest {
     sellTo(una, "a");
 
     var before = audience();
-    scene.call("clerk", "UpdateContact", "name: '" + una + "' email: 'third$n@example.org'");
+    for (var user : List.of(una, old)) {
+      scene.call("clerk", "UpdateContact", "name: '" + user + "' email: 'third$n@example.org'");
+    }
 
     assertThat(before.getUnreachableBookingsList())
         .map(row -> row.getName() + " " + row.getContact().getEmail())
@@ -402,7 +429,7 @@ class OneContactTest {
   }
 
   @Test
-  void aCorrectedPurchaseCorrectsItsCustomerAndAllItsDuplicates() {
+  void aCorrectedPurchaseCorrectsItsCustomerAndItsDuplicatesAtTheWrongAddress() {
     var session = webGuest("wrong$n@example.org");
     var ann = save("name: '$guest' " + ANN);
     var elsewhere = save("email: 'work$n@example.org'");
@@ -430,10 +457,10 @@ class OneContactTest {
     var right = scene.get("$email");
     assertThat(file(ann).getBookingsList())
         .map(CustomerBooking::getEmail)
-        .containsExactly(right, right, right, right);
+        .containsExactlyInAnyOrder(right, right, right, scene.fill("work$n@example.org"));
     assertThat(file(ann).getMergedList())
         .map(CustomerRecord::getEmail)
-        .containsExactly(right, right);
+        .containsExactly(right, scene.fill("work$n@example.org"));
     assertThatThrownBy(() -> scene.call(session, "GetUser", "name: 'users/me'"))
         .hasMessageContaining("UNAUTHENTICATED");
   }
@@ -470,7 +497,7 @@ class OneContactTest {
     correct(reservation, "telephone: '040 222'", "u");
     assertThat(numbers("key", reservation)).isEqualTo("040 222|040 222");
     edit(record(ann).toBuilder().setTelephone("030 888"));
-    assertThat(numbers("key", reservation)).isEqualTo("|");
+    assertThat(numbers("key", reservation)).isEqualTo("040 222|040 222");
   }
 
   @ParameterizedTest
@@ -484,14 +511,11 @@ class OneContactTest {
           email: 'victim$n@example.org' account: true | true
           """)
   void anAccountThatTakesAnothersAddressIsMarkedAndGetsNoSale(String customer, boolean isSaved) {
-    scene.get("$confirmed");
+    scene.put("$email", scene.fill("victim$n@example.org")).get("$token");
     if (isSaved) {
-      merge(scene.get("$user"), scene.get("$customer"));
+      giveProfile("");
     }
-    scene.call(
-        "owner",
-        "UpdateContact",
-        "name: 'users/me' email: 'victim$n@example.org' password: '$password'");
+
     assertThat(search("query: 'victim$n@example.org'"))
         .map(CustomerRecord::getUnprovedAddress)
         .containsExactly(true);
@@ -502,17 +526,20 @@ class OneContactTest {
         .isEqualTo("RESOURCE_NOT_FOUND");
     assertThat(emailOf(booking)).isEqualTo(scene.fill("victim$n@example.org"));
     assertThat(sell(customer, "a").getName()).isEqualTo(booking.getName());
-    assertThat(file(booking.getUser()).getMergedCount()).isEqualTo(isSaved ? 2 : 0);
+    assertThat(file(booking.getUser()).getMergedCount()).isEqualTo(isSaved ? 1 : 0);
+  }
+
+  /** An account with a profile has an unproved address only in a cluster that had no mail. */
+  private void giveProfile(String note) {
+    var command = DirectoryCommand.newBuilder();
+    command.getSaveCustomerBuilder().setUserId(idOf(scene.get("$user"))).setNote(note);
+    propose(command);
   }
 
   @Test
   void anUnprovedAccountThatIsToStayInAMergeBecomesADuplicateItself() {
-    scene.get("$confirmed");
-    save("name: '$user' note: 'Aisle'");
-    scene.call(
-        "owner",
-        "UpdateContact",
-        "name: 'users/me' email: 'victim$n@example.org' password: '$password'");
+    scene.put("$email", scene.fill("victim$n@example.org"));
+    giveProfile("Aisle");
 
     var stays = record(merge(scene.get("$user"), scene.get("$customer")));
 
