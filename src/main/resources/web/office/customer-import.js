@@ -39,7 +39,7 @@ export function CustomerImportPage() {
 function Preview({ file }) {
   const [answers, setAnswers] = useState(/** @type {Answers} */ ({}));
   const [{ report, error }, setState] = useState(/** @type {{ report?: Report, error?: Error }} */ ({}));
-  const request = { file, answers, keepMapping: true };
+  const request = { file, answers, keepMapping: true, byCustomerNumber: true };
   useEffect(() => {
     const end = new AbortController();
     setState({});

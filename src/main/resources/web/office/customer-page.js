@@ -132,13 +132,15 @@ function CustomerFile({ file, onDone, onErased }) {
 }
 
 /** @param {CustomerFileJson} props */
-function Contact({ customer = {}, subscriptions, waitingFor, newsletterEmails }) {
+function Contact({ customer = {}, merged = [], subscriptions, waitingFor, newsletterEmails }) {
   const lines = (text = '') => text && html`<bdi class="customer-lines">${text}</bdi>`;
+  const numbers = new Set([customer, ...merged].map((each) => each.customerNumber));
   const subscribed = subscriptions?.map(({ series, displayName, dateCount = 0 }) => {
     const title = html`<bdi>${displayName || c.subscription}</bdi>`;
     return html`<p>${displayName && hasRole('BOX_OFFICE') ? html`<a href="/office/${series}">${title}</a>` : title} · ${c.dates(dateCount)}</p>`;
   });
   const rows = [
+    [c.customerNumber, lines([...numbers].filter(Boolean).join(', '))],
     [c.address, lines(customer.postalAddress)],
     [c.telephone, lines(customer.telephone)],
     [

@@ -12,14 +12,14 @@ import { useUnsaved } from '../staff/unsaved.js';
 import { s } from '../staff/words.js';
 import { FileButton, readTable, UPLOAD } from './files.js';
 import { Mapping } from './import-mapping.js';
-import { countOf, ImportResults } from './import-results.js';
+import { countOf, ImportResults, Lines } from './import-results.js';
 import { ExpectedFields, expectedLabels, Sums } from './import-sums.js';
 import { t } from './import-words.js';
 import { PastImports } from './past-imports.js';
 
 import { t as seriesWords } from './series-words.js';
 
-/** @import { EventTicketsJson, ImportTicketsRequestJson, ReadSoldTicketsResponseJson } from '@api/imports/v1/import_service_pb.js' */
+/** @import { EventTicketsJson, ImportTicketsRequestJson, LineProblemJson, ReadSoldTicketsResponseJson } from '@api/imports/v1/import_service_pb.js' */
 /** @import { ExpectedSumsJson } from '@api/table/v1/question_pb.js' */
 /** @import { Result } from './import-results.js' */
 /** @import { Answers } from './questions.js' */
@@ -41,7 +41,7 @@ async function sendEach(events, options, show, signal) {
   let results = [];
   show(results);
   for (const { event: label = {}, tickets } of events) {
-    const request = { ...options, parent: label.name, tickets };
+    const request = { ...options, parent: label.name, tickets, wholeFile: true, byCustomerNumber: true };
     const result = await api(IMPORTS, 'ImportTickets', request, { ...UPLOAD, signal }).catch((error) => {
       if (!OF_ONE_EVENT.includes(error.code)) throw error;
       return { error };
@@ -72,14 +72,14 @@ function useDryRun(file, expected, series) {
       const read = await api(
         IMPORTS,
         'ReadSoldTickets',
-        { file, answers, series, expected, keepMapping: true, attended: true },
+        { file, answers, series, expected, keepMapping: true, attended: true, byCustomerNumber: true },
         { ...UPLOAD, signal: end.signal },
       );
       show({ read });
       if (!read.questions && read.sums && read.sums?.verdict !== 'VERDICT_DIFFER')
         await sendEach(
           read.events ?? [],
-          { validateOnly: true, importName: read.importName, wholeFile: true },
+          { validateOnly: true, importName: read.importName },
           (results) => show({ results }),
           end.signal,
         );
@@ -125,46 +125,47 @@ function DryRun({ file, expected, series, onImported }) {
     <${Card} title=${t.understood}>
       <${Mapping} read=${read} value=${answers} onChange=${setAnswers} />
       <${Sums} things=${series ? 'seats' : 'tickets'} sums=${read?.sums} isBusy=${isBusy} value=${answers} onChange=${setAnswers} />
-      
       ${read?.skippedCount && html`<p class="hint">${t.skipped(number(read.skippedCount))}</p>`}
       ${isBusy && html`<progress aria-label=${t.checking} max=${events.length || 1} value=${results?.length}></progress>`}
       <${Problem} error=${error} labels=${{ file: t.file, ...expectedLabels() }} retry=${() => setAnswers({ ...answers })} />
     <//>
-    ${results && !isBusy && !error && html`<${Import} events=${events} tried=${results} importName=${read?.importName} onImported=${onImported} />`}`;
+    ${read?.problems && !results && !isBusy && html`<${Lines} problems=${read.problems} hint=${t.differHint} />`}
+    ${results && !isBusy && !error && html`<${Import} events=${events} tried=${results} problems=${read?.problems} importName=${read?.importName} onImported=${onImported} />`}`;
 }
 
-/** @param {{ events: EventTicketsJson[], tried: Result[], importName?: string, onImported: () => void }} props */
-function Import({ events, tried, importName, onImported }) {
+/** @param {{ events: EventTicketsJson[], tried: Result[], problems?: LineProblemJson[], importName?: string, onImported: () => void }} props */
+function Import({ events, tried, problems, importName, onImported }) {
   const [sendMail, setSendMail] = useState(false);
   const [skipFaulty, setSkipFaulty] = useState(false);
   const [done, setDone] = useState(/** @type {Result[]} */ ([]));
   const start = useAction(() =>
-    sendEach(events, { sendMail, skipFaulty, importName, wholeFile: true }, setDone).finally(onImported),
+    sendEach(events, { sendMail, skipFaulty, importName }, setDone).finally(onImported),
   );
   useUnsaved(Boolean(start.isBusy));
   const results = [...done, ...tried.slice(done.length)];
   const left = tried.filter((_, i) => !done[i]?.imported);
-  const ready = countOf(
-    left.filter(({ faultyCount }) => skipFaulty || !faultyCount),
-    'newCount',
-  );
+  const takable = left.filter(({ faultyCount }) => skipFaulty || !faultyCount);
+  const ready = countOf(takable, 'newCount');
+  const updates = countOf(takable, 'updatedBuyerCount') > 0;
+  const hasUpdated = done.some((each) => each.imported && each.updatedBuyerCount);
   const added = countOf(
     done.filter(({ imported }) => imported),
     'newCount',
   );
   return html`
-    <${ImportResults} results=${results} />
+    <${ImportResults} results=${results} ofFile=${problems} />
     <${Card}>
       ${!start.isBusy && added > 0 && html`<${Note} tone="offer" title=${t.added(number(added))} />`}
+      ${!start.isBusy && added === 0 && hasUpdated && html`<${Note} tone="offer" title=${t.buyersUpdated} />`}
       ${left.some(({ faultyCount }) => faultyCount) && html`<${CheckField} label=${t.skipFaulty} hint=${t.skipFaultyHint} value=${skipFaulty} onChange=${setSkipFaulty} />`}
       ${start.isBusy && html`<progress aria-label=${t.title} max=${events.length} value=${done.length}></progress>`}
       <${Problem} error=${start.error} />
       ${
-        ready > 0
+        ready > 0 || updates
           ? html`
-          <${CheckField} label=${t.sendMail} hint=${t.sendMailHint} value=${sendMail} onChange=${setSendMail} />
-          <div><button class="primary" disabled=${start.isBusy} onClick=${start.run}>${t.start(ready)}</button></div>`
-          : added === 0 && html`<p>${t.nothing}</p>`
+          ${ready > 0 && html`<${CheckField} label=${t.sendMail} hint=${t.sendMailHint} value=${sendMail} onChange=${setSendMail} />`}
+          <div><button class="primary" disabled=${start.isBusy} onClick=${start.run}>${ready > 0 ? t.start(ready) : t.updateBuyers}</button></div>`
+          : added === 0 && !hasUpdated && html`<p>${t.nothing}</p>`
       }
     <//>`;
 }

@@ -38,8 +38,8 @@ function stateOf({ imported, faultyCount, newCount, error }) {
   return html`<${Badge} tone=${imported ? 'good' : 'accent'}>${imported ? t.imported : t.ready}<//>`;
 }
 
-/** @param {{ results: Result[] }} props */
-export function ImportResults({ results }) {
+/** @param {{ results: Result[], ofFile?: LineProblemJson[] }} props `ofFile` are the problems of no single event */
+export function ImportResults({ results, ofFile = [] }) {
   /** @type {(title: string, count: Count) => Column<Result>} */
   const counted = (title, count) => ({
     title,
@@ -62,7 +62,7 @@ export function ImportResults({ results }) {
     counted(t.cancelled, 'cancelledCount'),
     counted(t.faulty, 'faultyCount'),
   ];
-  const problems = results.flatMap((result) => result.problems ?? []).sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
+  const problems = [...ofFile, ...results.flatMap((result) => result.problems ?? [])].sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
   return html`
     <${Card} title=${s.events}>
       <${Table} label=${s.events} rows=${results} columns=${columns} />
@@ -84,12 +84,12 @@ export function Lines({ problems, hint = t.linesHint }) {
   const [count, setCount] = useState(LINES_PER_PAGE);
   /** @type {Column<LineProblemJson>[]} */
   const columns = [
-    { title: t.line, cell: ({ line }) => line },
+    { title: t.line, cell: ({ line }) => line ?? '–' },
     {
       title: t.cause,
       cell: (problem) => html`
         ${problem.warning && html`<${Badge} tone="warn">${t.warning}<//>`} ${Reflect.get(t.faults, problem.code ?? '') ?? problem.description}${otherPerson(problem)}
-        <small><bdi>${problem.value}</bdi></small>${problem.keptValue && html`<small>${t.kept} <bdi>${problem.keptValue}</bdi></small>`}`,
+        <small><bdi>${problem.value}</bdi></small>${problem.keptValue && html`<small>${Reflect.get(t.others, problem.code ?? '') ?? t.kept} <bdi>${problem.keptValue}</bdi></small>`}`,
     },
   ];
   return html`

@@ -55,18 +55,24 @@ export function VoucherImport({ onDone, onClose }) {
       ${expected && html`<${Mapping} key=${content} read=${report} value=${answers} onChange=${setAnswers} />`}
       ${expected && html`<${Sums} things="vouchers" sums=${report?.sums} isBusy=${!report && !error} value=${answers} onChange=${setAnswers} />`}
       <${Problem} error=${choose.error ?? error} labels=${{ ...v, ...expectedLabels() }} />
+      ${report?.problems && !report.total && html`<${Faults} ...${report} />`}
       ${report?.total ? html`<${Preview} ...${report} />` : expected && !report && !error && html`<${Waiting} lines=${2} />`}
     <//>`;
 }
 
 /** @param {ImportVouchersResponseJson} report */
-function Preview(report) {
+function Faults(report) {
   const problems = report.problems?.map(
     ({ line, value, code = '', description }) =>
       html`<li>${q.line} ${line}, <q><bdi>${value}</bdi></q>: ${Reflect.get(v.faults, code) ?? description}</li>`,
   );
+  return problems && html`<ul>${problems}</ul>`;
+}
+
+/** @param {ImportVouchersResponseJson} report */
+function Preview(report) {
   return html`
     <${Facts} kind="sums" rows=${[...COUNTS.map((count) => [v[count], report[count]]), [v.balance, exactMoney(report.total)]]} />
     ${report.faultyCount && html`<${Note} title=${v.faulty(report.faultyCount)} />`}
-    ${problems && html`<ul>${problems}</ul>`}`;
+    <${Faults} ...${report} />`;
 }

@@ -60,6 +60,8 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
   private final ContactHandler contacts =
       new ContactHandler(users, guests, sessions, paymentMethods, customers, this::afterErasure);
   private final LinkCounts linkCounts = new LinkCounts(users, guests, sessions, customers);
+  private final ImportedPersonHandler importedPeople =
+      new ImportedPersonHandler(users, contacts, customers, this::saveCustomer, this::setContact);
   private final JournalTable journal = new JournalTable();
   private final TicketKeyTable ticketKeys = new TicketKeyTable();
   private final HouseTable house = new HouseTable();
@@ -140,6 +142,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
               ClusterFeature.ONE_CONTACT.isOn(clusterVersion));
       case SAVE_CUSTOMER -> saveCustomer(command.getSaveCustomer());
       case MERGE_CUSTOMER -> customers.merge(timeMs, command.getMergeCustomer());
+      case SAVE_IMPORTED_PEOPLE -> importedPeople.apply(timeMs, command.getSaveImportedPeople());
       case CONFIRM_EMAIL -> contacts.confirmEmail(command.getConfirmEmail());
       case REVIEW_GUESTS -> contacts.review(timeMs, command.getReviewGuests());
       case CREATE_LINK_SECRET -> createLinkSecret(command.getCreateLinkSecret());
@@ -475,6 +478,11 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     @Override
     public Stream<User> guestsByEmail(String email) {
       return guests.addresses().find(email);
+    }
+
+    @Override
+    public Optional<User> userByImportKey(String key) {
+      return guests.importKeys().find(key).flatMap(users::find);
     }
 
     @Override

@@ -120,6 +120,18 @@ public interface AccountDirectoryView {
    */
   Stream<User> guestsByEmail(String email);
 
+  /** The user whose {@code ImportMarks} have this key. */
+  Optional<User> userByImportKey(String key);
+
+  /** The number in the old system of this user, or else of a duplicate; may be empty. */
+  default String customerNumberOf(User user) {
+    return withDuplicates(user).stream()
+        .map(each -> each.account().getImportMarks().getCustomerNumber())
+        .filter(number -> !number.isEmpty())
+        .findFirst()
+        .orElse("");
+  }
+
   /** Guests with an address or a name whose review is due at this time, the longest due first. */
   List<User> guestsToReview(long timeMs, int limit);
 

@@ -148,11 +148,22 @@ final class CustomerHandler {
                     "note", command.getNote(), AccountDirectoryLimits.MAX_NOTE_LENGTH));
   }
 
+  /** Returns the refusal of one more customer, if there is no room. */
+  Optional<DirectoryResult> checkRoom() {
+    return guests.customerCount() < AccountDirectoryLimits.MAX_CUSTOMERS
+        ? Optional.empty()
+        : Optional.of(
+            DirectoryResults.refused(
+                ErrorReason.DIRECTORY_FULL,
+                "There are "
+                    + AccountDirectoryLimits.MAX_CUSTOMERS
+                    + " customers, which is the limit."));
+  }
+
   private DirectoryResult create(long timeMs, SaveCustomer command) {
-    if (guests.customerCount() >= AccountDirectoryLimits.MAX_CUSTOMERS) {
-      return DirectoryResults.refused(
-          ErrorReason.DIRECTORY_FULL,
-          "There are " + AccountDirectoryLimits.MAX_CUSTOMERS + " customers, which is the limit.");
+    var noRoom = checkRoom();
+    if (noRoom.isPresent()) {
+      return noRoom.get();
     }
     var userId = command.getUserId();
     guests.create(timeMs, userId, command.getLanguage());

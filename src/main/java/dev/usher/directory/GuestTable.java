@@ -27,6 +27,7 @@ final class GuestTable {
   private final TreeSet<User> unknown = new TreeSet<>(BY_REVIEW);
   private final TreeSet<User> known = new TreeSet<>(BY_REVIEW);
   private final BookingAddresses addresses = new BookingAddresses();
+  private final ImportKeys importKeys = new ImportKeys();
   private int customers;
 
   static long reviewMs(User guest) {
@@ -48,6 +49,7 @@ final class GuestTable {
     boolean isKnown = !guest.email().isEmpty() || !guest.displayName().isEmpty();
     (isKnown ? known : unknown).add(guest);
     addresses.add(guest);
+    importKeys.add(guest);
     customers += guest.isCustomer() ? 1 : 0;
   }
 
@@ -57,6 +59,7 @@ final class GuestTable {
       unknown.remove(guest);
       known.remove(guest);
       addresses.remove(guest);
+      importKeys.remove(guest);
       customers -= guest.isCustomer() ? 1 : 0;
     }
   }
@@ -68,6 +71,11 @@ final class GuestTable {
   /** Also has the accounts that were guests. */
   BookingAddresses addresses() {
     return addresses;
+  }
+
+  /** The index has the accounts too. */
+  ImportKeys importKeys() {
+    return importKeys;
   }
 
   Optional<User> oldestUnknown() {
@@ -101,6 +109,7 @@ final class GuestTable {
     unknown.clear();
     known.clear();
     addresses.clear();
+    importKeys.clear();
     customers = 0;
   }
 }

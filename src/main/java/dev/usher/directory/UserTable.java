@@ -90,6 +90,9 @@ final class UserTable {
           .setLinkVersion(former.getLinkVersion())
           .addAllBookingAddresses(former.getBookingAddressesList())
           .setMergedInto(former.getMergedInto());
+      if (former.hasImportMarks()) {
+        account.setImportMarks(former.getImportMarks());
+      }
       if (former.hasProfile()) {
         account.setProfile(former.getProfile());
       }
@@ -457,6 +460,7 @@ final class UserTable {
     }
     idsByEmail.put(account.email(), account.userId());
     guests.addresses().add(account);
+    guests.importKeys().add(account);
     if (isOperator(account)) {
       operators.add(account.userId());
     }
@@ -468,6 +472,7 @@ final class UserTable {
   private void unindex(User account) {
     idsByEmail.remove(account.email());
     guests.addresses().remove(account);
+    guests.importKeys().remove(account);
     operators.remove(account.userId());
     toReview.remove(account);
   }

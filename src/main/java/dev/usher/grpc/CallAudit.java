@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import com.google.protobuf.Message;
+import dev.usher.api.report.v1.ExportReportRequest;
 import dev.usher.auth.Role;
 import dev.usher.auth.audit.AuditLog;
 import dev.usher.auth.audit.AuditLogs;
@@ -77,7 +78,8 @@ public final class CallAudit {
         .<CompletionStage<T>>handle(
             (response, failure) -> {
               var subject =
-                  subject(request)
+                  report(request)
+                      .or(() -> subject(request))
                       .or(() -> response instanceof Message made ? subject(made) : Optional.empty())
                       .or(() -> emailDigest(request))
                       .orElse("");
@@ -135,6 +137,16 @@ public final class CallAudit {
     return ExceptionMapper.unwrap(failure) instanceof ApiErrors.CallException refused
         ? refused.reason().name()
         : ErrorReason.INTERNAL.name();
+  }
+
+  /** Names an exported report, such as {@code customers} or {@code door_list events/hamlet}. */
+  private static Optional<String> report(Message request) {
+    if (!(request instanceof ExportReportRequest export)) {
+      return Optional.empty();
+    }
+    var report = export.getReportCase().name().toLowerCase(Locale.ROOT);
+    var about = subject(export).orElseGet(() -> ResourceNames.masked(export.getBookings()));
+    return Optional.of((report + " " + about).strip());
   }
 
   /** The name of the resource, which may be in a nested message, such as {@code user.name}. */

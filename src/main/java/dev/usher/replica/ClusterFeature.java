@@ -146,6 +146,10 @@ public enum ClusterFeature {
   EXPLAINED_REFUNDS(ClusterVersion.V8),
   /** A series stores the words of its invitation, and how long its renewal's block lasts. */
   RENEWAL_TERMS(ClusterVersion.V8),
+  /**
+   * Imports store the old system's customer number, and one entry books several orders of a user.
+   */
+  CUSTOMER_NUMBERS(ClusterVersion.V9),
   /** A change may leave money open, and one call settles the balance of a whole purchase. */
   SETTLING(ClusterVersion.V9),
   /** Any booking can have several payments, not only one of the counter. */

@@ -2,6 +2,7 @@ package dev.usher.seats;
 
 import dev.usher.seats.booking.ImportPart;
 import dev.usher.seats.proto.ImportBookings;
+import dev.usher.seats.proto.ImportedTicket;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.TakeBackImport;
@@ -14,6 +15,13 @@ public interface ImportView {
   /** A ticket with its current seat. */
   record Found(String eventId, String bookingId, String seatId, boolean isReturned) {}
 
+  /**
+   * A ticket as it was imported, with the user of its booking.
+   *
+   * @param seriesId empty unless it was imported for a subscriber
+   */
+  record Stored(ImportedTicket row, String userId, String seriesId, boolean isReturned) {}
+
   /** The fate of each ticket, or why the event takes none. Changes nothing. */
   SeatResult preview(ImportBookings command, long timeMs);
 
@@ -24,6 +32,9 @@ public interface ImportView {
 
   /** By key, the places of an import's valid tickets at an event. */
   Map<String, String> places(String eventId, String importId);
+
+  /** The tickets of all imports at an event. */
+  List<Stored> stored(String eventId);
 
   /** Of all imports that have a name. */
   List<ImportPart> parts();

@@ -167,6 +167,28 @@ public final class RandomDirectoryCommands {
                     .setDisplayName("Customer " + number)
                     .setTelephone("030 " + number);
               });
+      case SAVE_IMPORTED_PEOPLE ->
+          command(
+              c -> {
+                var imported = view.userByImportKey("k" + random.nextInt(3));
+                var person =
+                    c.getSaveImportedPeopleBuilder()
+                        .addPeopleBuilder()
+                        .setCustomer(random.nextBoolean())
+                        .addDuplicateIds(userId);
+                person
+                    .setFormerEmail(imported.map(User::email).orElse(""))
+                    .getMarksBuilder()
+                    .addKeys("k" + random.nextInt(3))
+                    .addTextHashes(random.nextInt());
+                person
+                    .getTextsBuilder()
+                    .setUserId(imported.map(User::userId).orElse(newId + "i"))
+                    .setCreate(imported.isEmpty())
+                    .setEtag(imported.map(User::profileEtag).orElse(""))
+                    .setDisplayName("Imported " + number)
+                    .setEmail("imported" + random.nextInt(3) + "@example.org");
+              });
       case MERGE_CUSTOMER -> {
         var customers =
             view.usersAndGuestsAfter("", 100).stream().filter(User::isCustomer).map(User::userId);

@@ -310,7 +310,11 @@ public final class VoucherCommands {
                 proof.expected().ifPresent(request::setExpected);
                 var read = client.forUploads().call(method, request.putAllAnswers(answers).build());
                 return new ProofOptions.Reading<>(
-                    read, read.getQuestionsList(), read.getSums(), read.getMapping());
+                    read,
+                    read.getQuestionsList(),
+                    read.getSums(),
+                    read.getMapping(),
+                    read.getProblemsList());
               });
       var report =
           dryRun

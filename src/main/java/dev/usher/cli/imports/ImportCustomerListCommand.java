@@ -22,14 +22,14 @@ import picocli.CommandLine.Parameters;
     description = {
       "",
       "Reads a CSV or xlsx file with one line for each person: name, email address, postal address,"
-          + " telephone number, language and note. For a known person it fills only empty fields,"
-          + " so repeating the command adds nothing. It creates no account, records no consent and"
+          + " telephone number, language and note. Repeating the command adds nothing."
+          + " It creates no account, records no consent and"
           + " sends no mail. Requires the role box-office or operator."
     },
     footer = {
       "",
       "Examples:",
-      "  usher customer import addresses.csv --dry-run",
+      "  usher customer import addresses.csv --by-customer-number --dry-run",
       "  usher customer import addresses.xlsx --answer use.H=note"
     })
 public final class ImportCustomerListCommand extends ApiCommand {
@@ -41,6 +41,14 @@ public final class ImportCustomerListCommand extends ApiCommand {
 
   @Option(names = "--skip-faulty", description = "Import the file without its faulty lines.")
   boolean skipFaulty;
+
+  @Option(
+      names = "--by-customer-number",
+      description =
+          "Find people by their customer number, or else by equal email address and name, and"
+              + " correct what earlier imports wrote. This is the default on a terminal, and with"
+              + " an answer that names the column customer-number.")
+  boolean byCustomerNumber;
 
   @Mixin final AnswerOption answers = new AnswerOption();
 
@@ -57,6 +65,7 @@ public final class ImportCustomerListCommand extends ApiCommand {
                     file,
                     TableFiles.MAX_FILE_BYTES,
                     (bytes, given) -> ImportTicketsCommand.packed(bytes)))
+            .setByCustomerNumber(byCustomerNumber || cli.terminal().inputInteractive())
             .setSkipFaulty(skipFaulty);
     var review = new MappingReview(cli.terminal(), common.json(), file, answers);
     var result = send(client, request.setValidateOnly(true));

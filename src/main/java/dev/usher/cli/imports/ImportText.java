@@ -36,6 +36,9 @@ public final class ImportText {
     if (read.getSkippedCount() > 0) {
       text.add("Lines with totals, or skipped by an answer: " + read.getSkippedCount() + ".");
     }
+    if (sum(results, ImportTicketsResponse::getUpdatedBuyerCount) > 0) {
+      text.add("The file completes or corrects the contact of buyers who are known.");
+    }
     if (sum(results, ImportTicketsResponse::getKnownCount) > 0) {
       text.add(
           "Known tickets keep the buyers, kinds and bookings of their first import. To correct"
@@ -76,9 +79,9 @@ public final class ImportText {
     if (problem.getOtherLine() > 0 || !problem.getUser().isEmpty()) {
       about.add(problem.getUser().isEmpty() ? "line " + problem.getOtherLine() : problem.getUser());
     }
-    return "line %s%s, %s: %s%s"
+    return "%s%s, %s: %s%s"
         .formatted(
-            problem.getLine(),
+            problem.getLine() == 0 ? "stored" : "line " + problem.getLine(),
             problem.getWarning() ? " (warning)" : "",
             Characters.quote(problem.getValue()),
             problem.getDescription(),

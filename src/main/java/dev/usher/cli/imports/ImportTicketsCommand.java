@@ -45,7 +45,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Examples:",
       "  usher ticket import sold.csv --expect-count 412 --expect-sum 14380.50 --dry-run",
-      "  usher ticket import sold.xlsx --answer column.barcode=G --answer status.pending=skip"
+      "  usher ticket import sold.xlsx --by-customer-number --answer column.barcode=G"
     })
 public final class ImportTicketsCommand extends ApiCommand {
   private static final int MAX_UPLOAD_BYTES = 8_000 << 10;
@@ -77,6 +77,14 @@ public final class ImportTicketsCommand extends ApiCommand {
       description = "Import an event without its faulty lines. Their seats stay on sale.")
   boolean skipFaulty;
 
+  @Option(
+      names = "--by-customer-number",
+      description =
+          "Find buyers by their customer number, or else by equal email address and name, and"
+              + " compare the file with the stored tickets. This is the default on a terminal, and"
+              + " with an answer that names the column customer-number.")
+  boolean byCustomerNumber;
+
   @Mixin final ProofOptions proof = new ProofOptions();
 
   public ImportTicketsCommand() {
@@ -91,6 +99,7 @@ public final class ImportTicketsCommand extends ApiCommand {
     var read =
         proof.settle(
             cli.terminal(), common.json(), file, things, answers -> read(client, content, answers));
+    read.getProblemsList().forEach(each -> cli.terminal().err().println(ImportText.problem(each)));
     var results = new ArrayList<ImportTicketsResponse>();
     var display = new ProgressDisplay(cli.terminal(), cli.terminal().err());
     display.begin(dryRun ? "Checking" : "Importing");
@@ -101,7 +110,7 @@ public final class ImportTicketsCommand extends ApiCommand {
         int width = BAR_WIDTH * done / total;
         display.update(
             "█".repeat(width) + "░".repeat(BAR_WIDTH - width) + " " + done + " of " + total);
-        send(client.forUploads(), event, read.getImportName(), display).ifPresent(results::add);
+        send(client.forUploads(), event, read, display).ifPresent(results::add);
         done += event.getTicketsCount();
       }
     } finally {
@@ -119,21 +128,26 @@ public final class ImportTicketsCommand extends ApiCommand {
       UsherClient client, ByteString content, Map<String, String> answers) {
     var request = ReadSoldTicketsRequest.newBuilder().setFile(content).putAllAnswers(answers);
     request.setAttended(cli.terminal().inputInteractive());
+    request.setByCustomerNumber(byCustomerNumber || request.getAttended());
     proof.expected().ifPresent(request::setExpected);
     series.ifPresent(id -> request.setSeries(ShortNames.expand("series", id)));
     var read =
         client.forUploads().call(ImportServiceGrpc.getReadSoldTicketsMethod(), request.build());
     return new ProofOptions.Reading<>(
-        read, read.getQuestionsList(), read.getSums(), read.getMapping());
+        read, read.getQuestionsList(), read.getSums(), read.getMapping(), read.getProblemsList());
   }
 
   private Optional<ImportTicketsResponse> send(
-      UsherClient client, EventTickets event, String importName, ProgressDisplay display) {
+      UsherClient client,
+      EventTickets event,
+      ReadSoldTicketsResponse read,
+      ProgressDisplay display) {
     var request =
         ImportTicketsRequest.newBuilder()
             .setParent(event.getEvent().getName())
             .addAllTickets(event.getTicketsList())
-            .setImportName(importName)
+            .setImportName(read.getImportName())
+            .setByCustomerNumber(read.getByCustomerNumber())
             .setWholeFile(true)
             .setValidateOnly(dryRun)
             .setSendMail(sendMail)

@@ -6,6 +6,7 @@ import dev.usher.cli.command.AnswerOption;
 import dev.usher.cli.term.Table;
 import dev.usher.cli.term.Terminal;
 import dev.usher.text.Characters;
+import dev.usher.upload.people.PersonColumns;
 import dev.usher.upload.table.Questions;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -99,6 +100,9 @@ public final class MappingReview {
   }
 
   private static String lines(ImportMapping mapping) {
+    boolean corrects =
+        mapping.getFieldsList().stream()
+            .anyMatch(field -> field.getKey().equals(PersonColumns.CUSTOMER_NUMBER.key()));
     var text = new StringBuilder();
     if (mapping.getLinesCount() > 0) {
       var table =
@@ -116,7 +120,11 @@ public final class MappingReview {
         if (line.getExists()) {
           var name =
               line.getLine() == 0 ? line.getValues(0) : "The customer of line " + line.getLine();
-          text.append(name).append(" exists already, and the stored values stay.\n");
+          text.append(name)
+              .append(
+                  corrects
+                      ? " exists already.\n"
+                      : " exists already, and the stored values stay.\n");
         }
       }
     }

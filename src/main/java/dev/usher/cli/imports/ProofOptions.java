@@ -2,6 +2,7 @@ package dev.usher.cli.imports;
 
 import static dev.usher.cli.imports.MappingReview.title;
 
+import dev.usher.api.imports.v1.LineProblem;
 import dev.usher.api.table.v1.ExpectedSums;
 import dev.usher.api.table.v1.ImportMapping;
 import dev.usher.api.table.v1.ImportQuestion;
@@ -27,7 +28,11 @@ import picocli.CommandLine.Option;
 public final class ProofOptions {
   /** What a node has said about the file, with its whole response. */
   public record Reading<R>(
-      R response, List<ImportQuestion> questions, ImportSums sums, ImportMapping mapping) {}
+      R response,
+      List<ImportQuestion> questions,
+      ImportSums sums,
+      ImportMapping mapping,
+      List<LineProblem> problems) {}
 
   @Option(
       names = "--expect-count",
@@ -82,7 +87,7 @@ public final class ProofOptions {
         continue;
       }
       if (reading.sums().getVerdict() == ImportSums.Verdict.VERDICT_DIFFER) {
-        correct(terminal, file, things, reading.sums());
+        correct(terminal, file, things, reading);
       } else if (!review.isCorrected()) {
         report(terminal, things, reading.sums());
         if (!options().equals(before)) {
@@ -134,18 +139,28 @@ public final class ProofOptions {
     return "%s %s, %s".formatted(things, sums.getCount(), Amounts.text(sums.getSum()));
   }
 
-  private void correct(Terminal terminal, Path file, String things, ImportSums sums) {
+  private void correct(Terminal terminal, Path file, String things, Reading<?> reading) {
+    var sums = reading.sums();
+    var faults =
+        reading.problems().stream()
+            .filter(each -> !each.getWarning())
+            .map(each -> "  " + ImportText.problem(each) + "\n")
+            .collect(Collectors.joining());
     var head =
         "%s does not agree with the old system, so nothing was imported.\n  Expected:    %s\n  In the file: %s\n"
-            .formatted(
-                file,
-                Stream.concat(count.stream().map(each -> things + " " + each), sum.stream())
-                    .collect(Collectors.joining(", ")),
-                figures(things, sums));
+                .formatted(
+                    file,
+                    Stream.concat(count.stream().map(each -> things + " " + each), sum.stream())
+                        .collect(Collectors.joining(", ")),
+                    figures(things, sums))
+            + faults;
     if (!terminal.inputInteractive()) {
       throw CliException.usage(
           head
               + table(sums, AnswerOption::option)
+              + (faults.isEmpty()
+                  ? ""
+                  : "→ Correct the faulty lines above; they may be the cause.\n")
               + "→ Repeat the command with the answers that give the report's figures. If none do,"
               + " export the file and the report again at the same time, and for the same shows.");
     }

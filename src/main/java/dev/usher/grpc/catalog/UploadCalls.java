@@ -5,8 +5,10 @@ import static dev.usher.environment.Waiting.await;
 import com.google.protobuf.ByteString;
 import dev.usher.api.catalog.v1.PlanOptions;
 import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.Violations;
+import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.seats.proto.PictureRecord;
 import dev.usher.text.InvalidTextException;
 import dev.usher.upload.Uploads;
@@ -16,6 +18,7 @@ import dev.usher.upload.proto.UploadJob;
 import dev.usher.upload.proto.UploadResult;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -36,6 +39,21 @@ public record UploadCalls(Uploads uploads) {
 
   public UploadResult table(UploadJob.Builder job) {
     return result("file", () -> await(uploads.table(job.build())));
+  }
+
+  /**
+   * Reads a table and works on it in one task of the pool. A call that waits for its turn therefore
+   * holds only its request, and not the much larger result of the reader.
+   */
+  public <T> T table(
+      UploadJob.Builder job, ScanPool pool, CallContext call, Function<UploadResult, T> work) {
+    return pool.run(
+        () -> {
+          ScanPool.requireWanted(call);
+          var file = table(job);
+          ScanPool.requireWanted(call);
+          return work.apply(file);
+        });
   }
 
   /** Finds the faults that need no reader. */

@@ -1,96 +1,93 @@
 package dev.usher.grpc.customer;
 
 import static dev.usher.directory.AccountDirectoryLimits.MAX_BUYER_NAME_LENGTH;
-import static dev.usher.directory.AccountDirectoryLimits.MAX_NOTE_LENGTH;
 import static dev.usher.directory.AccountDirectoryLimits.MAX_TELEPHONE_LENGTH;
 import static dev.usher.environment.Waiting.await;
 
-import com.google.common.collect.Lists;
 import dev.usher.api.imports.v1.ImportCustomerListRequest;
 import dev.usher.api.imports.v1.ImportCustomerListResponse;
 import dev.usher.api.imports.v1.ImportServiceGrpc;
-import dev.usher.api.imports.v1.LineProblem;
 import dev.usher.api.table.v1.ContactDetails;
+import dev.usher.api.table.v1.ImportMapping;
 import dev.usher.auth.link.LinkSigner;
 import dev.usher.auth.link.LinkSigners;
 import dev.usher.booking.ResourceIds;
-import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
-import dev.usher.directory.proto.DirectoryCommand;
-import dev.usher.directory.proto.SaveCustomer;
-import dev.usher.directory.proto.SetContact;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Contacts;
-import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.account.BuyerRpcHandler;
 import dev.usher.grpc.catalog.UploadCalls;
-import dev.usher.grpc.customer.PersonIndex.Person;
-import dev.usher.grpc.imports.ImportedBuyers;
+import dev.usher.grpc.imports.ImportedPeople;
+import dev.usher.grpc.imports.ImportedUser;
+import dev.usher.grpc.imports.LineProblems;
 import dev.usher.grpc.ledger.ReceiptBuyers;
 import dev.usher.grpc.ledger.ScanPool;
-import dev.usher.grpc.report.TelephoneQuery;
 import dev.usher.replica.ClusterFeature;
-import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.UserBookingsQuery;
+import dev.usher.text.Characters;
+import dev.usher.text.CustomerNumbers;
 import dev.usher.text.EmailAddresses;
+import dev.usher.upload.people.PersonColumns;
 import dev.usher.upload.proto.OldCustomers;
 import dev.usher.upload.proto.UploadJob;
 import dev.usher.upload.proto.UploadResult;
 import dev.usher.upload.table.LineFault;
 import dev.usher.upload.table.TableMapping;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * One call of ImportCustomerList. It decides about every line before it saves anything.
- *
- * <p>The id of a new customer follows from its line. So a repeated or concurrent import finds the
- * customer again, even after staff have changed its name and addresses.
- */
+/** One call of ImportCustomerList. It decides about every line before it saves anything. */
 public final class CustomerListImport {
   private static final int MAX_PROBLEMS = 5_000;
 
-  private static final int LINES_PER_READ = 100;
-  private static final int USERS_PER_READ = 1_000;
-
   /**
-   * @param ids the id of the customer that the line makes, and then the id that the line names
+   * A line whose texts can be stored.
+   *
+   * @param ownId an id that follows from all that the line says
    */
-  private record Line(int number, ContactDetails details, Traits traits, List<String> ids) {}
+  record Line(int number, ContactDetails details, String mark, String ownId) {}
 
-  private final CallContext call;
+  /** The person whom a line means, as the import leaves it. */
+  record Placed(ContactDetails details, boolean isNew) {}
+
+  /** Decides whom the lines mean. */
+  interface Placement {
+    /** Counts each line in the report, and adds its problems. */
+    void place(List<Line> lines);
+
+    /** Empty for a line that names an erased customer. */
+    Optional<Placed> of(Line line);
+
+    void store();
+  }
+
+  private final ImportCustomerListRequest in;
+  private final LinkSigner signer;
   private final Predicate<User> isUnproved;
-  private final PersonIndex index = new PersonIndex();
-
-  /** By the id of each user that leads to the person. */
-  private final Map<String, Person> people = new HashMap<>();
-
-  private final Set<String> erasedIds = new HashSet<>();
-
-  /** These people will be saved. Each has the id that it gets if it becomes a new customer. */
-  private final Map<Person, String> toSave = new LinkedHashMap<>();
-
-  private final List<LineProblem.Builder> problems = new ArrayList<>();
+  private final CallContext call;
+  private final LineProblems problems = new LineProblems(MAX_PROBLEMS);
   private final ImportCustomerListResponse.Builder report = ImportCustomerListResponse.newBuilder();
 
-  private CustomerListImport(CallContext call, Predicate<User> isUnproved) {
-    this.call = call;
+  private CustomerListImport(
+      ImportCustomerListRequest in,
+      LinkSigner signer,
+      Predicate<User> isUnproved,
+      CallContext call) {
+    this.in = in;
+    this.signer = signer;
     this.isUnproved = isUnproved;
+    this.call = call;
   }
 
   /**
@@ -108,72 +105,142 @@ public final class CustomerListImport {
           var directory = call.directory().replica();
           ApiErrors.requireSupported(ClusterFeature.CUSTOMERS.isOn(directory));
           var job = UploadJob.newBuilder().setCustomers(true).setKeepMapping(in.getKeepMapping());
-          var file = uploads.table(job.setFile(in.getFile()).putAllAnswers(in.getAnswersMap()));
-          if (!file.hasCustomers()) {
-            return ImportCustomerListResponse.newBuilder()
-                .addAllQuestions(file.getQuestionsList())
-                .setMapping(file.getMapping())
-                .build();
+
+          job.setByCustomerNumber(
+              PersonColumns.isByCustomerNumber(in.getByCustomerNumber(), in.getAnswersMap()));
+          if (job.getByCustomerNumber()) {
+            ImportedPeople.requireSupported(call);
           }
           var signer =
               await(signers.get(call.timeout()))
                   .orElseThrow(() -> ApiErrors.noLeader(directory.leader()));
-          return pool.run(() -> new CustomerListImport(call, isUnproved).run(in, file, signer));
+          return uploads.table(
+              job.setFile(in.getFile()).putAllAnswers(in.getAnswersMap()),
+              pool,
+              call,
+              file ->
+                  new CustomerListImport(in, signer, isUnproved, call)
+                      .run(file, job.getByCustomerNumber()));
         });
   }
 
-  private ImportCustomerListResponse run(
-      ImportCustomerListRequest in, UploadResult file, LinkSigner signer) {
+  private ImportCustomerListResponse run(UploadResult file, boolean isByNumber) {
+    if (!file.hasCustomers()) {
+      return report.addAllQuestions(file.getQuestionsList()).setMapping(file.getMapping()).build();
+    }
     var lines =
-        file.getCustomers().getLinesList().stream()
-            .flatMap(line -> check(line, signer).stream())
-            .toList();
-    findByTraits(lines);
-    Lists.partition(lines, LINES_PER_READ).forEach(this::findByIdAndEmail);
-    lines.forEach(this::place);
-    int faultyCount = (int) problems.stream().filter(problem -> !problem.getWarning()).count();
-    if (!in.getValidateOnly() && (faultyCount == 0 || in.getSkipFaulty())) {
-      ImportedBuyers.saveCustomers(List.copyOf(toSave.keySet()), this::commands, call);
+        file.getCustomers().getLinesList().stream().flatMap(line -> check(line).stream()).toList();
+    var placement =
+        isByNumber ? new ByNumber() : new SimilarityImport(isUnproved, problems, report, call);
+    placement.place(lines);
+    if (!in.getValidateOnly() && (problems.faultyCount() == 0 || in.getSkipFaulty())) {
+      placement.store();
       report.setImported(true);
     }
-    problems.stream()
-        .sorted(
-            Comparator.comparing(LineProblem.Builder::getWarning)
-                .thenComparing(LineProblem.Builder::getLine))
-        .limit(MAX_PROBLEMS)
-        .forEach(report::addProblems);
     var mapping = TableMapping.forStored(file, "name", "email", "address", "telephone", "note");
+    if (file.containsColumns(PersonColumns.CUSTOMER_NUMBER.key())) {
+      mapping.addLineKeys(PersonColumns.CUSTOMER_NUMBER.key());
+    }
     for (var line : lines.stream().limit(TableMapping.SHOWN_LINES).toList()) {
       report.addSamples(line.details());
-      var person = people.get(line.ids().getFirst());
-      if (person == null) {
-        // The line names an erased customer, so nothing of it is stored.
-        continue;
-      }
-      var each = person.isNew || Contacts.areVisibleTo(call) ? person.details : line.details();
-      TableMapping.addLine(
-              mapping,
-              line.number(),
-              Stream.of(
-                  each.getDisplayName(),
-                  each.getEmail(),
-                  each.getPostalAddress(),
-                  each.getTelephone(),
-                  each.getNote()))
-          .setExists(!person.isNew);
+      placement.of(line).ifPresent(person -> show(line, person, mapping));
     }
     return report
         .setMapping(mapping)
         .putAllColumns(file.getColumnsMap())
         .addAllUnusedColumns(file.getUnusedColumnsList())
         .setSkippedCount(file.getCustomers().getTotalCount())
-        .setFaultyCount(faultyCount)
-        .setProblemCount(problems.size())
+        .addAllProblems(problems.first())
+        .setFaultyCount(problems.faultyCount())
+        .setProblemCount(problems.count())
         .build();
   }
 
+  private void show(Line line, Placed person, ImportMapping.Builder mapping) {
+    var each = person.isNew() || Contacts.areVisibleTo(call) ? person.details() : line.details();
+    var values =
+        Stream.of(
+            each.getDisplayName(),
+            each.getEmail(),
+            each.getPostalAddress(),
+            each.getTelephone(),
+            each.getNote(),
+            each.getCustomerNumber());
+    TableMapping.addLine(mapping, line.number(), values.limit(mapping.getLineKeysCount()))
+        .setExists(!person.isNew());
+  }
+
+  /** Finds people as the imports of tickets and subscribers do. */
+  private final class ByNumber implements Placement {
+    private final ImportedPeople all =
+        new ImportedPeople(true, signer, isUnproved, problems::add, call);
+    private final Map<Integer, ImportedUser> byLine = new HashMap<>();
+    private final List<ImportedUser> people = new ArrayList<>();
+
+    @Override
+    public void place(List<Line> lines) {
+      var file =
+          HexFormat.of()
+              .formatHex(RequestIds.sha256(in.getFile().toString(StandardCharsets.ISO_8859_1)));
+      var found =
+          all.find(
+                  lines.stream()
+                      .map(
+                          line ->
+                              new ImportedPeople.Line(
+                                  line.number(),
+                                  line.details(),
+                                  signer.pseudonym(file + line.number()),
+                                  line.ownId()))
+                      .toList())
+              .iterator();
+      for (var line : lines) {
+        var given = line.details();
+        var title = given.getDisplayName().isEmpty() ? given.getEmail() : given.getDisplayName();
+        var person = found.next().orElse(null);
+        if (person == null) {
+          problems.add(LineFault.ERASED.at(line.number(), title));
+          continue;
+        }
+        byLine.put(line.number(), person);
+        if (person.line() == line.number()) {
+          people.add(person);
+        } else if (person.line() > 0) {
+          problems.add(LineFault.SAME_PERSON.at(line.number(), title).setOtherLine(person.line()));
+        }
+        if (person.isNew()
+            && (given.getEmail()
+                    + given.getPostalAddress()
+                    + given.getTelephone()
+                    + given.getCustomerNumber())
+                .isEmpty()) {
+          problems.add(LineFault.NAME_ONLY.at(line.number(), title));
+        }
+      }
+      all.settle(people);
+      int newCount = (int) people.stream().filter(ImportedUser::isNew).count();
+      int changedCount = (int) people.stream().filter(ImportedUser::isChanged).count();
+      report
+          .setNewCount(newCount)
+          .setCompletedCount(changedCount - newCount)
+          .setKnownCount(byLine.size() - changedCount);
+    }
+
+    @Override
+    public Optional<Placed> of(Line line) {
+      return Optional.ofNullable(byLine.get(line.number()))
+          .map(person -> new Placed(person.details(), person.isNew()));
+    }
+
+    @Override
+    public void store() {
+      all.store(people);
+    }
+  }
+
   /** Leaves out each value that SaveCustomer would refuse. Empty for a faulty line. */
-  private Optional<Line> check(OldCustomers.Line line, LinkSigner signer) {
+  private Optional<Line> check(OldCustomers.Line line) {
+    ScanPool.requireWanted(call);
     int number = line.getNumber();
     var given = line.getContact();
     if (line.getOverlong()) {
@@ -183,6 +250,15 @@ public final class CustomerListImport {
     line.getDamagedCellsList()
         .forEach(cell -> problems.add(LineFault.VALUE_DAMAGED.at(number, cell)));
     line.getNotedCellsList().forEach(cell -> problems.add(LineFault.VALUE_NOTED.at(number, cell)));
+    if (line.getTwoAddresses()) {
+      problems.add(
+          LineFault.TWO_ADDRESSES.at(number, given.getPostalAddress().replace("\n", ", ")));
+    }
+    var customerNumber = Characters.singleSpaced(given.getCustomerNumber());
+    if (!CustomerNumbers.isValid(customerNumber)) {
+      problems.add(LineFault.NUMBER_INVALID.at(number, customerNumber));
+      customerNumber = "";
+    }
     var name = given.getDisplayName().replaceAll("[\\s\\h]+", " ");
     var email = given.getEmail();
     var details =
@@ -193,6 +269,7 @@ public final class CustomerListImport {
                     name,
                     (text, fields) -> fields.optionalName("", text, MAX_BUYER_NAME_LENGTH)))
             .setEmail(EmailAddresses.find(email).orElse(""))
+            .setCustomerNumber(CustomerNumbers.key(customerNumber).isEmpty() ? "" : customerNumber)
             .setPostalAddress(
                 valid(
                     number,
@@ -219,7 +296,7 @@ public final class CustomerListImport {
               number, (given.getPostalAddress() + " " + given.getTelephone()).strip()));
       return Optional.empty();
     }
-    var traits = Traits.of(details.toBuilder().setUser(given.getUser() + line.getMark()).build());
+    var traits = Traits.ofLine(details, line.getMark());
     // A pseudonym, since an id stays in the ledger after its customer is erased.
     var key =
         String.join(
@@ -230,10 +307,7 @@ public final class CustomerListImport {
             String.join(" ", traits.home()),
             String.join(" ", traits.telephones()));
     var newId = ResourceIds.recipientId("", "customers", signer.pseudonym(key));
-    var namedId = given.getUser().replaceFirst("^users/", "");
-    return Optional.of(
-        new Line(
-            number, details, traits, namedId.isEmpty() ? List.of(newId) : List.of(newId, namedId)));
+    return Optional.of(new Line(number, details, line.getMark(), newId));
   }
 
   private String valid(int line, String text, BiFunction<String, Violations, String> reader) {
@@ -246,251 +320,5 @@ public final class CustomerListImport {
       problems.add(LineFault.VALUE_INVALID.at(line, text));
       return "";
     }
-  }
-
-  /** Reads all people in steps, and keeps those who share something with a line. */
-  private void findByTraits(List<Line> lines) {
-    var keys =
-        lines.stream()
-            .flatMap(line -> PersonIndex.keys(line.traits()).stream())
-            .collect(Collectors.toSet());
-    for (var lastId = ""; ; ) {
-      var afterId = lastId;
-      var step =
-          call.readDirectory(
-              view ->
-                  view.usersAndGuestsAfter(afterId, USERS_PER_READ).stream()
-                      .map(user -> Map.entry(user.userId(), stored(view, user.userId())))
-                      .toList());
-      if (step.isEmpty()) {
-        return;
-      }
-      step.stream()
-          .flatMap(
-              each ->
-                  each.getValue().filter(person -> person.userId.equals(each.getKey())).stream())
-          .filter(
-              person ->
-                  PersonIndex.keys(Traits.of(person.details)).stream().anyMatch(keys::contains))
-          .forEach(this::remember);
-      lastId = step.getLast().getKey();
-      ScanPool.requireWanted(call);
-    }
-  }
-
-  private void findByIdAndEmail(List<Line> lines) {
-    ScanPool.requireWanted(call);
-    var unknownIds = new ArrayList<String>();
-    record Found(List<Optional<Person>> byId, List<Person> byEmail) {}
-    var answers =
-        call.readDirectory(
-                view ->
-                    lines.stream()
-                        .map(
-                            line ->
-                                new Found(
-                                    line.ids().stream().map(id -> stored(view, id)).toList(),
-                                    withEmail(view, line.traits().email())))
-                        .toList())
-            .iterator();
-    for (var line : lines) {
-      var found = answers.next();
-      for (int i = 0; i < line.ids().size(); i++) {
-        var person = found.byId().get(i).map(this::remember).orElse(null);
-        if (person == null) {
-          unknownIds.add(line.ids().get(i));
-        } else {
-          people.put(line.ids().get(i), person);
-          person.claim(line.traits());
-        }
-      }
-      for (var each : found.byEmail()) {
-        // A merged user or one booking may have the address. Then only a name shows who it is.
-        var person = remember(each);
-        var email = line.traits().email();
-        if (!each.details.getEmail().equals(email) && !each.details.getDisplayName().isEmpty()) {
-          index.add(Traits.of(each.details.toBuilder().setEmail(email).build()), person);
-        }
-      }
-    }
-    erasedIds.addAll(
-        call.readAllStale(view -> unknownIds.stream().filter(id -> hasBought(view, id)).toList()));
-  }
-
-  private List<Person> withEmail(AccountDirectoryView view, String email) {
-    return email.isEmpty()
-        ? List.of()
-        : Stream.concat(view.userByEmail(email).stream(), view.guestsByEmail(email))
-            .limit(PersonIndex.MAX_PER_KEY)
-            .flatMap(user -> stored(view, user.userId()).stream())
-            .toList();
-  }
-
-  /** A customer under the id of an erased one would own that one's purchases and links again. */
-  private static boolean hasBought(SeatGroupView view, String userId) {
-    return !view.bookingsOf(UserBookingsQuery.newest(userId, 1)).isEmpty()
-        || !view.bookingsOf(UserBookingsQuery.newestOrders(userId, 1)).isEmpty()
-        || !view.orders().openOf(userId).isEmpty()
-        || view.orders().vouchersOf(userId).findAny().isPresent();
-  }
-
-  private Optional<Person> stored(AccountDirectoryView view, String userId) {
-    return view.customerOf(userId)
-        .filter(User::mayBeCustomer)
-        .map(
-            user -> {
-              var details = Contacts.withNote(view.recordOf(user));
-              var person = new Person(user.userId(), false, takesProfile(user), details);
-              person.hasLostEmail =
-                  details.getEmail().isEmpty() && user.account().getCorrectedTimeMillis() > 0;
-              return person;
-            });
-  }
-
-  /** A stranger may hold the session of a guest or of an unproved account. */
-  private boolean takesProfile(User user) {
-    return user.isCustomer() || (!user.guest() && !isUnproved.test(user));
-  }
-
-  /** Returns the one object that stands for this person. */
-  private Person remember(Person person) {
-    return people.computeIfAbsent(
-        person.userId,
-        id -> {
-          index.add(Traits.of(person.details), person);
-          return person;
-        });
-  }
-
-  /** Decides whom a line means, and counts it. */
-  private void place(Line line) {
-    var given = line.details();
-    var newId = line.ids().getFirst();
-    var byId = line.ids().stream().map(people::get).filter(Objects::nonNull).findFirst();
-    var person = byId.or(() -> index.same(line.traits())).orElse(null);
-    var title = given.getDisplayName().isEmpty() ? given.getEmail() : given.getDisplayName();
-    if (person == null && line.ids().stream().anyMatch(erasedIds::contains)) {
-      problems.add(LineFault.ERASED.at(line.number(), title));
-      return;
-    } else if (person == null) {
-      index
-          .similar(line.traits())
-          .ifPresent(other -> warn(LineFault.SIMILAR_PERSON, line, title, other));
-      if ((given.getEmail() + given.getPostalAddress() + given.getTelephone()).isEmpty()) {
-        problems.add(LineFault.NAME_ONLY.at(line.number(), title));
-      }
-      person = new Person(newId, true, true, ContactDetails.getDefaultInstance());
-    } else if (person.line > 0) {
-      warn(LineFault.SAME_PERSON, line, title, person);
-    }
-    // A guest would expire, so it becomes a customer, unless Usher's own export has only listed it.
-    if (fill(person, line) || (!person.takesProfile && byId.isEmpty())) {
-      toSave.putIfAbsent(person, newId);
-    }
-    if (person.line > 0 || !toSave.containsKey(person)) {
-      report.setKnownCount(report.getKnownCount() + 1);
-    } else if (person.isNew) {
-      report.setNewCount(report.getNewCount() + 1);
-    } else {
-      report.setCompletedCount(report.getCompletedCount() + 1);
-    }
-    if (person.line == 0) {
-      person.line = line.number();
-    }
-    person.claim(line.traits());
-    people.put(newId, person);
-    index.add(line.traits(), person);
-  }
-
-  /** Reports each value that differs, and returns whether the line has filled an empty field. */
-  private boolean fill(Person person, Line line) {
-    var before = person.details;
-    var given = line.details().toBuilder().clearUser();
-    if (person.hasLostEmail) {
-      given.clearEmail();
-    }
-    if (person.isNew
-        && !before.getNote().isEmpty()
-        && !before.getNote().contains(given.getNote())) {
-      // Both notes are from this file, so neither is the outdated one.
-      given.setNote(before.getNote() + "\n" + given.getNote());
-      person.details = person.details.toBuilder().clearNote().build();
-      return fill(person, new Line(line.number(), given.build(), line.traits(), line.ids()));
-    }
-    var note = given.getNote();
-    given.setNote(LineFault.beginning(note, MAX_NOTE_LENGTH).strip());
-    if (before.getNote().isEmpty() && note.length() > MAX_NOTE_LENGTH) {
-      problems.add(LineFault.NOTE_CUT.at(line.number(), note.substring(given.getNote().length())));
-    }
-    given
-        .getAllFields()
-        .forEach(
-            (field, value) -> {
-              var kept = (String) before.getField(field);
-              if (!kept.isEmpty() && !agrees(field.getNumber(), kept, (String) value)) {
-                warn(LineFault.VALUE_DIFFERS, line, (String) value, person)
-                    .setKeptValue(Contacts.areVisibleTo(call) ? LineFault.shown(kept) : "");
-              }
-            });
-    person.details = given.mergeFrom(before).build();
-    return !person.details.equals(before);
-  }
-
-  /** Whether the value that stays says all that the file's value says. */
-  private static boolean agrees(int field, String kept, String given) {
-    return kept.equals(given)
-        || switch (field) {
-          case ContactDetails.DISPLAY_NAME_FIELD_NUMBER,
-              ContactDetails.POSTAL_ADDRESS_FIELD_NUMBER ->
-              Traits.wordsOfAddress(kept).equals(Traits.wordsOfAddress(given));
-          case ContactDetails.TELEPHONE_FIELD_NUMBER ->
-              TelephoneQuery.parse(given).filter(number -> number.matches(kept)).isPresent();
-          case ContactDetails.NOTE_FIELD_NUMBER -> kept.contains(given);
-          default -> false;
-        };
-  }
-
-  private LineProblem.Builder warn(LineFault fault, Line line, String value, Person other) {
-    var problem = fault.at(line.number(), value).setOtherLine(other.line);
-    problems.add(problem.setUser(other.isNew ? "" : ResourceNames.user(other.userId)));
-    return problem;
-  }
-
-  /** Looks at the person again, since staff may have changed or erased it meanwhile. */
-  private List<DirectoryCommand> commands(Person person, AccountDirectoryView view) {
-    var user = view.customerOf(person.userId).orElse(null);
-    if (user == null && !person.isNew) {
-      return List.of();
-    }
-    var now =
-        view.contactOf(person.userId)
-            .map(Contacts::withNote)
-            .orElse(ContactDetails.getDefaultInstance());
-    var all = person.details.toBuilder().mergeFrom(now);
-    var save =
-        SaveCustomer.newBuilder()
-            .setDisplayName(all.getDisplayName())
-            .setPostalAddress(all.getPostalAddress())
-            .setTelephone(all.getTelephone())
-            .setNote(all.getNote());
-    if (user == null || !takesProfile(user)) {
-      save.setUserId(toSave.get(person))
-          .setCreate(true)
-          .setDoubleId(user == null ? "" : user.userId());
-      save.setEmail(all.getEmail()).setLanguage(all.getLanguage());
-      return List.of(DirectoryCommand.newBuilder().setSaveCustomer(save).build());
-    }
-    save.setUserId(user.userId()).setEtag(user.profileEtag());
-    // A first email address is no correction, so the links in the customer's letters stay valid.
-    var contact =
-        SetContact.newBuilder()
-            .setUserId(user.userId())
-            .setEmail(now.getEmail().isEmpty() ? all.getEmail() : "")
-            .setLanguage(now.getLanguage().isEmpty() ? all.getLanguage() : "");
-    var saving =
-        DirectoryCommand.newBuilder().setSaveCustomer(view.toStore(user, save.build())).build();
-    return contact.getEmail().isEmpty() && contact.getLanguage().isEmpty()
-        ? List.of(saving)
-        : List.of(saving, DirectoryCommand.newBuilder().setSetContact(contact).build());
   }
 }

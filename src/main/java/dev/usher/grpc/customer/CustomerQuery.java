@@ -3,6 +3,7 @@ package dev.usher.grpc.customer;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import dev.usher.grpc.report.TelephoneQuery;
+import dev.usher.text.CustomerNumbers;
 import dev.usher.text.Names;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +11,8 @@ import java.util.stream.IntStream;
 
 /**
  * What a clerk has typed to find a caller, whose name they have only heard. Every word must occur
- * in a name, an address or a telephone number. Müller, Mueller and MULLER all find each other.
+ * in a name, an address, a telephone number or a customer number. Müller, Mueller and MULLER all
+ * find each other.
  */
 final class CustomerQuery {
   /** The better, the later. */
@@ -19,7 +21,8 @@ final class CustomerQuery {
     PARTS,
     WHOLE_WORDS,
     /** All of a name or an address, in any order. Or a telephone number. */
-    EXACT
+    EXACT,
+    CUSTOMER_NUMBER
   }
 
   /** A search folds every name, and normalizing each would take seconds. */
@@ -34,6 +37,7 @@ final class CustomerQuery {
   private final Optional<TelephoneQuery> number;
 
   private final boolean isOnlyNumber;
+  private final String customerNumberKey;
 
   CustomerQuery(String typed) {
     // "Hauptstraße" is to find "Hauptstr.", and the other way round it is a part anyway.
@@ -41,13 +45,17 @@ final class CustomerQuery {
         wordsOf(typed.replaceFirst("(?i)^mailto:", "")).stream()
             .map(word -> word.replaceFirst("strasse$", "str"))
             .toList();
+    customerNumberKey = CustomerNumbers.key(typed);
     var whole = TelephoneQuery.parse(typed);
     isOnlyNumber = whole.isPresent();
     number = whole.or(() -> TelephoneQuery.parse(typed.replaceAll("\\S*\\p{L}\\S*", "")));
   }
 
   Fit fit(KnownUser contact) {
-    if (isOnlyNumber && hasNumber(contact)) {
+    var ownKeys = contact.user().account().getImportMarks().getKeysList();
+    if (ownKeys.contains(customerNumberKey)) {
+      return Fit.CUSTOMER_NUMBER;
+    } else if (isOnlyNumber && hasNumber(contact)) {
       return Fit.EXACT;
     }
     var texts = contact.texts();

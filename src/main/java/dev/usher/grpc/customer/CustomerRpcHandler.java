@@ -218,6 +218,7 @@ public record CustomerRpcHandler(Predicate<User> isUnproved) {
         .setPostalAddress(contact.postalAddress())
         .setTelephone(contact.telephone())
         .setNote(contact.note())
+        .setCustomerNumber(view.customerNumberOf(user))
         .setAccount(!user.guest())
         .setHasProfile(user.isCustomer())
         .setMergedInto(user.mergedInto().isEmpty() ? "" : ResourceNames.user(user.mergedInto()))

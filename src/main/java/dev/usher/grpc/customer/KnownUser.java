@@ -50,6 +50,10 @@ record KnownUser(User user, List<ReceiptBuyer> receipts, List<ReservationContact
     return user.account().getProfile().getNote();
   }
 
+  String customerNumber() {
+    return user.account().getImportMarks().getCustomerNumber();
+  }
+
   List<String> emails() {
     var emails = new ArrayList<String>();
     emails.add(user.email());
@@ -66,10 +70,11 @@ record KnownUser(User user, List<ReceiptBuyer> receipts, List<ReservationContact
     return numbers;
   }
 
-  /** Its names, and its postal and email addresses. */
+  /** Its names, its customer number, and its postal and email addresses. */
   List<String> texts() {
     var texts = new ArrayList<>(emails());
     texts.add(user.displayName());
+    texts.add(customerNumber());
     texts.add(user.account().getProfile().getPostalAddress());
     for (var receipt : receipts) {
       texts.add(receipt.getDisplayName());

@@ -12,7 +12,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds the person whom a line of a customer list means, by its {@link Traits}. For one thread. */
+/**
+ * Finds the person whom a line of a {@link SimilarityImport} means, by its {@link Traits}. For one
+ * thread.
+ */
 final class PersonIndex {
   /** Bounds the work for a line if thousands share its name or email address. */
   static final int MAX_PER_KEY = 50;
@@ -70,10 +73,20 @@ final class PersonIndex {
     }
   }
 
-  /** Prefers a customer or an account to a guest. */
-  Optional<Person> same(Traits line) {
+  /**
+   * Prefers a customer or an account to a guest. Two email addresses are two people.
+   *
+   * @param isAccountsEmail whether an account has the line's email address, and so would see the
+   *     tickets of anybody who got that address
+   */
+  Optional<Person> same(Traits line, boolean isAccountsEmail) {
     return near(line)
         .filter(entry -> line.isSame(entry.traits()))
+        .filter(
+            entry ->
+                line.email().isEmpty()
+                    || line.email().equals(entry.traits().email())
+                    || (!isAccountsEmail && entry.person().details.getEmail().isEmpty()))
         .map(Entry::person)
         .filter(person -> person.claims.stream().noneMatch(line::conflictsWith))
         .min(Comparator.comparing(person -> !person.takesProfile));

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 
 /**
  * What tells people apart, whatever its spelling. A new customer and an imported line both get a
- * warning if they {@link #resembles resemble} somebody. An import joins only those that are {@link
- * #isSame the same}.
+ * warning if they {@link #resembles resemble} somebody. A {@link SimilarityImport} joins only those
+ * that are {@link #isSame the same}.
  *
  * @param id of a user, or the customer number and title that a file has; may be empty
  * @param name the words of the name without its titles
@@ -26,6 +26,10 @@ record Traits(
     List<String> telephones) {
   /** So many last digits are the same in each spelling of a telephone number. */
   private static final int LOCAL_DIGITS = 7;
+
+  private static final int MAX_NAME_WORDS = 8;
+  private static final int MAX_HOME_WORDS = 16;
+  private static final int MAX_TELEPHONES = 4;
 
   private static final Set<String> TITLES =
       Set.copyOf(CustomerQuery.wordsOf("mr mrs ms miss mx dr prof rev sir herr frau med dipl ing"));
@@ -53,6 +57,36 @@ record Traits(
             .map(number -> NO_DIGIT.matcher(number).replaceAll(""))
             .map(digits -> digits.substring(Math.max(0, digits.length() - LOCAL_DIGITS)))
             .toList());
+  }
+
+  /**
+   * @param mark the customer number and title that the file has for this line
+   */
+  static Traits ofLine(ContactDetails line, String mark) {
+    return of(line.toBuilder().setUser(line.getUser() + mark).build());
+  }
+
+  /**
+   * Bounds the memory of traits that are kept for each line of a file. The words beyond a limit
+   * become one, so they still tell people apart.
+   */
+  Traits compact() {
+    var full = compact(fullName, MAX_NAME_WORDS);
+    return new Traits(
+        id,
+        email,
+        full,
+        name.equals(fullName) ? full : compact(name, MAX_NAME_WORDS),
+        compact(home, MAX_HOME_WORDS),
+        telephones.stream().limit(MAX_TELEPHONES).toList());
+  }
+
+  private static List<String> compact(List<String> words, int limit) {
+    if (words.size() <= limit) {
+      return words;
+    }
+    var rest = String.join(" ", words.subList(limit, words.size()));
+    return Stream.concat(words.stream().limit(limit), Stream.of(rest)).toList();
   }
 
   /** Both have one email address, one telephone number, or one home and names that fit. */

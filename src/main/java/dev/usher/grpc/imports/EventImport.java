@@ -9,11 +9,15 @@ import dev.usher.api.imports.v1.ImportTicketsRequest;
 import dev.usher.api.imports.v1.ImportTicketsResponse;
 import dev.usher.api.imports.v1.LineProblem;
 import dev.usher.api.imports.v1.SoldTicket;
+import dev.usher.api.table.v1.ContactDetails;
+import dev.usher.auth.link.LinkSigner;
 import dev.usher.auth.link.LinkSigners;
 import dev.usher.booking.ResourceIds;
+import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
+import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.replica.Proposal;
 import dev.usher.seats.ImportView;
 import dev.usher.seats.SeatLimits;
@@ -21,36 +25,52 @@ import dev.usher.seats.proto.ImportBookings;
 import dev.usher.seats.proto.OldBooking;
 import dev.usher.seats.proto.OldTicket.Fate;
 import dev.usher.seats.proto.SeatCommand;
+import dev.usher.text.CustomerNumbers;
 import dev.usher.ticket.OldCode;
 import dev.usher.upload.table.LineFault;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * One call of ImportTickets: reads the lines, asks the seat group what it would do with them, makes
- * a guest for each new booking, and books. Guests whose booking does not come are erased after a
- * day. All dates of a series are checked before the first is booked. Blocks.
+ * One call of ImportTickets: reads the lines, asks the seat group what it would do with them, saves
+ * the buyers, and books. Guests whose booking does not come are erased after a day. All dates of a
+ * series are checked before the first is booked. Blocks.
  */
 final class EventImport {
+  /**
+   * @param byId the people whom the lines mean
+   */
+  private record People(ImportedPeople all, Map<String, ImportedUser> byId) {}
+
   private final ImportDates dates;
   private final ImportTicketsRequest in;
   private final CallContext call;
   private final LinkSigners signers;
+  private final Predicate<User> isUnproved;
   private final List<LineProblem> problems = new ArrayList<>();
   private final Set<SoldTicket> refused = Sets.newIdentityHashSet();
   private final ImportedBuyers buyers;
   private final ImportTicketsResponse.Builder response = ImportTicketsResponse.newBuilder();
 
-  EventImport(ImportDates dates, ImportTicketsRequest in, LinkSigners signers, CallContext call) {
+  EventImport(
+      ImportDates dates,
+      ImportTicketsRequest in,
+      LinkSigners signers,
+      Predicate<User> isUnproved,
+      CallContext call) {
+    this.isUnproved = isUnproved;
     this.dates = dates;
     this.in = in;
     this.call = call;
@@ -62,15 +82,18 @@ final class EventImport {
     response.setImportName(PastImports.storable(importName(), call));
     var seats = new OldSeats(dates.first().plan().definition());
     var reader = new SoldLineReader(dates, seats, problems::add);
-    var refunded = RefundedSales.among(in.getTicketsList());
+    var refunded = RefundedSales.among(in.getTicketsList(), call);
     var lines = new ArrayList<SoldLine>();
     for (var each : in.getTicketsList()) {
+      ScanPool.requireWanted(call);
       if (refunded.sales().contains(each)) {
         problems.add(LineFault.SOLD_AND_REFUNDED.at(each, each.getPlace()));
       } else if (!refunded.refunds().contains(each)) {
         reader.read(each).ifPresent(lines::add);
       }
     }
+    var people =
+        in.getByCustomerNumber() ? Optional.of(assignUsers(lines)) : Optional.<People>empty();
     var fresh = new LinkedHashMap<String, List<SoldLine>>();
     for (var date : dates.booked()) {
       var eventId = date.event().eventId();
@@ -86,14 +109,96 @@ final class EventImport {
           keepNew(eventId, bookings, preview(eventId, command(eventId, bookings)), isDouble));
     }
     fresh.values().forEach(some -> some.removeIf(line -> refused.contains(line.source())));
+    people.ifPresent(found -> settle(found, lines, fresh.values()));
     checkCancelled(dates.booked().getLast().event().eventId(), refunded.refunds(), lines);
     response.setFaultyCount((int) problems.stream().filter(each -> !each.getWarning()).count());
     response.setImported(
         !in.getValidateOnly() && (response.getFaultyCount() == 0 || in.getSkipFaulty()));
     if (response.getImported()) {
+      people.ifPresent(found -> found.all().store(found.byId().values()));
       fresh.replaceAll((eventId, some) -> some.isEmpty() ? some : book(eventId, asBookings(some)));
     }
     return summary(fresh.values(), lines.size() - refused.size());
+  }
+
+  /**
+   * Gives each line the user who gets its ticket, at all dates alike. A line with neither a
+   * customer number nor an email address gets none, unless its ticket is stored.
+   */
+  private People assignUsers(List<SoldLine> lines) {
+    Consumer<LineProblem.Builder> report = problem -> problems.add(problem.build());
+    var signer = signer();
+    var people =
+        new People(
+            new ImportedPeople(false, signer, isUnproved, report, call), new LinkedHashMap<>());
+    Predicate<SoldLine> hasKey =
+        line -> !(line.customerNumber() + line.buyer().getEmail()).isEmpty();
+    var found =
+        people
+            .all()
+            .find(lines.stream().filter(hasKey).map(line -> personOf(line, signer)).toList())
+            .iterator();
+    var stored = new StoredTickets(dates, call);
+    for (int i = 0; i < lines.size(); i++) {
+      var line = lines.get(i);
+      if (hasKey.test(line)) {
+        var person = found.next().orElseThrow();
+        people.byId().put(person.userId, person);
+        line = line.of(person.userId);
+      }
+      lines.set(i, stored.compare(line, report));
+    }
+    if (in.getWholeFile()) {
+      var keys = new HashSet<String>();
+      lines.forEach(line -> keys.add(line.ticket().getKey()));
+      // Cancelled and faulty lines have a problem of their own.
+      in.getTicketsList().forEach(each -> OldCode.digest(each.getBarcode()).ifPresent(keys::add));
+      stored.warnOfOthers(keys, report);
+    }
+    return people;
+  }
+
+  private ImportedPeople.Line personOf(SoldLine line, LinkSigner signer) {
+    var buyer = line.buyer();
+    var details =
+        ContactDetails.newBuilder()
+            .setCustomerNumber(line.customerNumber())
+            .setDisplayName(buyer.getDisplayName())
+            .setEmail(buyer.getEmail())
+            .setLanguage(buyer.getLanguage())
+            .setPostalAddress(buyer.getPostalAddress())
+            .setTelephone(buyer.getTelephone())
+            .setNote(buyer.getNote());
+    var number = CustomerNumbers.key(line.customerNumber());
+    var key = number.isEmpty() ? "" : signer.pseudonym(response.getImportName() + "\n" + number);
+    var ownId = ResourceIds.recipientId(in.getParent(), call.requestId(), line.ticket().getKey());
+    return new ImportedPeople.Line(line.source().getLine(), details.build(), key, ownId);
+  }
+
+  /** Keeps only the people who get a ticket or have theirs, and decides what is stored of them. */
+  private void settle(People people, List<SoldLine> lines, Collection<List<SoldLine>> fresh) {
+    var getting = new HashSet<String>();
+    fresh.forEach(some -> some.forEach(line -> getting.add(line.userId())));
+    var having =
+        lines.stream()
+            .filter(line -> !refused.contains(line.source()) && !line.ticket().getResold())
+            .map(SoldLine::userId)
+            .collect(Collectors.toSet());
+    people
+        .byId()
+        .values()
+        .removeIf(
+            each ->
+                !getting.contains(each.userId) && (each.isNew() || !having.contains(each.userId)));
+    var kept = people.byId().values();
+    people.all().settle(kept);
+    response.setUpdatedBuyerCount(
+        (int) kept.stream().filter(each -> !each.isNew() && each.isChanged()).count());
+  }
+
+  private LinkSigner signer() {
+    return await(signers.get(call.timeout()))
+        .orElseThrow(() -> ApiErrors.noLeader(call.directory().replica().leader()));
   }
 
   private String importName() {
@@ -121,6 +226,7 @@ final class EventImport {
             .setStaffUserId(call.userId())
             .setImportId(PastImports.idOf(response.getImportName()))
             .setSeriesId(dates.series().getSeriesId())
+            .setSharesUsers(in.getByCustomerNumber())
             .setMailsTickets(in.getSendMail());
     for (var lines : bookings) {
       var step = call.requestId() + "/" + all.getBookingsCount();
@@ -143,17 +249,16 @@ final class EventImport {
 
   /** A subscriber is the same user at each date, also if a later call books the last ones. */
   private String userId(String bookingId, SoldLine first) {
-    if (!dates.isSeries()) {
+    if (!first.userId().isEmpty()) {
+      return first.userId();
+    } else if (!dates.isSeries()) {
       return ResourceIds.recipientId(call.userId(), bookingId, "import");
     }
     // A guest of an import that was taken back cannot become a customer.
     var scope = in.getParent() + (buyers.becomesCustomer(first) ? "/customers" : "");
     var buyer = first.buyer();
     var person = String.join("\n", first.order(), buyer.getEmail(), buyer.getDisplayName());
-    var signer =
-        await(signers.get(call.timeout()))
-            .orElseThrow(() -> ApiErrors.noLeader(call.directory().replica().leader()));
-    return ResourceIds.recipientId(scope, first.ticket().getKey(), signer.pseudonym(person));
+    return ResourceIds.recipientId(scope, first.ticket().getKey(), signer().pseudonym(person));
   }
 
   private List<Fate> preview(String eventId, SeatCommand command) {

@@ -119,7 +119,6 @@ record ImportDates(SeriesRecord series, List<OneDate> all, List<OneDate> booked)
     var listed = all.stream().map(each -> each.listedMinor(ticket)).toList();
     var shares = Subscriptions.split(ticket.getPriceMinor(), listed);
     long share = shares.get(series.getEventIdsList().indexOf(date.event().eventId()));
-    return new SoldLine(
-        line.source(), ticket.toBuilder().setPriceMinor(share).build(), line.order(), line.buyer());
+    return line.with(ticket.toBuilder().setPriceMinor(share).build());
   }
 }

@@ -5,7 +5,9 @@ import dev.usher.api.imports.v1.ImportTicketsRequest;
 import dev.usher.api.imports.v1.ImportTicketsResponse;
 import dev.usher.api.imports.v1.ReadSoldTicketsRequest;
 import dev.usher.api.imports.v1.ReadSoldTicketsResponse;
+import dev.usher.api.imports.v1.SoldTicket;
 import dev.usher.auth.link.LinkSigners;
+import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
@@ -17,6 +19,7 @@ import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.plan.SeatPlan;
+import dev.usher.upload.people.PersonColumns;
 import dev.usher.upload.proto.KnownEvent;
 import dev.usher.upload.proto.UploadJob;
 import java.time.Clock;
@@ -25,10 +28,19 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.function.Predicate;
 
-/** Reads and imports sold tickets, on threads that no sale needs. */
+/**
+ * Reads and imports sold tickets, on threads that no sale needs.
+ *
+ * @param isUnproved whether anybody could have made this account
+ */
 public record ImportGrpcService(
-    ScanPool pool, UploadCalls uploads, LinkSigners signers, Clock clock) {
+    ScanPool pool,
+    UploadCalls uploads,
+    LinkSigners signers,
+    Predicate<User> isUnproved,
+    Clock clock) {
   /** The largest hall, and lines that were cancelled. */
   private static final int MAX_TICKETS = 30_000;
 
@@ -65,11 +77,20 @@ public record ImportGrpcService(
     job.setAttended(in.getAttended() || in.hasExpected());
     // A sum alone does not show a ticket that was passed on for nothing.
     job.setHasFigures(in.getExpected().hasCount());
-    var file = uploads.table(job.setKeepMapping(in.getKeepMapping()));
-    var open = ReadSoldTicketsResponse.newBuilder().addAllQuestions(file.getQuestionsList());
-    return !file.hasTickets()
-        ? open.setMapping(file.getMapping()).build()
-        : pool.run(() -> new SoldFile(in, file, targets, call).prove());
+    job.setByCustomerNumber(
+        PersonColumns.isByCustomerNumber(in.getByCustomerNumber(), in.getAnswersMap()));
+    var asked = in.toBuilder().setByCustomerNumber(job.getByCustomerNumber()).build();
+    return uploads.table(
+        job.setKeepMapping(in.getKeepMapping()),
+        pool,
+        call,
+        file ->
+            file.hasTickets()
+                ? new SoldFile(asked, file, targets, call).prove()
+                : ReadSoldTicketsResponse.newBuilder()
+                    .addAllQuestions(file.getQuestionsList())
+                    .setMapping(file.getMapping())
+                    .build());
   }
 
   /** The series, or all events that take tickets, by their start. */
@@ -110,7 +131,12 @@ public record ImportGrpcService(
     return known.setLabel(LedgerMapper.event(event, clock.getZone()));
   }
 
-  private ImportTicketsResponse importTickets(ImportTicketsRequest in, CallContext call) {
+  private ImportTicketsResponse importTickets(ImportTicketsRequest given, CallContext call) {
+    var in = given.getByCustomerNumber() ? given : withoutNumbers(given);
+    if (in.getByCustomerNumber()) {
+      ImportedPeople.requireSupported(call);
+      ApiErrors.requireSupported(ClusterFeature.CUSTOMER_NUMBERS.isOn(call.seats().all()));
+    }
     limitTickets(in, MAX_TICKETS, call);
     if (!in.getImportName().isEmpty()) {
       PastImports.check(in.getImportName(), "t", "import_name", call);
@@ -121,7 +147,15 @@ public record ImportGrpcService(
     var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
     ApiErrors.requireSupported(ClusterFeature.IMPORTED_TICKETS.isOn(call.seats().groupOf(eventId)));
     return pool.run(
-        () -> new EventImport(ImportDates.ofEvent(eventId, call), in, signers, call).run());
+        () ->
+            new EventImport(ImportDates.ofEvent(eventId, call), in, signers, isUnproved, call)
+                .run());
+  }
+
+  private static ImportTicketsRequest withoutNumbers(ImportTicketsRequest in) {
+    var plain = in.toBuilder();
+    plain.getTicketsBuilderList().forEach(SoldTicket.Builder::clearCustomerNumber);
+    return plain.build();
   }
 
   private static void limitTickets(ImportTicketsRequest in, int limit, CallContext call) {
@@ -135,6 +169,6 @@ public record ImportGrpcService(
     var dates = ImportDates.ofSeries(in.getParent(), "parent", call);
     limitTickets(in, MAX_SERIES_TICKETS / dates.booked().size(), call);
     call.check();
-    return new EventImport(dates, in, signers, call).run();
+    return new EventImport(dates, in, signers, isUnproved, call).run();
   }
 }

@@ -5,8 +5,10 @@ import dev.usher.api.table.v1.ExpectedSums;
 import dev.usher.api.table.v1.ImportQuestion;
 import dev.usher.api.table.v1.ImportSums;
 import dev.usher.api.table.v1.ImportSums.Verdict;
+import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.Violations;
+import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.seats.SeatLimits;
 import dev.usher.text.AmountReader;
 import dev.usher.text.Characters;
@@ -49,10 +51,14 @@ public final class ImportTally {
     final TableSurvey.Column source;
     final String letter;
     final List<OptionalLong> amounts;
+
+    /** Empty for a column of many values, which is never divided by them. */
     final List<String> keys;
+
     final List<Boolean> leftOut;
 
     Column(TableSurvey.Column source) {
+      ScanPool.requireWanted(call);
       this.source = source;
       letter = source.getLetter();
       var values = source.getValuesList();
@@ -60,8 +66,9 @@ public final class ImportTally {
       amounts =
           values.stream().map(text -> mayBeMoney ? magnitude(text) : OptionalLong.empty()).toList();
       var prefix = "lines." + Names.key(source.getLetter());
-      keys = values.stream().map(text -> Questions.key(prefix, text)).toList();
-      var answers = keys.stream().map(key -> questions.given(key).orElse(""));
+      var all = values.stream().map(text -> Questions.key(prefix, text)).toList();
+      keys = all.size() > ImportTable.FEW_VALUES + 1 ? List.of() : all;
+      var answers = all.stream().map(key -> questions.given(key).orElse(""));
       leftOut = answers.map(Questions.SKIP::equalsIgnoreCase).toList();
     }
 
@@ -91,6 +98,7 @@ public final class ImportTally {
   }
 
   private final TableSurvey survey;
+  private final CallContext call;
   private final List<String> unusedColumns;
   private final Questions questions;
   private final String field;
@@ -105,7 +113,9 @@ public final class ImportTally {
   /**
    * @param field {@code price} or {@code balance}
    */
-  public ImportTally(UploadResult file, Questions questions, String field, String currency) {
+  public ImportTally(
+      UploadResult file, Questions questions, String field, String currency, CallContext call) {
+    this.call = call;
     survey = file.getSurvey();
     unusedColumns = new ArrayList<>(file.getUnusedColumnsList());
     this.questions = questions;
@@ -277,6 +287,7 @@ public final class ImportTally {
   }
 
   private void describe(Column column, List<Entry> taken, ImportSums.Builder sums) {
+    ScanPool.requireWanted(call);
     var source = column.source;
     long minor = taken.stream().mapToLong(column::minor).sum();
     boolean isUsed = column.letter.equals(survey.getAmount());

@@ -9,6 +9,7 @@ import dev.usher.directory.proto.SaveCustomer;
 import dev.usher.environment.Waiting;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
+import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
 import java.util.ArrayList;
@@ -17,7 +18,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
 
-/** Makes the users of an import's bookings: a guest, or a customer if the line has a profile. */
+/**
+ * Makes the users of those bookings whose lines have no user from {@link ImportedPeople}: a guest,
+ * or a customer if the line has a profile.
+ */
 public final class ImportedBuyers {
   private static final int GUESTS_PER_ENTRY = 500;
   private static final int CUSTOMERS_AT_ONCE = 100;
@@ -36,7 +40,7 @@ public final class ImportedBuyers {
   }
 
   void add(String userId, SoldLine line) {
-    if (!line.hasBuyer() || !seen.add(userId)) {
+    if (!line.hasBuyer() || !line.userId().isEmpty() || !seen.add(userId)) {
       return;
     }
     var buyer = line.buyer();
@@ -72,6 +76,7 @@ public final class ImportedBuyers {
       CallContext call) {
     var directory = call.directory();
     for (var some : Lists.partition(all, CUSTOMERS_AT_ONCE)) {
+      ScanPool.requireWanted(call);
       var commands =
           call.readDirectory(
               view ->

@@ -2,6 +2,8 @@ package dev.usher.grpc.imports;
 
 import com.google.common.collect.Sets;
 import dev.usher.api.imports.v1.SoldTicket;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.text.Names;
 import dev.usher.ticket.OldCode;
 import java.util.ArrayDeque;
@@ -23,7 +25,7 @@ import java.util.stream.Stream;
 record RefundedSales(Set<SoldTicket> sales, Set<SoldTicket> refunds) {
   private static final Pattern NEGATIVE = Pattern.compile("\\D*[-−(]\\D*\\d.*|.*\\d-");
 
-  static RefundedSales among(List<SoldTicket> tickets) {
+  static RefundedSales among(List<SoldTicket> tickets, CallContext call) {
     var found = new RefundedSales(Sets.newIdentityHashSet(), Sets.newIdentityHashSet());
     var byKey = new HashMap<List<String>, Deque<SoldTicket>>();
     for (var ticket : tickets) {
@@ -37,6 +39,7 @@ record RefundedSales(Set<SoldTicket> sales, Set<SoldTicket> refunds) {
     }
     for (var ticket : tickets) {
       if (ticket.getCancelled() || isNegative(ticket)) {
+        ScanPool.requireWanted(call);
         var coded = byKey.get(List.of(OldCode.digest(ticket.getBarcode()).orElse("")));
         var seated = byKey.getOrDefault(seatAndBuyer(ticket), new ArrayDeque<>());
         if (coded != null) {

@@ -3,10 +3,12 @@ package dev.usher.grpc.imports;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toSet;
 
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Sets;
 import dev.usher.api.imports.v1.EventTickets;
+import dev.usher.api.imports.v1.LineProblem;
 import dev.usher.api.imports.v1.ReadSoldTicketsRequest;
 import dev.usher.api.imports.v1.ReadSoldTicketsResponse;
 import dev.usher.api.imports.v1.SoldTicket;
@@ -16,7 +18,9 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.seats.SeatLimits;
 import dev.usher.text.Characters;
+import dev.usher.upload.people.PersonColumns;
 import dev.usher.upload.proto.UploadResult;
+import dev.usher.upload.table.LineFault;
 import dev.usher.upload.table.Questions;
 import dev.usher.upload.table.TableMapping;
 import dev.usher.upload.tickets.EventMatcher;
@@ -30,6 +34,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -38,7 +43,13 @@ import java.util.stream.Stream;
  */
 final class SoldFile {
   private static final int MAX_TICKETS = 100_000;
+
+  /** Each seat of a line repeats the line's texts in the response. */
+  private static final int MAX_TICKET_BYTES = 32 << 20;
+
+  private static final int MAX_PROBLEMS = 200;
   private static final String LISTED = "listed";
+  private static final String NUMBER = PersonColumns.CUSTOMER_NUMBER.key();
   private static final String[] SHOWN = {"event", "seat", "name", "address", "barcode", "price"};
 
   /** A line that one of these leaves out belongs elsewhere. Any other counts as cancelled. */
@@ -52,7 +63,9 @@ final class SoldFile {
   private final ImportTally tally;
   private final Map<String, OldSeats> seatsByPlan = new HashMap<>();
   private final ReadSoldTicketsResponse.Builder response;
+  private final LineProblems problems = new LineProblems(MAX_PROBLEMS);
   private int ticketCount;
+  private long ticketBytes;
 
   /**
    * @param targets by the name of the event or series
@@ -69,7 +82,7 @@ final class SoldFile {
     questions = new Questions(in.getAnswersMap());
     var found = file.getTickets().getEventsList().stream().map(this::datesOf);
     var first = found.findFirst().orElse(targets.values().iterator().next());
-    tally = new ImportTally(file, questions, "price", first.currency());
+    tally = new ImportTally(file, questions, "price", first.currency(), call);
     response = file.getTickets().toBuilder().clearEvents().putAllColumns(file.getColumnsMap());
   }
 
@@ -78,8 +91,15 @@ final class SoldFile {
   }
 
   ReadSoldTicketsResponse prove() {
-    for (var event : file.getTickets().getEventsList()) {
-      var tickets = tickets(event.getTicketsList(), datesOf(event));
+    var events = file.getTickets().getEventsList();
+    UnaryOperator<SoldTicket> withBuyer =
+        in.getByCustomerNumber() ? new FileBuyers(events, problems, call)::complete : line -> line;
+    for (var event : events) {
+      var lines =
+          event.getTicketsList().stream()
+              .map(line -> line.getCancelled() || line.getOverlong() ? line : withBuyer.apply(line))
+              .toList();
+      var tickets = tickets(lines, datesOf(event));
       if (!tickets.isEmpty()) {
         response.addEventsBuilder().setEvent(event.getEvent()).addAllTickets(tickets);
       }
@@ -88,6 +108,12 @@ final class SoldFile {
     if (questions.open().isEmpty()) {
       response.setSums(tally.compare(in.getExpected(), call.fields()));
     }
+    if (response.getSums().getVerdict() == ImportSums.Verdict.VERDICT_DIFFER) {
+      response.getEventsList().forEach(this::findFaults);
+    } else if (in.getByCustomerNumber() && in.getSeries().isEmpty() && questions.open().isEmpty()) {
+      warnOfAbsentEvents();
+    }
+    response.setByCustomerNumber(in.getByCustomerNumber()).addAllProblems(problems.first());
     if (!questions.open().isEmpty()
         || response.getSums().getVerdict() == ImportSums.Verdict.VERDICT_DIFFER) {
       response.clearEvents();
@@ -95,6 +121,44 @@ final class SoldFile {
     response.setImportName(PastImports.ofTickets(in.getSeries(), in.getFile()));
     refuseOtherEvents();
     return response.addAllQuestions(questions.open()).build();
+  }
+
+  /** A faulty line may be why the figures differ, and no import is tried that would name it. */
+  private void findFaults(EventTickets event) {
+    var dates = datesOf(event);
+    var found = new ArrayList<LineProblem>();
+    var reader = new SoldLineReader(dates, seats(dates), found::add);
+    for (var ticket : event.getTicketsList()) {
+      ScanPool.requireWanted(call);
+      if (!ticket.getCancelled() && reader.read(ticket).isEmpty()) {
+        var fault = found.getLast().toBuilder();
+        if (fault.getCode().equals(LineFault.QUANTITY.name())) {
+          fault.setValue(LineFault.shown(fault.getValue() + " × " + ticket.getPlace()));
+        }
+        problems.add(fault);
+      }
+      found.clear();
+    }
+  }
+
+  /** A house may export each event on its own, so such an event gets one warning and no list. */
+  private void warnOfAbsentEvents() {
+    var names =
+        response.getEventsList().stream().map(each -> each.getEvent().getName()).collect(toSet());
+    for (var name : Sets.difference(targets.keySet(), names)) {
+      ScanPool.requireWanted(call);
+      var eventId = PastImports.idOf(name);
+      long count =
+          call.readStale(
+              eventId,
+              view ->
+                  view.imports().stored(eventId).stream()
+                      .filter(each -> !each.isReturned() && each.seriesId().isEmpty())
+                      .count());
+      if (count > 0) {
+        problems.add(LineFault.EVENT_NOT_IN_FILE.at(0, count + " × " + eventId));
+      }
+    }
   }
 
   /** If no line is skipped, the file cannot also have tickets for an event that it lacks now. */
@@ -138,24 +202,32 @@ final class SoldFile {
     if (file.containsColumns("kind")) {
       mapping.addLineKeys("kind");
     }
-    first.forEach(
-        (line, values) ->
-            TableMapping.addLine(mapping, line, values.limit(mapping.getLineKeysCount())));
+    if (file.containsColumns(NUMBER)) {
+      mapping.addLineKeys(NUMBER);
+    }
+    first.forEach((line, values) -> TableMapping.addLine(mapping, line, values));
     return mapping;
   }
 
-  /** The values of {@link #SHOWN} for all tickets of a line, and then their kind. */
+  /**
+   * The values of {@link #SHOWN} for all tickets of a line, and then the kind and the customer
+   * number, if the file has them.
+   */
   private Stream<String> shown(String title, List<SoldTicket> line, ImportDates dates) {
     var one = line.getFirst();
     var barcodes = line.stream().map(SoldTicket::getBarcode).filter(code -> !code.isEmpty());
-    return Stream.of(
-        title,
-        line.stream().map(SoldTicket::getPlace).collect(joining(", ")),
-        one.getDisplayName(),
-        one.getPostalAddress() + "\n" + one.getEmail(),
-        barcodes.collect(joining(", ")),
-        line.stream().map(each -> shownPrice(each, dates)).collect(joining(" + ")),
-        one.getKind());
+    var values =
+        Stream.of(
+            title,
+            line.stream().map(SoldTicket::getPlace).collect(joining(", ")),
+            one.getDisplayName(),
+            one.getPostalAddress() + "\n" + one.getEmail(),
+            barcodes.collect(joining(", ")),
+            line.stream().map(each -> shownPrice(each, dates)).collect(joining(" + ")),
+            one.getKind());
+    return Stream.concat(
+        values.limit(SHOWN.length + (file.containsColumns("kind") ? 1 : 0)),
+        Stream.of(one.getCustomerNumber()).filter(any -> file.containsColumns(NUMBER)));
   }
 
   private String shownPrice(SoldTicket ticket, ImportDates dates) {
@@ -181,7 +253,7 @@ final class SoldFile {
     var reader = Suppliers.memoize(() -> reader(dates));
     var marked = new ArrayList<>(lines);
     marked.replaceAll(line -> tally.leftOutBy(line.getLine()).isEmpty() ? line : cancelled(line));
-    var refunded = RefundedSales.among(marked);
+    var refunded = RefundedSales.among(marked, call);
     var firsts = new HashMap<List<String>, SoldTicket>();
     var tickets = new ArrayList<SoldTicket>();
     for (int i = 0; i < lines.size(); i++) {
@@ -262,6 +334,11 @@ final class SoldFile {
     if (ticketCount > MAX_TICKETS) {
       throw ImportDates.invalid(
           "file", "has more than " + MAX_TICKETS + " seats; import it in parts");
+    }
+    ticketBytes += (long) count * line.getSerializedSize();
+    if (ticketBytes > MAX_TICKET_BYTES) {
+      throw ImportDates.invalid(
+          "file", "has too much text for its number of seats; import it in parts");
     }
     boolean hasPrices = !file.getSurvey().getAmount().isEmpty();
     var price =

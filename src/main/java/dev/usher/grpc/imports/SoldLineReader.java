@@ -14,6 +14,7 @@ import dev.usher.seats.SeatLimits;
 import dev.usher.seats.price.TicketPrice;
 import dev.usher.seats.proto.OldTicket;
 import dev.usher.text.Characters;
+import dev.usher.text.CustomerNumbers;
 import dev.usher.text.EmailAddresses;
 import dev.usher.text.InvalidTextException;
 import dev.usher.text.Names;
@@ -88,14 +89,28 @@ final class SoldLineReader {
       var order = text(in.getOrder());
       var buyer = buyer(in);
       var barcode = Characters.trim(in.getBarcode());
-      var owner = order.isEmpty() ? buyer.getEmail() + " " + buyer.getDisplayName() : order;
+      var number = customerNumber(in);
+      var person =
+          number.isEmpty()
+              ? buyer.getEmail() + " " + buyer.getDisplayName()
+              : CustomerNumbers.key(number);
+      var owner = order.isEmpty() ? person : order;
       var key = barcode.isEmpty() ? nextKey(owner, ticket.getPlaceId()) : digest(barcode);
       ticket.setCoded(!barcode.isEmpty()).setKey(key);
-      return Optional.of(new SoldLine(in, ticket.build(), order, buyer));
+      return Optional.of(new SoldLine(in, ticket.build(), order, buyer, number, ""));
     } catch (FaultException e) {
       problems.accept(e.problem.setLine(in.getLine()).build());
       return Optional.empty();
     }
+  }
+
+  private String customerNumber(SoldTicket in) {
+    var number = Characters.singleSpaced(in.getCustomerNumber());
+    if (!CustomerNumbers.isValid(number)) {
+      problems.accept(LineFault.NUMBER_INVALID.at(in, number));
+      return "";
+    }
+    return CustomerNumbers.key(number).isEmpty() ? "" : number;
   }
 
   private static String text(String cell) throws FaultException {
@@ -186,6 +201,9 @@ final class SoldLineReader {
     try {
       fields.check();
       buyer.setPostalAddress(address).setTelephone(telephone);
+      if (in.getTwoAddresses()) {
+        problems.accept(LineFault.TWO_ADDRESSES.at(in, address.replace("\n", ", ")));
+      }
       if (TelephoneNumbers.isWords(telephone)) {
         problems.accept(LineFault.VALUE_NOTED.at(in, telephone));
         buyer.clearTelephone().setNote(telephone);

@@ -56,13 +56,17 @@ record VoucherImport(VoucherLookup vouchers, UploadCalls uploads, ScanPool pool,
     var zone = call.readDirectory(view -> view.house().zone(clock.getZone()));
     job.getVouchersBuilder().setTimeZone(zone.getId());
     job.setKeepMapping(in.getKeepMapping());
-    var file = uploads.table(job.setHasFigures(ImportTally.hasFigures(in.getExpected())));
-    return !file.hasVouchers()
-        ? ImportVouchersResponse.newBuilder()
-            .addAllQuestions(file.getQuestionsList())
-            .setMapping(file.getMapping())
-            .build()
-        : pool.run(() -> prove(in, file, job.getVouchers().getCurrency(), zone, call));
+    return uploads.table(
+        job.setHasFigures(ImportTally.hasFigures(in.getExpected())),
+        pool,
+        call,
+        file ->
+            file.hasVouchers()
+                ? prove(in, file, job.getVouchers().getCurrency(), zone, call)
+                : ImportVouchersResponse.newBuilder()
+                    .addAllQuestions(file.getQuestionsList())
+                    .setMapping(file.getMapping())
+                    .build());
   }
 
   /**
@@ -72,7 +76,7 @@ record VoucherImport(VoucherLookup vouchers, UploadCalls uploads, ScanPool pool,
   private ImportVouchersResponse prove(
       ImportVouchersRequest in, UploadResult file, String currency, ZoneId zone, CallContext call) {
     var questions = new Questions(in.getAnswersMap());
-    var tally = new ImportTally(file, questions, "balance", currency);
+    var tally = new ImportTally(file, questions, "balance", currency, call);
     var report = ImportVouchersResponse.newBuilder().putAllColumns(file.getColumnsMap());
     var mapping = TableMapping.forStored(file, "code", "balance", "expiry");
     report.setSkippedCount(file.getVouchers().getTotalCount());
@@ -83,6 +87,7 @@ record VoucherImport(VoucherLookup vouchers, UploadCalls uploads, ScanPool pool,
     var keys = new HashSet<String>();
     var balances = new ArrayList<Balance>();
     for (var line : file.getVouchers().getLinesList()) {
+      ScanPool.requireWanted(call);
       var text = tally.reduced(line.getNumber(), line.getBalance(), currency);
       var minor = line.getSkipped() ? OptionalLong.of(0) : ImportTally.minor(text, currency);
       var key = PromoCodeKeys.loose(PromoCodeKeys.of(line.getCode()));
@@ -128,6 +133,7 @@ record VoucherImport(VoucherLookup vouchers, UploadCalls uploads, ScanPool pool,
             .setSums(sums)
             .setMapping(mapping)
             .addAllQuestions(questions.open())
+            .addAllProblems(questions.open().isEmpty() ? report.getProblemsList() : List.of())
             .build();
   }
 

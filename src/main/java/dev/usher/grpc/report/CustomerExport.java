@@ -50,7 +50,12 @@ record CustomerExport(ReportSources sources, long nowMs, CallContext call) {
   /**
    * @param userIds the customer and the users that are merged into it
    */
-  private record Row(Contact contact, String kind, String newsletter, List<String> userIds) {}
+  private record Row(
+      Contact contact,
+      String customerNumber,
+      String kind,
+      String newsletter,
+      List<String> userIds) {}
 
   /**
    * What a user has in one seat group.
@@ -82,7 +87,8 @@ record CustomerExport(ReportSources sources, long nowMs, CallContext call) {
               "subscriptions",
               "donated",
               "currency",
-              "usher_id"));
+              "usher_id",
+              "old_customer_number"));
       sheet.row(headings);
     }
     var page =
@@ -131,7 +137,12 @@ record CustomerExport(ReportSources sources, long nowMs, CallContext call) {
             .map(consent -> consent.getWithdrawTimeMillis() == 0 ? "given" : "withdrawn");
     var kind = !user.guest() ? "account" : user.isCustomer() ? "customer" : "guest";
     return Optional.of(
-        new Row(contact, kind, newsletter.orElse(""), users.stream().map(User::userId).toList()));
+        new Row(
+            contact,
+            view.customerNumberOf(user),
+            kind,
+            newsletter.orElse(""),
+            users.stream().map(User::userId).toList()));
   }
 
   private ListMultimap<String, Purchases> purchasesOf(List<String> userIds) {
@@ -219,7 +230,8 @@ record CustomerExport(ReportSources sources, long nowMs, CallContext call) {
                     .map(sum -> MoneyDecimals.of(sum).toPlainString())
                     .collect(Collectors.joining(" / ")),
             String.join(" / ", donated.keySet()),
-            contact.getUser()));
+            contact.getUser(),
+            new Verbatim(row.customerNumber())));
     return cells;
   }
 }

@@ -172,7 +172,7 @@ final class ServiceHandlers {
             deps.bookings(), buyerRules(), vouchers, environment, deps.payments().ways())
         .register(rpcs);
     new WithdrawalRpcHandler(deps.mail().accounts(), links, deps.bookings(), clock).register(rpcs);
-    new ImportGrpcService(scans, uploads, signers, clock).register(rpcs);
+    new ImportGrpcService(scans, uploads, signers, links::isUnproved, clock).register(rpcs);
     CustomerListImport.register(rpcs, scans, uploads, signers, links::isUnproved);
     CounterGrpcService.register(rpcs, links, ticketCodes, clock, deps.bookings(), environment);
     new ExchangeRpcHandler(deps.bookings(), ticketCodes, environment).register(rpcs);

@@ -134,8 +134,8 @@ public final class BookingTable {
 
   private final Map<String, TreeSet<Row>> settledByEvent = new HashMap<>();
   private int settledCount;
-  // These two index the sold bookings that are not in the archive. The inner key is soldRevision.
-  private final Map<String, TreeMap<Long, ResourceKey>> byUser = new HashMap<>();
+  // These two index the sold bookings that are not in the archive.
+  private final Map<String, TreeMap<Sale, ResourceKey>> byUser = new HashMap<>();
   private final Map<String, ResourceKey> soldById = new HashMap<>();
   // Of all rows. A user gets tickets of one booking, as a rule.
   private final Map<String, TreeSet<ResourceKey>> byRecipient = new HashMap<>();
@@ -442,13 +442,13 @@ public final class BookingTable {
       purgeQueue.add(purgeMs, key);
     }
     if (isNewlySold) {
-      addSold(booking.getUserId(), row);
+      addSold(booking, row);
     } else if (before != null && pendingSince != 0 && !booking.getOrderId().isEmpty()) {
       // The order of a customer takes over the reservation of a duplicate when it pays it.
       var formerId = before.booking().getUserId();
       if (!formerId.equals(booking.getUserId())) {
         removeSold(formerId, row);
-        addSold(booking.getUserId(), row);
+        addSold(booking, row);
       }
     }
     settlements.indexPending(Math.max(pendingSince, open.pendingSinceRevision()), key, booking);
@@ -487,8 +487,24 @@ public final class BookingTable {
     settledCount--;
   }
 
-  private void addSold(String userId, Row row) {
-    byUser.computeIfAbsent(userId, user -> new TreeMap<>()).put(row.soldRevision(), row.key());
+  /**
+   * Orders a user's bookings by the entry that sold them.
+   *
+   * @param importedId empty unless the booking is imported; only an import sells several at once
+   */
+  private record Sale(long revision, String importedId) implements Comparable<Sale> {
+    @Override
+    public int compareTo(Sale other) {
+      return revision == other.revision
+          ? importedId.compareTo(other.importedId)
+          : Long.compare(revision, other.revision);
+    }
+  }
+
+  private void addSold(BookingRecord booking, Row row) {
+    var sale =
+        new Sale(row.soldRevision(), booking.getCounter().getImported() ? row.key().id() : "");
+    byUser.computeIfAbsent(booking.getUserId(), user -> new TreeMap<>()).put(sale, row.key());
     soldById.putIfAbsent(row.key().id(), row.key());
   }
 
@@ -496,7 +512,9 @@ public final class BookingTable {
     byUser.computeIfPresent(
         userId,
         (user, keys) -> {
-          keys.remove(row.soldRevision());
+          if (keys.remove(new Sale(row.soldRevision(), row.key().id())) == null) {
+            keys.remove(new Sale(row.soldRevision(), ""));
+          }
           return keys.isEmpty() ? null : keys;
         });
     soldById.remove(row.key().id(), row.key());
@@ -654,7 +672,7 @@ public final class BookingTable {
     rows.values().stream()
         .filter(row -> row.soldRevision() > 0 && !row.isInArchive())
         .sorted(Comparator.comparingLong(Row::soldRevision).thenComparing(Row::key))
-        .forEach(row -> addSold(row.booking().getUserId(), row));
+        .forEach(row -> addSold(row.booking(), row));
     rows.values().stream()
         .filter(row -> row.open().pendingSinceRevision() > 0)
         .forEach(

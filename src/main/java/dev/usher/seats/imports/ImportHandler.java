@@ -42,7 +42,7 @@ import java.util.stream.Collectors;
 /**
  * Books the tickets that another system has sold for one event. They come in one entry, so that the
  * event gets all or none. A ticket whose key is known is passed over, even if it was returned
- * since.
+ * since, unless it was resold.
  */
 record ImportHandler(SeatCore core, ImportedTicketTable tickets) implements ImportView {
   SeatResult apply(long index, long timeMs, ImportBookings command) {
@@ -117,6 +117,9 @@ record ImportHandler(SeatCore core, ImportedTicketTable tickets) implements Impo
     if (known == null) {
       return seating.seat(ticket);
     }
+    if (ticket.getResold() && found(known).isReturned()) {
+      return seating.seat(ticket);
+    }
     if (known.getPlaceId().equals(ticket.getPlaceId())
         && known.getPriceMinor() == ticket.getPriceMinor()) {
       // The same command, proposed again after a change of leader, has the same result.
@@ -145,7 +148,6 @@ record ImportHandler(SeatCore core, ImportedTicketTable tickets) implements Impo
     return event.checkNotCancelled();
   }
 
-  /** A user's bookings are told apart by the entry that sold them, so each needs its own user. */
   private static Optional<Refusal> checkForm(ImportBookings command) {
     var ids = new HashSet<String>();
     for (var old : command.getBookingsList()) {
@@ -155,7 +157,7 @@ record ImportHandler(SeatCore core, ImportedTicketTable tickets) implements Impo
       if (malformed.isPresent()) {
         return malformed;
       }
-      if (!ids.add(old.getBookingId()) || !ids.add(old.getUserId())) {
+      if (!ids.add(old.getBookingId()) || !(ids.add(old.getUserId()) || command.getSharesUsers())) {
         return SeatCommandChecks.malformed("bookings", "two have the same id or user");
       }
       if (old.getTicketsCount() > SeatLimits.MAX_SEATS_PER_BOOKING
@@ -268,6 +270,20 @@ record ImportHandler(SeatCore core, ImportedTicketTable tickets) implements Impo
                     && row.getImportId().equals(importId)
                     && !found(row).isReturned())
         .collect(Collectors.toMap(ImportedTicket::getKey, ImportedTicket::getPlaceId));
+  }
+
+  @Override
+  public List<Stored> stored(String eventId) {
+    return tickets.ofEvent(eventId).map(this::stored).toList();
+  }
+
+  private Stored stored(ImportedTicket row) {
+    var booking = core.bookings().get(new ResourceKey(row.getEventId(), row.getBookingId()));
+    return new Stored(
+        row,
+        booking.getUserId(),
+        booking.getSeriesId(),
+        booking.getLines(row.getLine()).getReturned());
   }
 
   @Override

@@ -25,6 +25,7 @@ import dev.usher.upload.table.TableLine;
 import dev.usher.upload.table.TableMapping;
 import dev.usher.upload.table.WordList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -80,6 +81,9 @@ public final class CustomerList {
   private static final String DATE =
       "\\d\\d?(\\. |-)\\p{Lu}\\p{Ll}{2}|\\d{1,4}[-./]\\d\\d?[-./]\\d{2,4}";
 
+  /** A line names so many of its cells for each kind of warning. */
+  private static final int MAX_CELLS_NAMED = 5;
+
   private final ImportTable table;
   private final PersonColumns people;
   private final List<Integer> marks;
@@ -87,9 +91,12 @@ public final class CustomerList {
   /** By column: the form of a cell that a spreadsheet seems to have changed. */
   private final Map<Integer, Pattern> damage = new TreeMap<>();
 
-  private CustomerList(ImportTable table) {
+  private CustomerList(UploadJob job, ImportTable table) {
     this.table = table;
-    people = new PersonColumns(table, this::cleaned);
+    people = new PersonColumns(job, table, this::cleaned);
+    if (!job.getByCustomerNumber() || !table.isAnswered(NOTE)) {
+      table.sort(NOTE, Comparator.naturalOrder());
+    }
     marks = table.filledColumns().stream().filter(this::isMark).toList();
     for (int index : table.indexes(HOUSE_NUMBER)) {
       damage.put(index, Pattern.compile(FORMATTED + "|" + DATE));
@@ -108,16 +115,19 @@ public final class CustomerList {
   /** Returns and throws as {@link TableMapping#read} does. */
   public static UploadResult read(UploadJob job) {
     return TableMapping.read(
-        job, FIELDS, any -> List.of(EMAIL, STREET, TOWN, TELEPHONE), CustomerList::read);
+        job,
+        PersonColumns.fieldsOf(job, FIELDS),
+        any -> List.of(EMAIL, STREET, TOWN, TELEPHONE),
+        table -> read(job, table));
   }
 
-  private static UploadResult.Builder read(ImportTable table) {
+  private static UploadResult.Builder read(UploadJob job, ImportTable table) {
     if (!table.has(EMAIL)) {
       table.findByValues(
           EMAIL, text -> EmailAddresses.find(NEXT_ADDRESS.split(text, 2)[0]).isPresent());
     }
     var result = OldCustomers.newBuilder().setTotalCount(table.removeTotals(EMAIL, STREET));
-    var list = new CustomerList(table);
+    var list = new CustomerList(job, table);
     // This import cannot be taken back, so a warning would come too late.
     if (Stream.of(NAME, LAST_NAME, COMPANY).allMatch(table::lacks) && !table.unused().isEmpty()) {
       table.askForColumn(NAME, table.unused(), true);
@@ -130,10 +140,14 @@ public final class CustomerList {
     return UploadResult.newBuilder().setCustomers(result);
   }
 
-  /** A number counts also if it is saved in the note. */
+  /** A number counts also if it is saved, as the customer number or in the note. */
   private boolean isMark(int index) {
     var heading = WordList.plain(NEXT_WORD.matcher(table.heading(index)).replaceAll(" "));
-    boolean isRead = table.fieldAt(index).filter(field -> !field.equals(NOTE)).isPresent();
+    boolean isRead =
+        table
+            .fieldAt(index)
+            .filter(field -> !List.of(NOTE, PersonColumns.CUSTOMER_NUMBER).contains(field))
+            .isPresent();
     var lastWord = heading.substring(heading.lastIndexOf(' ') + 1);
     return TITLE.is(heading) || (!isRead && (MARK.is(lastWord) || lastWord.endsWith("#")));
   }
@@ -154,7 +168,12 @@ public final class CustomerList {
       contact.setPostalAddress((company + "\n" + contact.getPostalAddress()).strip());
     }
     var read = OldCustomers.Line.newBuilder().setNumber(line.number());
-    people.texts(line, TELEPHONE).filter(TelephoneNumbers::isWords).forEach(read::addNotedCells);
+    read.setTwoAddresses(people.hasTwoAddresses(line));
+    people
+        .texts(line, TELEPHONE)
+        .filter(TelephoneNumbers::isWords)
+        .limit(MAX_CELLS_NAMED)
+        .forEach(read::addNotedCells);
     if (TelephoneNumbers.isWords(contact.getTelephone())) {
       contact.clearTelephone();
     } else if (!fits(contact.getTelephone())) {
@@ -165,7 +184,7 @@ public final class CustomerList {
     // A customer has one telephone number and one email address, so the others go into the note.
     var notes =
         Stream.of(NOTE, TELEPHONE)
-            .flatMap(column -> table.indexes(column).stream().sorted())
+            .flatMap(column -> table.indexes(column).stream())
             .map(index -> note(line, index, contact.getTelephone()))
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining("\n"));
@@ -180,7 +199,9 @@ public final class CustomerList {
     for (var each : damage.entrySet()) {
       var cell = line.text(each.getKey());
       boolean isForeignPostcode = !table.text(line, COUNTRY).isEmpty() && cell.matches("\\d{4}");
-      if (each.getValue().matcher(cell).matches() && !isForeignPostcode) {
+      if (each.getValue().matcher(cell).matches()
+          && !isForeignPostcode
+          && read.getDamagedCellsCount() < MAX_CELLS_NAMED) {
         read.addDamagedCells(cell);
       }
     }

@@ -4,13 +4,18 @@ import static dev.usher.upload.table.TableColumn.optional;
 
 import dev.usher.api.table.v1.ContactDetails;
 import dev.usher.text.EmailAddresses;
+import dev.usher.text.InvalidTextException;
 import dev.usher.text.TelephoneNumbers;
+import dev.usher.upload.proto.UploadJob;
 import dev.usher.upload.table.ImportTable;
+import dev.usher.upload.table.Questions;
 import dev.usher.upload.table.TableColumn;
+import dev.usher.upload.table.TableHeader;
 import dev.usher.upload.table.TableLine;
+import dev.usher.upload.table.TableSheet;
 import dev.usher.upload.table.WordList;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,6 +52,14 @@ public final class PersonColumns {
 
   public static final TableColumn LANGUAGE =
       optional("language", "language, locale, order locale, sprache, sprache der bestellung");
+
+  /** The person's number in the old system. Only a job by customer number has this field. */
+  public static final TableColumn CUSTOMER_NUMBER =
+      optional(
+          "customer-number",
+          "customer number, customer no, customer nr, customer #, cust no, patron number, patron"
+              + " no, kundennummer, kundennr, kunden nr, kd nr, kdnr, old customer number",
+          "customer id, patron id, kunden id");
 
   /** Each of these columns is a line of the postal address, or a whole address. */
   static final TableColumn STREET =
@@ -86,18 +99,20 @@ public final class PersonColumns {
   private static final Pattern TAG = Pattern.compile("[A-Za-z]{2}([-_].*)?");
 
   private final ImportTable table;
-
-  /** By column. A German postcode comes first and a German house number last, wherever they are. */
-  private final Map<Integer, Integer> ranks = new HashMap<>();
+  private final boolean warnsOfTwoAddresses;
 
   private final UnaryOperator<String> cleaned;
+
+  /** The columns of the street, with that of the house number in its place. */
+  private final List<Integer> streetColumns;
 
   /**
    * @param cleaned gives the text that a cell stands for
    */
-  public PersonColumns(ImportTable table, UnaryOperator<String> cleaned) {
+  public PersonColumns(UploadJob job, ImportTable table, UnaryOperator<String> cleaned) {
     this.table = table;
     this.cleaned = cleaned;
+    warnsOfTwoAddresses = job.getByCustomerNumber() || table.isAnswered(TOWN);
     // "No." is the house number only beside the street. Elsewhere it counts the lines.
     if (table.lacks(HOUSE_NUMBER)) {
       table.unused().stream()
@@ -105,11 +120,73 @@ public final class PersonColumns {
           .filter(index -> NUMBER_HEADING.is(WordList.plain(table.heading(index))))
           .forEach(index -> table.assign(HOUSE_NUMBER, index));
     }
-    for (int index : table.filledColumns()) {
-      var heading = WordList.plain(table.heading(index));
-      ranks.put(
-          index, heading.matches("plz|postleitzahl") ? -1 : heading.startsWith("haus") ? 1 : 0);
+
+    Comparator<Integer> byRank = Comparator.comparingInt(this::rank);
+    var guessed = byRank.thenComparing(Comparator.naturalOrder());
+    for (var column : List.of(STREET, TOWN, COUNTRY, TELEPHONE)) {
+      if (!table.isAnswered(column)) {
+        table.sort(column, guessed);
+      } else if (!job.getByCustomerNumber()) {
+        table.sort(column, byRank);
+      }
     }
+    streetColumns = new ArrayList<>(table.indexes(STREET));
+    for (int number : table.indexes(HOUSE_NUMBER)) {
+      long before =
+          streetColumns.stream().filter(each -> guessed.compare(each, number) < 0).count();
+      streetColumns.add((int) before, number);
+    }
+    if (!job.getByCustomerNumber()) {
+      warnOfUnreadNumbers();
+    }
+  }
+
+  /** A German postcode comes first and a German house number last, wherever their columns are. */
+  private int rank(int index) {
+    var heading = WordList.plain(table.heading(index));
+    return heading.matches("plz|postleitzahl") ? -1 : heading.startsWith("haus") ? 1 : 0;
+  }
+
+  private void warnOfUnreadNumbers() {
+    var text = "Name this column in the answer, so that each customer number becomes one customer.";
+    for (int index : table.unused()) {
+      var heading = WordList.plain(table.heading(index));
+      if (CUSTOMER_NUMBER.headings().stream().anyMatch(words -> words.is(heading))) {
+        var question = Questions.of("COLUMN", TableHeader.columnKey(CUSTOMER_NUMBER), text);
+        question
+            .setColumn(TableSheet.columnName(index))
+            .setHeading(Questions.shown(table.heading(index)));
+        table.questions().passOver(question.setSubject(CUSTOMER_NUMBER.key()), TableHeader.NONE);
+      }
+    }
+  }
+
+  /**
+   * Whether a request asks for customer numbers, by its flag or by an answer about their column.
+   */
+  public static boolean isByCustomerNumber(boolean flag, Map<String, String> answers) {
+    try {
+      return flag || TableHeader.isNamedIn(new Questions(answers), CUSTOMER_NUMBER);
+    } catch (InvalidTextException tooMany) {
+      // The reader refuses these answers.
+      return false;
+    }
+  }
+
+  /** These fields, and the customer number if the job has it. */
+  public static List<TableColumn> fieldsOf(UploadJob job, List<TableColumn> fields) {
+    var number = Stream.of(CUSTOMER_NUMBER).filter(any -> job.getByCustomerNumber());
+    return Stream.concat(number, fields.stream()).toList();
+  }
+
+  /** Whether the town's columns have two postcodes, as those of a home and an office do. */
+  public boolean hasTwoAddresses(TableLine line) {
+    return warnsOfTwoAddresses
+        && texts(line, TOWN)
+                .filter(text -> text.chars().anyMatch(Character::isDigit))
+                .distinct()
+                .count()
+            > 1;
   }
 
   /** The first or the last name, if only the other is read and an unused column has words. */
@@ -129,6 +206,7 @@ public final class PersonColumns {
   public ContactDetails.Builder read(TableLine line) {
     var language = text(line, LANGUAGE);
     return ContactDetails.newBuilder()
+        .setCustomerNumber(table.plainText(line, CUSTOMER_NUMBER))
         .setDisplayName(name(line))
         .setEmail(email(line))
         .setPostalAddress(postalAddress(line))
@@ -165,7 +243,7 @@ public final class PersonColumns {
   private String postalAddress(TableLine line) {
     var street = new StringBuilder();
     boolean followsNumber = false;
-    for (var part : texts(line, STREET, HOUSE_NUMBER).toList()) {
+    for (var part : texts(line, streetColumns).toList()) {
       boolean isNumber =
           BARE_NUMBER.matcher(part).matches()
               || part.equals(cleaned.apply(table.text(line, HOUSE_NUMBER)));
@@ -181,13 +259,13 @@ public final class PersonColumns {
         .collect(Collectors.joining("\n"));
   }
 
-  /** The filled cells of these fields, in their order. "Address" may head email addresses. */
-  Stream<String> texts(TableLine line, TableColumn... columns) {
-    return Stream.of(columns)
-        .flatMap(column -> table.indexes(column).stream())
-        .sorted(
-            Comparator.<Integer>comparingInt(index -> ranks.getOrDefault(index, 0))
-                .thenComparing(Comparator.naturalOrder()))
+  /** The filled cells of a field, in its order. "Address" may head email addresses. */
+  Stream<String> texts(TableLine line, TableColumn column) {
+    return texts(line, table.indexes(column));
+  }
+
+  private Stream<String> texts(TableLine line, List<Integer> indexes) {
+    return indexes.stream()
         .map(index -> cleaned.apply(line.text(index)))
         .filter(text -> !text.isEmpty() && EmailAddresses.find(text).isEmpty());
   }

@@ -10,6 +10,7 @@ import dev.usher.text.Names;
 import dev.usher.upload.proto.TableSurvey;
 import dev.usher.upload.table.TableLine.Cell;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -51,6 +52,12 @@ public final class ImportTable {
 
   private static final Pattern TWO_MEANINGS =
       Pattern.compile("(?<![\\d/-])(0?[1-9]|1[0-2])[/-](0?[1-9]|1[0-2])[/-](\\d{4}|\\d{2})\\b");
+
+  private static final Pattern SHORT_DATE =
+      Pattern.compile("(?<![\\d/-])(\\d\\d?)[/-](\\d\\d?)[/-](\\d{2})\\b");
+
+  /** The node keeps each different value of a survey in its memory. */
+  private static final int MAX_SURVEYED_VALUES = 1_000_000;
 
   private final TableSheet sheet;
   private final TableHeader header;
@@ -296,6 +303,7 @@ public final class ImportTable {
     survey.setAmount(has(amount) ? TableSheet.columnName(index(amount)) : "");
     lines.forEach(line -> survey.addLines(line.number()));
     var open = unused();
+    int valueCount = 0;
     for (int index : filledColumns()) {
       var field = fieldAt(index);
       if (field.filter(naming::contains).isEmpty()) {
@@ -307,6 +315,11 @@ public final class ImportTable {
         for (var line : lines) {
           var text = keepsAll || line.text(index).isEmpty() ? line.text(index) : "*";
           column.addCells(positions.computeIfAbsent(text, first -> positions.size()));
+        }
+        valueCount += positions.size();
+        if (valueCount > MAX_SURVEYED_VALUES) {
+          throw new InvalidTextException(
+              "has too many columns of numbers; remove those that the import does not need");
         }
         positions.keySet().forEach(text -> column.addValues(Questions.shown(text)));
       }
@@ -349,11 +362,21 @@ public final class ImportTable {
   public String withDayFirst(TableLine line, TableColumn column, String when) {
     var parts = TWO_MEANINGS.matcher(when);
     if (!parts.find()) {
-      return when;
+      return inAnsweredOrder(when);
     }
     var text = "What comes first in %s?";
     var question = Questions.about(when, "DATE_ORDER", "dates", text, "day", "month");
     var first = questions.require(at(line, column, question));
+    return parts.replaceFirst(first.equals("day") ? "$1.$2.$3" : "$2.$1.$3");
+  }
+
+  /** Applies the answer about dates to one such as 3/19/30, which is unreadable without it. */
+  private String inAnsweredOrder(String when) {
+    var parts = SHORT_DATE.matcher(when);
+    var first = Names.key(questions.given("dates").orElse(""));
+    if (!List.of("day", "month").contains(first) || !parts.find()) {
+      return when;
+    }
     return parts.replaceFirst(first.equals("day") ? "$1.$2.$3" : "$2.$1.$3");
   }
 
@@ -436,6 +459,13 @@ public final class ImportTable {
       return List.of();
     }
     return column.isRepeatable() ? header.candidates(column) : List.of(index(column));
+  }
+
+  /** Sorts the columns of a repeatable field. Columns that compare equal keep their order. */
+  public void sort(TableColumn column, Comparator<Integer> order) {
+    if (has(column)) {
+      header.candidates(column).sort(order);
+    }
   }
 
   /** The field that reads a column. */

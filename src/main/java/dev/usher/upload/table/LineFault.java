@@ -57,6 +57,21 @@ public enum LineFault {
   CANCELLED_SINCE(
       "the ticket is cancelled in the file, but was imported earlier and still admits; return it in"
           + " Usher"),
+  OTHER_BUYER(
+      "the ticket is stored for another buyer, and stays theirs; return it in Usher, then import it"
+          + " again"),
+  NOT_IN_FILE(
+      "this ticket was imported earlier and still admits, but the file lacks it; return it in Usher"
+          + " if it was refunded"),
+  EVENT_NOT_IN_FILE(
+      "the file has no line for this event, whose imported tickets still admit; return them in"
+          + " Usher if they were refunded"),
+  NUMBER_INVALID("the customer number is too long, garbled or rounded, so it is left out"),
+  NUMBER_TAKEN(
+      "somebody with another name has this customer number, so the line is imported without it"),
+  TWO_ADDRESSES(
+      "the columns seem to have two postal addresses, which are mixed; choose the columns of one,"
+          + " or correct the line"),
   CONTACT_INVALID(
       "the postal address or telephone number is too long or garbled, so both are left out"),
   EMAIL_INVALID("this is no email address, so this person gets no mail"),
@@ -67,6 +82,7 @@ public enum LineFault {
   VALUE_NOTED(
       "this is no single telephone number, or a second email address, so it goes into the note"),
   VALUE_DIFFERS("the customer already has another value, which stays"),
+  VALUE_REPLACED("an earlier import wrote another value, which this one replaces"),
   NOTE_CUT("the note has more than " + MAX_NOTE_LENGTH + " characters, so this end is left out"),
   NAME_ONLY("the line has only a name; check that it is a person"),
   SAME_PERSON("an earlier line has the same person, so both make one customer"),

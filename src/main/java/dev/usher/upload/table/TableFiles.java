@@ -40,6 +40,8 @@ public final class TableFiles {
               SAVE_AS + " without a password"),
           new Other("%PDF", "a PDF file", ""),
           new Other(
+              "(\\xEF\\xBB\\xBF)?\\s*(?i:BEGIN:VCARD)", "a file of address cards (vCard)", ""),
+          new Other(
               "\\x89PNG|\\xFF\\xD8\\xFF|GIF8[79]a|RIFF.{4}WEBP|II\\*\\x00|MM\\x00\\*|BM.{4}\\x00|\\x00.{3}ftyp",
               "a picture", ""),
           new Other("AC10\\d\\d\\x00|\\s*0\\s+SECTION\\s", "a CAD drawing (DWG or DXF)", ""),

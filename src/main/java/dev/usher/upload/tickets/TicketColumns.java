@@ -92,7 +92,9 @@ final class TicketColumns {
   /** Their values are those of one ticket or buyer, so nobody sorts the lines by them. */
   static final List<TableColumn> NAMING =
       Stream.of(
-              List.of(ROW, SEAT, SEAT_ID, BARCODE, ORDER), PersonColumns.NAMING, List.of(ATTENDEE))
+              List.of(ROW, SEAT, SEAT_ID, BARCODE, ORDER),
+              PersonColumns.NAMING,
+              List.of(ATTENDEE, PersonColumns.CUSTOMER_NUMBER))
           .flatMap(List::stream)
           .toList();
 

@@ -39,7 +39,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** The import and the export of customers. Each test has its own people, by the number $n. */
 class AddressFileTest {
@@ -144,7 +143,7 @@ class AddressFileTest {
           ;ida$n@example.org;;;Aisle                             | 0/1/0
           I. Jörg$n;ida$n@example.org                            | 0/0/1 VALUE_DIFFERS
           Ida Jörg$n;ida$n@example.org;Moor 1, 25813 Husum       | 0/0/1 VALUE_DIFFERS
-          Ida Jörg$n;new$n@example.org;Uferstr. 3a 24937 Flensburg | 0/0/1 VALUE_DIFFERS
+          Ida Jörg$n;new$n@example.org;Uferstr. 3a 24937 Flensburg | 1/0/0 SIMILAR_PERSON
           Ole Jörg$n;ida$n@example.org;Uferstr. 3a 24937 Flensburg | 1/0/0 SIMILAR_PERSON
           Ida Jörg$n;;Uferstraße 5, 24937 Flensburg              | 1/0/0 SIMILAR_PERSON
           Ida Jörg$n;;Flensburg                                  | 1/0/0 SIMILAR_PERSON
@@ -190,6 +189,16 @@ class AddressFileTest {
 
     assertThat(outcome(send(request, "clerk"))).startsWith("0/0/");
     assertThat(exported("name")).hasSize(outcome.charAt(0) - '0');
+  }
+
+  @Test
+  void aScriptsLineDoesNotGiveANamesakeTheAddressOfAnAccount() {
+    scene.get("$confirmed");
+    save("display_name: 'Nel Voss$n' postal_address: 'Kai 4, 24103 Kiel'");
+
+    imported("Nel Voss$n;$email;Kai 4, 24103 Kiel");
+
+    assertThat(exported("kind email")).contains("customer|");
   }
 
   @Test
@@ -334,8 +343,8 @@ class AddressFileTest {
   }
 
   @ParameterizedTest
-  @EnumSource(names = {"FORMAT_XLSX", "FORMAT_EXCEL_CSV_SEMICOLON"})
-  void anotherHouseReadsTheExportWithoutLoss(Format format) {
+  @CsvSource({"FORMAT_XLSX, false", "FORMAT_EXCEL_CSV_SEMICOLON, false", "FORMAT_XLSX, true"})
+  void anotherHouseReadsTheExportWithoutLoss(Format format, boolean byNumber) {
     var texts =
         List.of(
             "display_name: '=Zoë; \"Z\" Ott' telephone: '+49 30 1' postal_address: 'c/o A@B,-1\\n"
@@ -354,6 +363,7 @@ class AddressFileTest {
       var file =
           ImportCustomerListRequest.newBuilder()
               .setFile(export(first, customers().setFormat(format)))
+              .setByCustomerNumber(byNumber)
               .build();
       var before = contacts(first);
 
@@ -423,7 +433,7 @@ class AddressFileTest {
           .containsPattern("account,yes,given,,Classics,10.00,EUR," + own.get("$user"));
       own.call("BOX_OFFICE", "WithdrawConsent", "email: '$email'");
       assertThat(export(house, customers()).toStringUtf8()).contains("yes,withdrawn,");
-      assertThat(house.auditLog()).contains("ExportReport");
+      assertThat(house.auditLog()).containsPattern("ExportReport.*customers");
     }
   }
 

@@ -1,0 +1,121 @@
+package dev.usher.grpc.imports;
+
+import com.google.common.collect.Lists;
+import dev.usher.api.imports.v1.LineProblem;
+import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.Contacts;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.seats.ImportView.Stored;
+import dev.usher.text.CustomerNumbers;
+import dev.usher.upload.table.LineFault;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Compares the lines of a file with the tickets that earlier imports have stored for its event or
+ * series. It only warns: an import takes no ticket away.
+ */
+final class StoredTickets {
+  private static final int USERS_PER_READ = 1_000;
+
+  /**
+   * @param customerId the customer into which the user is merged, or else the user's own id
+   */
+  private record Owner(String customerId, String name, String email, String numberKey) {}
+
+  private final ImportDates dates;
+  private final CallContext call;
+
+  /** By key; of a subscriber's tickets a valid one, if there is any. */
+  private final Map<String, Stored> byKey = new LinkedHashMap<>();
+
+  /** By user; without those who are erased, and without the buyers who have no name. */
+  private final Map<String, Owner> owners = new HashMap<>();
+
+  StoredTickets(ImportDates dates, CallContext call) {
+    this.dates = dates;
+    this.call = call;
+    for (var date : dates.booked()) {
+      var eventId = date.event().eventId();
+      for (var each : call.read(eventId, view -> view.imports().stored(eventId))) {
+        byKey.merge(each.row().getKey(), each, (one, other) -> one.isReturned() ? other : one);
+      }
+    }
+    var ids = byKey.values().stream().map(Stored::userId).distinct().toList();
+    for (var some : Lists.partition(ids, USERS_PER_READ)) {
+      call.readDirectory(view -> some.stream().flatMap(id -> view.user(id).stream()).toList())
+          .forEach(user -> owners.put(user.userId(), owner(user)));
+    }
+  }
+
+  private static Owner owner(User user) {
+    return new Owner(
+        user.mergedInto().isEmpty() ? user.userId() : user.mergedInto(),
+        user.displayName(),
+        user.email(),
+        CustomerNumbers.key(user.account().getImportMarks().getCustomerNumber()));
+  }
+
+  /**
+   * Returns the line with the user who has its ticket already, or marked as resold if that is
+   * somebody else. Any other line is returned as it is.
+   */
+  SoldLine compare(SoldLine line, Consumer<LineProblem.Builder> problems) {
+    var stored = byKey.get(line.ticket().getKey());
+    var owner = stored == null ? null : owners.get(stored.userId());
+    if (stored == null || owner == null || !line.hasBuyer()) {
+      return line;
+    } else if (List.of(stored.userId(), owner.customerId()).contains(line.userId())
+        || isSame(owner, line)) {
+      return line.of(stored.userId());
+    } else if (!stored.isReturned()) {
+      problems.accept(
+          about(
+              stored, LineFault.OTHER_BUYER.at(line.source().getLine(), line.source().getPlace())));
+    }
+    return line.with(line.ticket().toBuilder().setResold(true).build());
+  }
+
+  /** A value that one side lacks is no difference. */
+  private static boolean isSame(Owner owner, SoldLine line) {
+    return agree(owner.numberKey(), CustomerNumbers.key(line.customerNumber()))
+        && agree(owner.email(), line.buyer().getEmail())
+        && agree(PersonNames.key(owner.name()), PersonNames.key(line.buyer().getDisplayName()));
+  }
+
+  private static boolean agree(String one, String other) {
+    return one.isEmpty() || other.isEmpty() || one.equals(other);
+  }
+
+  /**
+   * Warns of each valid ticket that has none of these keys. Subscribers' tickets and single ones
+   * come in different files.
+   */
+  void warnOfOthers(Set<String> keys, Consumer<LineProblem.Builder> problems) {
+    for (var stored : byKey.values()) {
+      if (!stored.isReturned()
+          && stored.seriesId().equals(dates.series().getSeriesId())
+          && !keys.contains(stored.row().getKey())) {
+        var where = dates.isSeries() ? "" : stored.row().getEventId() + ": ";
+        problems.accept(
+            about(stored, LineFault.NOT_IN_FILE.at(0, where + stored.row().getPlaceId())));
+      }
+    }
+  }
+
+  private LineProblem.Builder about(Stored stored, LineProblem.Builder problem) {
+    var owner = owners.get(stored.userId());
+    if (owner == null) {
+      return problem;
+    }
+    var name = owner.name().isEmpty() ? owner.email() : owner.name();
+    return problem
+        .setUser(ResourceNames.user(owner.customerId()))
+        .setKeptValue(Contacts.areVisibleTo(call) ? LineFault.shown(name) : "");
+  }
+}
