@@ -111,7 +111,7 @@ class ArchitectureTest {
     // A search also finds a person by what is outdated.
     var searches = named("KnownUser", "BookingSearch", "OrderSearch");
     // These change what is stored, and so begin with that.
-    var writers = named("AddressRpcHandler", "ReservationUpdate", "ImportedBuyers");
+    var writers = named("AddressRpcHandler", "ReservationUpdate", "ImportedBuyers", "ImportedUser");
 
     classes()
         .that()

@@ -8,6 +8,7 @@ import static dev.usher.api.table.v1.ContactDetails.POSTAL_ADDRESS_FIELD_NUMBER;
 import static dev.usher.api.table.v1.ContactDetails.TELEPHONE_FIELD_NUMBER;
 import static dev.usher.directory.AccountDirectoryLimits.MAX_NOTE_LENGTH;
 
+import com.google.common.base.CharMatcher;
 import com.google.common.hash.Hashing;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import dev.usher.api.table.v1.ContactDetails;
@@ -17,7 +18,6 @@ import dev.usher.directory.proto.ImportMarks;
 import dev.usher.directory.proto.ImportedPerson;
 import dev.usher.directory.proto.SaveCustomer;
 import dev.usher.grpc.Contacts;
-import dev.usher.grpc.report.TelephoneQuery;
 import dev.usher.text.CustomerNumbers;
 import dev.usher.upload.table.LineFault;
 import dev.usher.upload.table.WordList;
@@ -43,6 +43,8 @@ public final class ImportedUser {
               NOTE_FIELD_NUMBER)
           .map(ContactDetails.getDescriptor()::findFieldByNumber)
           .toList();
+
+  private static final CharMatcher DIGIT = CharMatcher.inRange('0', '9');
 
   /** Takes a warning about a value of the file, with the value that it differs from. */
   interface Warnings {
@@ -257,8 +259,7 @@ public final class ImportedUser {
         || switch (field.getNumber()) {
           case DISPLAY_NAME_FIELD_NUMBER -> PersonNames.key(kept).equals(PersonNames.key(value));
           case POSTAL_ADDRESS_FIELD_NUMBER -> WordList.plain(kept).equals(WordList.plain(value));
-          case TELEPHONE_FIELD_NUMBER ->
-              TelephoneQuery.parse(value).filter(number -> number.matches(kept)).isPresent();
+          case TELEPHONE_FIELD_NUMBER -> DIGIT.retainFrom(kept).equals(DIGIT.retainFrom(value));
           case NOTE_FIELD_NUMBER -> kept.contains(value);
           default -> false;
         };

@@ -2,6 +2,7 @@ package dev.usher.grpc.imports;
 
 import com.google.common.collect.Lists;
 import dev.usher.api.imports.v1.LineProblem;
+import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Contacts;
@@ -48,17 +49,23 @@ final class StoredTickets {
     }
     var ids = byKey.values().stream().map(Stored::userId).distinct().toList();
     for (var some : Lists.partition(ids, USERS_PER_READ)) {
-      call.readDirectory(view -> some.stream().flatMap(id -> view.user(id).stream()).toList())
-          .forEach(user -> owners.put(user.userId(), owner(user)));
+      call.readDirectory(
+              view ->
+                  some.stream()
+                      .flatMap(id -> view.user(id).stream())
+                      .map(user -> Map.entry(user.userId(), owner(user, view)))
+                      .toList())
+          .forEach(each -> owners.put(each.getKey(), each.getValue()));
     }
   }
 
-  private static Owner owner(User user) {
+  private static Owner owner(User user, AccountDirectoryView view) {
+    var texts = ImportedUser.of(user, view);
     return new Owner(
         user.mergedInto().isEmpty() ? user.userId() : user.mergedInto(),
-        user.displayName(),
-        user.email(),
-        CustomerNumbers.key(user.account().getImportMarks().getCustomerNumber()));
+        texts.name(),
+        texts.email(),
+        texts.numberKey());
   }
 
   /**

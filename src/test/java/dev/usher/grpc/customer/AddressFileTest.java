@@ -111,7 +111,11 @@ class AddressFileTest {
         .map(
             row ->
                 List.of(columns.split(" ")).stream().map(row::get).collect(Collectors.joining("|")))
-        .map(text -> text.replaceAll(scene.fill("(?<=\\p{L})$n\\b"), ""))
+        .map(
+            text ->
+                text.startsWith("users/")
+                    ? text
+                    : text.replaceAll(scene.fill("(?<=\\p{L})$n\\b"), ""))
         .sorted()
         .toList();
   }
