@@ -251,6 +251,7 @@ final class SoldFile {
 
   private List<SoldTicket> tickets(List<SoldTicket> lines, ImportDates dates) {
     var reader = Suppliers.memoize(() -> reader(dates));
+    lines.forEach(line -> countBytes(line, 1));
     var marked = new ArrayList<>(lines);
     marked.replaceAll(line -> tally.leftOutBy(line.getLine()).isEmpty() ? line : cancelled(line));
     var refunded = RefundedSales.among(marked, call);
@@ -335,11 +336,7 @@ final class SoldFile {
       throw ImportDates.invalid(
           "file", "has more than " + MAX_TICKETS + " seats; import it in parts");
     }
-    ticketBytes += (long) count * line.getSerializedSize();
-    if (ticketBytes > MAX_TICKET_BYTES) {
-      throw ImportDates.invalid(
-          "file", "has too much text for its number of seats; import it in parts");
-    }
+    countBytes(line, count - 1);
     boolean hasPrices = !file.getSurvey().getAmount().isEmpty();
     var price =
         hasPrices
@@ -374,6 +371,14 @@ final class SoldFile {
     }
     tally.add(line.getLine(), count, sum, false);
     return tickets;
+  }
+
+  private void countBytes(SoldTicket line, int copies) {
+    ticketBytes += (long) copies * line.getSerializedSize();
+    if (ticketBytes > MAX_TICKET_BYTES) {
+      throw ImportDates.invalid(
+          "file", "has too much text for its number of seats; import it in parts");
+    }
   }
 
   /** For a file without prices. Empty for those of the event or series. */

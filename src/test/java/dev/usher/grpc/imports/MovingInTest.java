@@ -375,6 +375,15 @@ class MovingInTest {
   }
 
   @Test
+  void aFileWhoseLinesWouldRepeatTooMuchTextIsRefused() {
+    var first =
+        "Event,Seat,Price,Order,Name,Email|$event,A-1,9,1,%1$s,%1$s".formatted("x".repeat(1_000));
+
+    assertThatThrownBy(() -> read(first + "|$event,A-1,9,1,,".repeat(17_000), ""))
+        .hasMessageContaining("too much text");
+  }
+
+  @Test
   void addressCardsAreRefusedAsNoTable() {
     assertThatThrownBy(() -> addresses("BEGIN:VCARD|VERSION:3.0|FN:Ute Sand|END:VCARD"))
         .hasMessageContaining("vCard");
