@@ -138,9 +138,7 @@ function Import({ events, tried, problems, importName, onImported }) {
   const [sendMail, setSendMail] = useState(false);
   const [skipFaulty, setSkipFaulty] = useState(false);
   const [done, setDone] = useState(/** @type {Result[]} */ ([]));
-  const start = useAction(() =>
-    sendEach(events, { sendMail, skipFaulty, importName }, setDone).finally(onImported),
-  );
+  const start = useAction(() => sendEach(events, { sendMail, skipFaulty, importName }, setDone).finally(onImported));
   useUnsaved(Boolean(start.isBusy));
   const results = [...done, ...tried.slice(done.length)];
   const left = tried.filter((_, i) => !done[i]?.imported);

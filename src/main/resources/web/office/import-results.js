@@ -62,7 +62,9 @@ export function ImportResults({ results, ofFile = [] }) {
     counted(t.cancelled, 'cancelledCount'),
     counted(t.faulty, 'faultyCount'),
   ];
-  const problems = [...ofFile, ...results.flatMap((result) => result.problems ?? [])].sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
+  const problems = [...ofFile, ...results.flatMap((result) => result.problems ?? [])].sort(
+    (a, b) => (a.line ?? 0) - (b.line ?? 0),
+  );
   return html`
     <${Card} title=${s.events}>
       <${Table} label=${s.events} rows=${results} columns=${columns} />

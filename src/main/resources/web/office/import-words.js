@@ -42,7 +42,12 @@ export const t = ownWords({
     nothing: 'There is nothing to import.',
     openCustomer: 'Open the customer',
     kept: 'Stays:',
-    others: { VALUE_REPLACED: 'Before:', OTHER_BUYER: 'Stored for:', NOT_IN_FILE: 'Stored for:', NUMBER_TAKEN: 'The number belongs to:' },
+    others: {
+      VALUE_REPLACED: 'Before:',
+      OTHER_BUYER: 'Stored for:',
+      NOT_IN_FILE: 'Stored for:',
+      NUMBER_TAKEN: 'The number belongs to:',
+    },
     differHint: 'A faulty line may be why the figures differ. Correct it, and choose the file again.',
     updateBuyers: 'Update the buyers',
     buyersUpdated: 'The buyers are updated',
@@ -101,10 +106,12 @@ export const t = ownWords({
       SAME_PERSON: 'An earlier line has the same person, so both make one customer.',
       OTHER_BUYER: 'The ticket is stored for another buyer, and stays theirs. Return it, then import the file again.',
       NOT_IN_FILE: 'Imported earlier and still valid, but not in this file. Return the ticket if it was refunded.',
-      EVENT_NOT_IN_FILE: 'The file has no line for this event. Its imported tickets are still valid; return them if they were refunded.',
+      EVENT_NOT_IN_FILE:
+        'The file has no line for this event. Its imported tickets are still valid; return them if they were refunded.',
       NUMBER_INVALID: 'The customer number is too long, garbled or rounded, so it is left out.',
       NUMBER_TAKEN: 'Somebody with another name has this customer number, so the line is imported without it.',
-      TWO_ADDRESSES: 'The columns seem to have two postal addresses, which are mixed. Choose the columns of one, or correct the line.',
+      TWO_ADDRESSES:
+        'The columns seem to have two postal addresses, which are mixed. Choose the columns of one, or correct the line.',
       VALUE_REPLACED: 'An earlier import wrote another value, which this one replaces.',
     },
   },
@@ -147,8 +154,14 @@ export const t = ownWords({
     nothing: 'Es gibt nichts zu importieren.',
     openCustomer: 'Person öffnen',
     kept: 'Es bleibt:',
-    others: { VALUE_REPLACED: 'Bisher:', OTHER_BUYER: 'Gespeichert für:', NOT_IN_FILE: 'Gespeichert für:', NUMBER_TAKEN: 'Die Nummer gehört zu:' },
-    differHint: 'Eine fehlerhafte Zeile kann der Grund für die Abweichung sein. Korrigieren Sie sie und wählen Sie die Datei erneut.',
+    others: {
+      VALUE_REPLACED: 'Bisher:',
+      OTHER_BUYER: 'Gespeichert für:',
+      NOT_IN_FILE: 'Gespeichert für:',
+      NUMBER_TAKEN: 'Die Nummer gehört zu:',
+    },
+    differHint:
+      'Eine fehlerhafte Zeile kann der Grund für die Abweichung sein. Korrigieren Sie sie und wählen Sie die Datei erneut.',
     updateBuyers: 'Käuferdaten aktualisieren',
     buyersUpdated: 'Die Käuferdaten sind aktualisiert',
     customers: {
@@ -211,12 +224,16 @@ export const t = ownWords({
       NOTE_CUT: 'Die Notiz hat mehr als 500 Zeichen; dieses Ende wird ausgelassen.',
       NAME_ONLY: 'Die Zeile enthält nur einen Namen. Prüfen Sie, ob es eine Person ist.',
       SAME_PERSON: 'Eine frühere Zeile nennt dieselbe Person; beide ergeben einen Eintrag.',
-      OTHER_BUYER: 'Die Karte ist für jemand anderen gespeichert und bleibt dort. Nehmen Sie sie zurück und importieren Sie die Datei erneut.',
-      NOT_IN_FILE: 'Früher importiert und noch gültig, aber nicht in dieser Datei. Nehmen Sie die Karte zurück, wenn sie erstattet wurde.',
-      EVENT_NOT_IN_FILE: 'Die Datei hat keine Zeile für diese Veranstaltung. Ihre importierten Karten gelten weiter; nehmen Sie erstattete zurück.',
+      OTHER_BUYER:
+        'Die Karte ist für jemand anderen gespeichert und bleibt dort. Nehmen Sie sie zurück und importieren Sie die Datei erneut.',
+      NOT_IN_FILE:
+        'Früher importiert und noch gültig, aber nicht in dieser Datei. Nehmen Sie die Karte zurück, wenn sie erstattet wurde.',
+      EVENT_NOT_IN_FILE:
+        'Die Datei hat keine Zeile für diese Veranstaltung. Ihre importierten Karten gelten weiter; nehmen Sie erstattete zurück.',
       NUMBER_INVALID: 'Die Kundennummer ist zu lang, fehlerhaft oder gerundet und wird ausgelassen.',
       NUMBER_TAKEN: 'Diese Kundennummer gehört zu jemandem mit anderem Namen; die Zeile wird ohne sie importiert.',
-      TWO_ADDRESSES: 'Die Spalten enthalten wohl zwei Anschriften, die vermischt werden. Wählen Sie die Spalten einer Anschrift oder korrigieren Sie die Zeile.',
+      TWO_ADDRESSES:
+        'Die Spalten enthalten wohl zwei Anschriften, die vermischt werden. Wählen Sie die Spalten einer Anschrift oder korrigieren Sie die Zeile.',
       VALUE_REPLACED: 'Ein früherer Import hat einen anderen Wert gespeichert; dieser ersetzt ihn.',
     },
   },
