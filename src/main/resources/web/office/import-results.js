@@ -22,6 +22,9 @@ const LINES_PER_PAGE = 50;
 /** @type {(results: Result[], count: Count) => number} */
 export const countOf = (results, count) => results.reduce((all, result) => all + (result[count] ?? 0), 0);
 
+/** Problems without a line come last. @type {(a: LineProblemJson, b: LineProblemJson) => number} */
+const byLine = ({ line: a = Number.MAX_SAFE_INTEGER }, { line: b = Number.MAX_SAFE_INTEGER }) => a - b;
+
 /** @param {Result[]} results */
 function totalOf(results) {
   const amounts = results.flatMap(({ paid }) => paid ?? []);
@@ -62,9 +65,7 @@ export function ImportResults({ results, ofFile = [] }) {
     counted(t.cancelled, 'cancelledCount'),
     counted(t.faulty, 'faultyCount'),
   ];
-  const problems = [...ofFile, ...results.flatMap((result) => result.problems ?? [])].sort(
-    (a, b) => (a.line ?? 0) - (b.line ?? 0),
-  );
+  const problems = [...results.flatMap((result) => result.problems ?? []), ...ofFile].sort(byLine);
   return html`
     <${Card} title=${s.events}>
       <${Table} label=${s.events} rows=${results} columns=${columns} />
