@@ -11,17 +11,21 @@ public final class CustomerNumbers {
       Pattern.compile("'?(\\d+|\\d{1,3}(?:[.,'’ ]\\d{3})+)(?:[.,]00?)?");
 
   private static final Pattern NO_DIGIT = Pattern.compile("^[0\\D]+|\\D");
-  private static final Pattern ROUNDED = Pattern.compile("(?i)\\d([.,]\\d+)?E\\+\\d+");
+
+  /** A rounded number such as 4.1E+11, or an error, which many lines would share. */
+  private static final Pattern SPOILT =
+      Pattern.compile("(?i)\\d([.,]\\d+)?E\\+\\d+|#.*[!?]|nan|-?inf");
+
   private static final Pattern PLACEHOLDER = Pattern.compile("null|n/a|[-–?]+|#(n/a|nv)");
 
   private CustomerNumbers() {}
 
-  /** False for a number that is too long or garbled, or that a spreadsheet has rounded. */
+  /** False for a number that is too long or garbled, or that a spreadsheet has spoilt. */
   public static boolean isValid(String number) {
     try {
       return number.length() <= MAX_LENGTH
           && key(number).length() <= MAX_LENGTH
-          && !ROUNDED.matcher(Names.readOptional(number)).matches();
+          && !SPOILT.matcher(Names.readOptional(number)).matches();
     } catch (InvalidTextException garbled) {
       return false;
     }
