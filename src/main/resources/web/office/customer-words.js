@@ -7,7 +7,7 @@ export const c = ownWords({
     customers: 'Customers',
     show: 'Open the customer',
     find: 'Find a customer',
-    findHint: 'Name, address, email or telephone',
+    findHint: 'Name, address, email, telephone or customer number',
     findText: 'Also finds those who have bought as guests, online or at the counter.',
     chooseOne: 'Choose a customer from the list, or make a new one.',
     saveFirst: 'Save the customer first.',
@@ -31,6 +31,7 @@ export const c = ownWords({
     ownEmail:
       'This address is the login of an account. Its owner changes it in the shop. An operator can give a stolen account back.',
     telephone: 'Telephone',
+    customerNumber: 'Customer number',
     needsDigits: 'A telephone number has at least three digits. Put words into the note.',
     address: 'Postal address',
     note: 'Note',
@@ -130,7 +131,7 @@ export const c = ownWords({
     customers: 'Kundschaft',
     show: 'Zur Person',
     find: 'Kundschaft suchen',
-    findHint: 'Name, Anschrift, E-Mail oder Telefon',
+    findHint: 'Name, Anschrift, E-Mail, Telefon oder Kundennummer',
     findText: 'Findet auch alle, die als Gast gekauft haben, online oder an der Kasse.',
     chooseOne: 'Wählen Sie jemanden aus der Liste, oder legen Sie die Person neu an.',
     saveFirst: 'Speichern Sie die Person zuerst.',
@@ -153,6 +154,7 @@ export const c = ownWords({
     ownEmail:
       'Mit dieser Adresse meldet sich ein Konto an. Wem es gehört, ändert sie im Shop. Ein gestohlenes Konto kann die Administration zurückgeben.',
     telephone: 'Telefon',
+    customerNumber: 'Kundennummer',
     needsDigits: 'Eine Telefonnummer hat mindestens drei Ziffern. Anmerkungen gehören in die Notiz.',
     address: 'Anschrift',
     note: 'Notiz',

@@ -42,13 +42,22 @@ export const t = ownWords({
     nothing: 'There is nothing to import.',
     openCustomer: 'Open the customer',
     kept: 'Stays:',
+    others: {
+      VALUE_REPLACED: 'Before:',
+      OTHER_BUYER: 'Stored for:',
+      NOT_IN_FILE: 'Stored for:',
+      NUMBER_TAKEN: 'The number belongs to:',
+    },
+    differHint: 'A faulty line may be why the figures differ. Correct it, and choose the file again.',
+    updateBuyers: 'Update the buyers',
+    buyersUpdated: 'The buyers are updated',
     customers: {
       title: 'Import customers',
       text: 'People from an address file become customers, also without an email address.',
       fileHint:
-        'CSV or xlsx with one line for each person. Of somebody who is already here, only empty fields are filled. Nobody gets a mail, an account or a consent to the newsletter. You see the result before anything changes.',
+        'CSV or xlsx with one line for each person. People are recognized by their customer number, or else by email address and name. The file corrects earlier imports, but nothing that staff have edited. Nobody gets a mail, an account or a consent to the newsletter. The import cannot be taken back, so read the preview.',
       result: 'Result',
-      completed: 'Already here, and completed',
+      completed: 'Already here, and completed or corrected',
       linesHint: 'A faulty line stops the import; a warning does not. Correct the file, and choose it again.',
       moreProblems: (count = '') => `Further lines to look at, which are not shown: ${count}`,
       skipFaulty: 'Import without the faulty lines',
@@ -95,8 +104,15 @@ export const t = ownWords({
       NOTE_CUT: 'The note has more than 500 characters, so this end is left out.',
       NAME_ONLY: 'The line has only a name. Check that it is a person.',
       SAME_PERSON: 'An earlier line has the same person, so both make one customer.',
-      SIMILAR_PERSON:
-        'Somebody else has this name, email address or telephone number. Both are kept; merge them if they are one person.',
+      OTHER_BUYER: 'The ticket is stored for another buyer, and stays theirs. Return it, then import the file again.',
+      NOT_IN_FILE: 'Imported earlier and still valid, but not in this file. Return the ticket if it was refunded.',
+      EVENT_NOT_IN_FILE:
+        'The file has no line for this event. Its imported tickets are still valid; return them if they were refunded.',
+      NUMBER_INVALID: 'The customer number is too long, garbled or rounded, so it is left out.',
+      NUMBER_TAKEN: 'Somebody with another name has this customer number, so the line is imported without it.',
+      TWO_ADDRESSES:
+        'The columns seem to have two postal addresses, which are mixed. Choose the columns of one, or correct the line.',
+      VALUE_REPLACED: 'An earlier import wrote another value, which this one replaces.',
     },
   },
   de: {
@@ -138,13 +154,23 @@ export const t = ownWords({
     nothing: 'Es gibt nichts zu importieren.',
     openCustomer: 'Person öffnen',
     kept: 'Es bleibt:',
+    others: {
+      VALUE_REPLACED: 'Bisher:',
+      OTHER_BUYER: 'Gespeichert für:',
+      NOT_IN_FILE: 'Gespeichert für:',
+      NUMBER_TAKEN: 'Die Nummer gehört zu:',
+    },
+    differHint:
+      'Eine fehlerhafte Zeile kann der Grund für die Abweichung sein. Korrigieren Sie sie und wählen Sie die Datei erneut.',
+    updateBuyers: 'Käuferdaten aktualisieren',
+    buyersUpdated: 'Die Käuferdaten sind aktualisiert',
     customers: {
       title: 'Kundschaft importieren',
       text: 'Personen aus einer Adressdatei werden als Kundschaft gespeichert, auch ohne E-Mail-Adresse.',
       fileHint:
-        'CSV oder xlsx mit einer Zeile je Person. Bei schon bekannten Personen werden nur leere Felder gefüllt. Niemand erhält eine E-Mail, ein Konto oder eine Einwilligung zum Newsletter. Sie sehen das Ergebnis, bevor sich etwas ändert.',
+        'CSV oder xlsx mit einer Zeile je Person. Personen werden an der Kundennummer erkannt, sonst an E-Mail-Adresse und Name. Die Datei korrigiert frühere Importe, aber nichts, was von Hand geändert wurde. Niemand erhält eine E-Mail, ein Konto oder eine Einwilligung zum Newsletter. Der Import lässt sich nicht zurücknehmen; lesen Sie die Vorschau.',
       result: 'Ergebnis',
-      completed: 'Schon da, mit Ergänzungen',
+      completed: 'Schon da, mit Ergänzungen oder Korrekturen',
       linesHint:
         'Eine fehlerhafte Zeile hält den Import an, ein Hinweis nicht. Korrigieren Sie die Datei und wählen Sie sie erneut.',
       moreProblems: (count = '') => `Weitere Zeilen zum Prüfen, die nicht gezeigt werden: ${count}`,
@@ -198,8 +224,17 @@ export const t = ownWords({
       NOTE_CUT: 'Die Notiz hat mehr als 500 Zeichen; dieses Ende wird ausgelassen.',
       NAME_ONLY: 'Die Zeile enthält nur einen Namen. Prüfen Sie, ob es eine Person ist.',
       SAME_PERSON: 'Eine frühere Zeile nennt dieselbe Person; beide ergeben einen Eintrag.',
-      SIMILAR_PERSON:
-        'Jemand anderes hat diesen Namen, diese E-Mail-Adresse oder diese Telefonnummer. Beide bleiben; führen Sie sie zusammen, wenn es eine Person ist.',
+      OTHER_BUYER:
+        'Die Karte ist für jemand anderen gespeichert und bleibt dort. Nehmen Sie sie zurück und importieren Sie die Datei erneut.',
+      NOT_IN_FILE:
+        'Früher importiert und noch gültig, aber nicht in dieser Datei. Nehmen Sie die Karte zurück, wenn sie erstattet wurde.',
+      EVENT_NOT_IN_FILE:
+        'Die Datei hat keine Zeile für diese Veranstaltung. Ihre importierten Karten gelten weiter; nehmen Sie erstattete zurück.',
+      NUMBER_INVALID: 'Die Kundennummer ist zu lang, fehlerhaft oder gerundet und wird ausgelassen.',
+      NUMBER_TAKEN: 'Diese Kundennummer gehört zu jemandem mit anderem Namen; die Zeile wird ohne sie importiert.',
+      TWO_ADDRESSES:
+        'Die Spalten enthalten wohl zwei Anschriften, die vermischt werden. Wählen Sie die Spalten einer Anschrift oder korrigieren Sie die Zeile.',
+      VALUE_REPLACED: 'Ein früherer Import hat einen anderen Wert gespeichert; dieser ersetzt ihn.',
     },
   },
 });

@@ -60,6 +60,8 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
   private final ContactHandler contacts =
       new ContactHandler(users, guests, sessions, paymentMethods, customers, this::afterErasure);
   private final LinkCounts linkCounts = new LinkCounts(users, guests, sessions, customers);
+  private final ImportedPersonHandler importedPeople =
+      new ImportedPersonHandler(users, contacts, customers, this::saveCustomer, this::setContact);
   private final JournalTable journal = new JournalTable();
   private final TicketKeyTable ticketKeys = new TicketKeyTable();
   private final HouseTable house = new HouseTable();
@@ -145,6 +147,8 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       case MERGE_CUSTOMER -> customers.merge(timeMs, command.getMergeCustomer());
       case CONFIRM_EMAIL -> accountAddresses.confirm(timeMs, command.getConfirmEmail());
       case GIVE_BACK_ACCOUNT -> accountAddresses.giveBack(timeMs, command.getGiveBackAccount());
+      case SAVE_IMPORTED_PEOPLE -> importedPeople.apply(timeMs, command.getSaveImportedPeople());
+      case CONFIRM_EMAIL -> contacts.confirmEmail(command.getConfirmEmail());
       case REVIEW_GUESTS -> contacts.review(timeMs, command.getReviewGuests());
       case CREATE_LINK_SECRET -> createLinkSecret(command.getCreateLinkSecret());
       case RECORD_LOGIN_FAILURE ->
@@ -487,6 +491,11 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     @Override
     public Stream<User> guestsByEmail(String email) {
       return guests.addresses().find(email);
+    }
+
+    @Override
+    public Optional<User> userByImportKey(String key) {
+      return guests.importKeys().find(key).flatMap(users::find);
     }
 
     @Override

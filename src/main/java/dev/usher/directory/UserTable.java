@@ -91,6 +91,10 @@ final class UserTable {
           .addAllBookingAddresses(former.getBookingAddressesList())
           .setMergedInto(former.getMergedInto())
           .setKeptApart(former.getKeptApart());
+          .setMergedInto(former.getMergedInto());
+      if (former.hasImportMarks()) {
+        account.setImportMarks(former.getImportMarks());
+      }
       if (former.hasProfile()) {
         account.setProfile(former.getProfile());
       }
@@ -469,6 +473,7 @@ final class UserTable {
     }
     idsByEmail.put(account.email(), account.userId());
     guests.addresses().add(account);
+    guests.importKeys().add(account);
     if (isOperator(account)) {
       operators.add(account.userId());
     }
@@ -480,6 +485,7 @@ final class UserTable {
   private void unindex(User account) {
     idsByEmail.remove(account.email());
     guests.addresses().remove(account);
+    guests.importKeys().remove(account);
     operators.remove(account.userId());
     toReview.remove(account);
   }

@@ -153,6 +153,10 @@ public enum ClusterFeature {
   RENEWAL_TERMS(ClusterVersion.V8),
   /** A subscriber's free change of night at the counter keeps the old ticket's price. */
   FREE_CHANGE_AT_COUNTER(ClusterVersion.V9),
+  /**
+   * Imports store the old system's customer number, and one entry books several orders of a user.
+   */
+  CUSTOMER_NUMBERS(ClusterVersion.V9),
   /** A change may leave money open, and one call settles the balance of a whole purchase. */
   SETTLING(ClusterVersion.V9),
   /** A subscription is a row of the first seat group. */

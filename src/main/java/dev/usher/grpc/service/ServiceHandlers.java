@@ -176,7 +176,7 @@ final class ServiceHandlers {
     orders.register(rpcs);
     SeriesRpcHandler.register(rpcs, buyerRules(), new OrderReads(vouchers, clock), orders, scans);
     new WithdrawalRpcHandler(deps.mail().accounts(), links, deps.bookings(), clock).register(rpcs);
-    new ImportGrpcService(scans, uploads, signers, clock).register(rpcs);
+    new ImportGrpcService(scans, uploads, signers, links::isUnproved, clock).register(rpcs);
     CustomerListImport.register(rpcs, scans, uploads, signers, links::isUnproved);
     CounterGrpcService.register(
         rpcs, links, parties(), ticketCodes, clock, deps.bookings(), environment);
