@@ -148,7 +148,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       case CONFIRM_EMAIL -> accountAddresses.confirm(timeMs, command.getConfirmEmail());
       case GIVE_BACK_ACCOUNT -> accountAddresses.giveBack(timeMs, command.getGiveBackAccount());
       case SAVE_IMPORTED_PEOPLE -> importedPeople.apply(timeMs, command.getSaveImportedPeople());
-      case CONFIRM_EMAIL -> contacts.confirmEmail(command.getConfirmEmail());
+
       case REVIEW_GUESTS -> contacts.review(timeMs, command.getReviewGuests());
       case CREATE_LINK_SECRET -> createLinkSecret(command.getCreateLinkSecret());
       case RECORD_LOGIN_FAILURE ->

@@ -56,7 +56,12 @@ record ImportedPersonHandler(
     for (var id : person.getDuplicateIdsList()) {
       // A duplicate that is gone or merged by now stays as it is.
       customers.merge(
-          timeMs, MergeCustomer.newBuilder().setUserId(saved.userId()).setDoubleId(id).build());
+          timeMs,
+          MergeCustomer.newBuilder()
+              .setUserId(saved.userId())
+              .setDoubleId(id)
+              .setKeepsApart(true)
+              .build());
     }
     return result;
   }

@@ -91,7 +91,6 @@ final class UserTable {
           .addAllBookingAddresses(former.getBookingAddressesList())
           .setMergedInto(former.getMergedInto())
           .setKeptApart(former.getKeptApart());
-          .setMergedInto(former.getMergedInto());
       if (former.hasImportMarks()) {
         account.setImportMarks(former.getImportMarks());
       }
