@@ -91,7 +91,7 @@ function Change({ series, dates, reload, ...held }) {
   const onHold = async ({ choices = [] }, seats) => setWanted({ choice: choices[0], seats });
   const choice = html`
     <${SeriesChoice} series=${{ name: subscription.series, sameSeat, events, prices: pricesOf(series, subscription) }}
-      ...${{ dates, changing, onHold, Hall }} atCounter theirs=${seatIds} areTheirsFree=${Boolean(total)}>
+      ...${{ dates, changing, onHold, Hall }} atCounter follows=${series && { subscription: name }} theirs=${seatIds} areTheirsFree=${Boolean(total)}>
       ${() => html`<div><h2>${t.before}${total && `: ${exactMoney(total)}`}</h2><${Tickets} tickets=${tickets} />${!total && html`<p class="hint">${effectOf(held)}</p>`}</div>`}
     <//>`;
   return html`

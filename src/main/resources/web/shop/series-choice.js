@@ -113,13 +113,9 @@ export function SeriesChoice({
   const count = wish.count ?? 1;
   const [isUnmet, setUnmet] = useState(false);
   const [focus, setFocus] = useState(/** @type {number[]} */ ([]));
+  const ofDates = { name: series.name, events: changing?.seriesEvents ?? events };
   const findBest = useAction(async () => {
-    const asked = {
-      name: series.name,
-      events: changing?.seriesEvents ?? events,
-      bestCount: count,
-      bestCategory: category,
-    };
+    const asked = { ...ofDates, bestCount: count, bestCategory: category };
     const { bestSeatIds } = await call(SERIES, 'GetSeriesSeats', asked);
     setUnmet(!bestSeatIds);
     if (!bestSeatIds) return;
@@ -135,15 +131,12 @@ export function SeriesChoice({
   const carried = useLoaded(
     async () =>
       isFollowing
-        ? call(SERIES, 'GetSeriesSeats', { name: series.name, events, seatIds: chosen.map(idOf), follows })
+        ? call(SERIES, 'GetSeriesSeats', { ...ofDates, seatIds: chosen.map(idOf), follows })
         : undefined,
     [isFollowing, chosen.join()],
   );
-  const added = chosen.map(idOf).filter((id) => !kept.includes(id));
-  const givenUp = kept.filter((id) => !chosen.map(idOf).includes(id));
-  /** In a change, a new seat first has the kind of the seat that it replaces. @param {string} key */
-  const kindOf = (key) =>
-    wish.kinds?.[key] ?? carried.value?.kindIds?.[key] ?? changing?.wish.kinds?.[givenUp[added.indexOf(key)]];
+  /** @param {string} key */
+  const kindOf = (key) => wish.kinds?.[key] ?? carried.value?.kindIds?.[key];
   /** @type {(key: string, name: string, of?: string) => Line} */
   const line = (key, name, of) => {
     const offered = prices.filter((each) => each.category === of);

@@ -1,7 +1,9 @@
 package dev.usher.seats;
 
+import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SubscriptionRow;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The stored subscriptions, which only the first group has. A row alone does not say whether it
@@ -14,6 +16,9 @@ public interface SubscriptionView {
 
   /** Returns the next rows after this one, which need not exist. */
   List<SubscriptionRow> pageAfter(SubscriptionRow row, int limit);
+
+  /** Returns the refusal if the table cannot take that many new rows. */
+  Optional<Refusal> checkRoom(int count);
 
   /** Whether the series' subscriptions from before cluster version 9 are stored. */
   boolean isGuessed(String seriesId);

@@ -18,6 +18,7 @@ import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ledger.ScanPool;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.Proposal;
 import dev.usher.seats.ImportView;
 import dev.usher.seats.SeatLimits;
@@ -115,8 +116,11 @@ final class EventImport {
     response.setImported(
         !in.getValidateOnly() && (response.getFaultyCount() == 0 || in.getSkipFaulty()));
     if (response.getImported()) {
+      var subscriptions = subscriptions(lines, fresh.values());
       people.ifPresent(found -> found.all().store(found.byId().values()));
       fresh.replaceAll((eventId, some) -> some.isEmpty() ? some : book(eventId, asBookings(some)));
+      var importId = PastImports.idOf(response.getImportName());
+      subscriptions.ifPresent(all -> all.store(importId, line -> !refused.contains(line.source())));
     }
     return summary(fresh.values(), lines.size() - refused.size());
   }
@@ -194,6 +198,27 @@ final class EventImport {
     people.all().settle(kept);
     response.setUpdatedBuyerCount(
         (int) kept.stream().filter(each -> !each.isNew() && each.isChanged()).count());
+  }
+
+  private Optional<ImportedSubscriptions> subscriptions(
+      List<SoldLine> lines, Collection<List<SoldLine>> fresh) {
+    if (!dates.isSeries() || !ClusterFeature.STORED_SUBSCRIPTIONS.isOn(call.seats().all())) {
+      return Optional.empty();
+    }
+    var userIds = new IdentityHashMap<SoldTicket, String>();
+    for (var ofDate : fresh) {
+      for (var booking : asBookings(ofDate)) {
+        var userId = userId("", booking.getFirst());
+        booking.forEach(line -> userIds.put(line.source(), userId));
+      }
+    }
+    var byUser =
+        lines.stream()
+            .filter(line -> userIds.containsKey(line.source()))
+            .collect(
+                Collectors.groupingBy(
+                    line -> userIds.get(line.source()), LinkedHashMap::new, Collectors.toList()));
+    return Optional.of(ImportedSubscriptions.prepare(dates, byUser, call));
   }
 
   private LinkSigner signer() {

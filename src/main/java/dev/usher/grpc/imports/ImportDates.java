@@ -33,13 +33,21 @@ record ImportDates(SeriesRecord series, List<OneDate> all, List<OneDate> booked)
     }
 
     /** Empty for a place that the plan lacks. */
-    private String category(OldTicketOrBuilder ticket) {
+    String category(OldTicketOrBuilder ticket) {
       var id = ticket.getPlaceId();
       return ticket.getStanding()
           ? plan.standingArea(id).map(PlanStandingArea::getCategory).orElse("")
           : Optional.ofNullable(plan.position(id))
               .map(at -> plan.seat(at).getCategory())
               .orElse("");
+    }
+
+    /** Empty for the full price, and for a kind that the event lacks. */
+    String kindId(OldTicketOrBuilder ticket) {
+      return event.priceList().getKindsList().stream()
+              .anyMatch(each -> each.getKindId().equals(ticket.getKind()))
+          ? ticket.getKind()
+          : "";
     }
 
     private long listedMinor(OldTicketOrBuilder ticket) {

@@ -15,6 +15,7 @@ import dev.usher.grpc.RequestIds;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.ImportPart;
+import dev.usher.seats.proto.EditSubscriptions;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.TakeBackImport;
 import dev.usher.ticket.BookingName;
@@ -124,6 +125,11 @@ public final class PastImports {
       } else {
         call.propose("", SeatCommand.newBuilder().setTakeBackTickets(command).build());
       }
+    }
+    if (id.startsWith("t") && ClusterFeature.STORED_SUBSCRIPTIONS.isOn(call.seats().all())) {
+      var edit = EditSubscriptions.newBuilder().setTakenBackImportId(id);
+      var command = SeatCommand.newBuilder().setEditSubscriptions(edit).build();
+      call.propose(call.seats().groupOf(BookingName.ORDERS), "", command);
     }
     return toProto(id, parts);
   }

@@ -41,6 +41,11 @@ public record SeriesHolder(
     ENDED
   }
 
+  /** Returns a user who has nothing in the series. */
+  public static SeriesHolder empty(String seriesId, String userId) {
+    return new SeriesHolder(seriesId, userId, List.of(), false, List.of());
+  }
+
   public static SubscriptionRef refOf(SubscriptionRow row) {
     return SubscriptionRef.newBuilder()
         .setSeriesId(row.getSeriesId())

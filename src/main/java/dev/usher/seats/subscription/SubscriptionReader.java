@@ -48,9 +48,10 @@ public record SubscriptionReader(SeatGroups seats, Duration timeout) {
 
   /** Reads one holder, who may have nothing. */
   public CompletionStage<SeriesHolder> holder(String seriesId, String userId) {
-    var nobody = new SeriesHolder(seriesId, userId, List.of(), false, List.of());
+
     return holders(seriesId, List.of(userId))
-        .thenApply(found -> found.isEmpty() ? nobody : found.getFirst());
+        .thenApply(
+            found -> found.isEmpty() ? SeriesHolder.empty(seriesId, userId) : found.getFirst());
   }
 
   /** Reads those of the users that have a booking of the series. */

@@ -88,7 +88,12 @@ public final class SubscriptionTable implements SubscriptionView {
   /** Refuses a write that adds subscriptions to a full table. */
   public Optional<Refusal> checkRoom(SubscriptionWrite write) {
     boolean adds = write.getRowsCount() + write.getGuessedCount() > write.getRemovedCount();
-    return adds && !write.getChanges() && rows.isFull()
+    return adds && !write.getChanges() ? checkRoom(1) : Optional.empty();
+  }
+
+  @Override
+  public Optional<Refusal> checkRoom(int count) {
+    return count > 0 && (rows.isFull() || rows.size() + count > MAX_ROWS)
         ? Optional.of(SeatResults.groupFull("subscriptions", MAX_ROWS))
         : Optional.empty();
   }

@@ -11,9 +11,11 @@ import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.Interruption;
 import dev.usher.mail.outbox.TestOutbox;
+import dev.usher.seats.proto.SubscriptionRow;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -216,6 +218,40 @@ class StoredSubscriptionTest {
     assertThat(office.rows())
         .hasSize(2)
         .allMatch(row -> office.user("A").endsWith(row.getUserId()));
+  }
+
+  @Test
+  void anImportAgreesItsSeatsOnceWhereverItBreaksOff() {
+    Interruption.atEachStep(
+        step -> {
+          office = new SubscriptionOffice(edge).play("import A a-1");
+          office.user("B");
+          step.breakOffAndRepeat(edge.groups(), () -> office.attempt("import B a-2 a-3:child"));
+          office.play("return A 1; return A 2; return A 3");
+
+          assertThat(office.subscribers()).isEqualTo("A a-1, B a-2 a-3");
+        });
+    assertThat(office.rows()).hasSize(2);
+    office.play("return B 2 a-3; return B 3 a-3; return B 4 a-3");
+    office.renew();
+    office.turnToRenewal("B");
+    assertThat(office.dates("B")).containsExactly("a-2=60 a-3=20", "a-2=60 a-3=20");
+  }
+
+  @Test
+  void aLaterFileAddsASeatAndTakingItBackRemovesOnlyThatSeat() {
+    office.play("sell A a-1; sell B b-1; decline B; import A a-2; import B b-2; import B b-2");
+    assertThat(office.subscribers()).isEqualTo("A a-1 a-2, B b-2");
+
+    var imported =
+        office.rows().stream()
+            .filter(row -> office.user("A").endsWith(row.getUserId()))
+            .map(SubscriptionRow::getImportId)
+            .collect(Collectors.joining());
+    office.scene.call("OPERATOR", "TakeBackImport", "name: 'imports/%s'".formatted(imported));
+
+    assertThat(office.subscribers()).isEqualTo("A a-1, B b-2");
+    assertThat(office.rows()).hasSize(2);
   }
 
   @Test

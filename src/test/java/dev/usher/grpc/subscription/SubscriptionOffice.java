@@ -160,6 +160,7 @@ final class SubscriptionOffice {
       case "sell" -> sell(who, rest, "", "SellOrder", "$cash");
       case "join" -> sell(who, rest, "dates_left: true", "SellOrder", "$cash");
       case "reserve" -> sell(who, rest, "", "ReserveOrder", "pay_by_time { $soon }");
+      case "import" -> importLines(who, rest);
       case "pay" -> pay(Stream.concat(Stream.of(who), rest.stream()));
       case "begin" -> {
         gone.add(who);
@@ -240,6 +241,26 @@ final class SubscriptionOffice {
                     .formatted(holds.toList(), user(who), terms)
                 + requestId()));
     return "";
+  }
+
+  /** Imports a file that gives these seats to one customer number, at 100 euros each. */
+  String importLines(String who, List<String> seats) {
+    var lines =
+        seats.stream()
+            .map(
+                seat ->
+                    ("tickets { line: %d place: 'hall-%s' kind: '%s' price: '100' customer_number:"
+                            + " '%s$n' display_name: '%4$s' email: '%s' }")
+                        .formatted(
+                            seats.indexOf(seat) + 2,
+                            seat.replace(":child", ""),
+                            seat.endsWith(":child") ? "Child" : "",
+                            who,
+                            email(who)))
+            .collect(Collectors.joining(" "));
+    user(who);
+    return scene.reason(
+        "OPERATOR", "ImportTickets", "parent: 'series/s$n' by_customer_number: true " + lines);
   }
 
   private String firstToCome() {
