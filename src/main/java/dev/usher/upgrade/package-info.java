@@ -5,7 +5,8 @@
  *
  * <p>The releases are the commits 390c0d1, the "first release", 93086102 and b91605c0. Stored data
  * is converted message by message while it is read, and never rewritten in place. Start with {@link
- * dev.usher.upgrade.FirstReleaseSnapshots}.
+ * dev.usher.upgrade.FirstReleaseSnapshots}. Only the result of {@link
+ * dev.usher.upgrade.SubscriptionGuess} is stored, in rows of its own.
  *
  * <p>Depends on the stored messages, not on the tables that are made of them.
  */

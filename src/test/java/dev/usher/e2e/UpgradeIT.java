@@ -40,6 +40,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -160,6 +161,12 @@ class UpgradeIT {
       oldCli.logInAsOperator();
       assertThat(Poll.untilTrue(LIMIT, () -> !versions().contains(ClusterVersion.V1))).isTrue();
       Set<Integer> oldVersions = versions();
+      // Subscribers can be imported from cluster version 6 on.
+      var subscribers =
+          Optional.of(operator)
+              .filter(any -> Collections.min(oldVersions) >= ClusterVersion.V6)
+              .map(UpgradedSubscribers::new);
+      subscribers.ifPresent(UpgradedSubscribers::add);
       // A new node installs the snapshot of an old leader, and an old node that of a new one.
       restartBehind(one, newRelease);
       restart(two, newRelease);
@@ -168,6 +175,7 @@ class UpgradeIT {
       // Started while both releases run, and finished when only the new one does.
       Authentication mixedAuthentication = new Authentication(sales);
       Chat mixedChat = new Chat(sales);
+      subscribers.ifPresent(UpgradedSubscribers::add);
       sales.assertReplicasAgree();
       assertThat(versions()).hasSize(1).isEqualTo(oldVersions);
 
@@ -180,8 +188,10 @@ class UpgradeIT {
       chat.confirm();
       mixedAuthentication.complete();
       mixedChat.confirm();
+      subscribers.ifPresent(UpgradedSubscribers::add);
       bookWithTheOldCommandLine(sales);
       awaitEntries(ENTRIES_OF_A_SNAPSHOT);
+      subscribers.ifPresent(all -> all.awaitRows(one));
       sales.assertReplicasAgree();
       sales.stop();
       assertThat(sales.failures()).isEmpty();
