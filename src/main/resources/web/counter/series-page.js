@@ -34,7 +34,9 @@ export const Hall = (props) => html`
 
 /** @param {Shown} props */
 function Selling({ all, series, dates: allDates }) {
-  const dates = allDates.filter(({ state, startTime = '' }) => state !== 'STATE_CANCELLED' && !(Date.parse(startTime) <= serverNow()));
+  const dates = allDates.filter(
+    ({ state, startTime = '' }) => state !== 'STATE_CANCELLED' && !(Date.parse(startTime) <= serverNow()),
+  );
   const isLate = !series.choiceCount && dates.length > 0 && dates.length < allDates.length;
   const offered = isLate ? { ...series, events: dates.map(({ name = '' }) => name) } : series;
   const [refusal, setRefusal] = useState(/** @type {CallError | undefined} */ (undefined));

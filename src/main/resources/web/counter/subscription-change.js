@@ -2,7 +2,14 @@
 
 import { exactMoney } from '../office/amounts.js';
 import { nameOf } from '../office/booking-parts.js';
-import { AgreedElsewhere, loadEvent, loadSubscription, namingDate, problems, Tickets } from '../office/subscription-page.js';
+import {
+  AgreedElsewhere,
+  loadEvent,
+  loadSubscription,
+  namingDate,
+  problems,
+  Tickets,
+} from '../office/subscription-page.js';
 import { subscriptionPath } from '../office/subscription-rows.js';
 import { t } from '../office/subscription-words.js';
 import { bookingName, lastPart } from '../shared/ids.js';
@@ -21,6 +28,7 @@ import { useSurcharge, useWayFocus, withChange } from './money-form.js';
 import { Hall } from './series-page.js';
 import { send } from './till.js';
 
+/** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { SeatChoiceJson } from '@api/counter/v1/counter_service_pb.js' */
 /** @import { HoldSeriesRequestJson, SeriesJson, SubscriptionChangeJson, SubscriptionJson } from '@api/order/v1/series_service_pb.js' */
 /** @import { Held } from '../office/subscription-page.js' */
@@ -116,7 +124,8 @@ function ChangeDialog(props) {
   );
   const sums = preview.value;
   const frame = { title: t.changeTitle, onClose: isOutdated ? reload : props.onClose };
-  if (Object(preview.error).metadata?.subscription) return html`<${Dialog} ...${frame}><${AgreedElsewhere} error=${preview.error} /><//>`;
+  if (Object(preview.error).metadata?.subscription)
+    return html`<${Dialog} ...${frame}><${AgreedElsewhere} error=${preview.error} /><//>`;
   if (preview.error) return html`<${Dialog} ...${frame}><${Problem} error=${preview.error} texts=${problems()} /><//>`;
   if (!sums) return html`<span hidden aria-busy="true"></span>`;
   /** @param {object} [tender] */

@@ -75,7 +75,9 @@ export function Subscribers({ series, renewed }) {
     { title: t.labels.displayName, cell: nameOf },
     { title: w.email, isMinor: true, cell: ({ email }) => email },
     { title: t.seats, cell: ({ seatIds, renewalSeatIds = seatIds }) => series.sameSeat && seatNames(renewalSeatIds) },
-    ...(unsure.length > 0 ? [{ title: t.check, cell: (/** @type {SubscriberJson} */ each) => each.unsure && t.unsure }] : []),
+    ...(unsure.length > 0
+      ? [{ title: t.check, cell: (/** @type {SubscriberJson} */ each) => each.unsure && t.unsure }]
+      : []),
     ...(renewed
       ? [
           {

@@ -80,7 +80,12 @@ export const t = ownWords({
     toCome: 'Kommende Termine',
     seats: 'Plätze',
     sum: 'Preis',
-    states: { STATE_SOLD: 'Kein Termin mehr', STATE_LAPSED: 'Verfallen', STATE_DECLINED: 'Abbestellt', STATE_ENDED: 'Beendet' },
+    states: {
+      STATE_SOLD: 'Kein Termin mehr',
+      STATE_LAPSED: 'Verfallen',
+      STATE_DECLINED: 'Abbestellt',
+      STATE_ENDED: 'Beendet',
+    },
     noDates: {
       STATE_SOLD: 'Es gibt keinen Termin mehr. Die nächste Verlängerung bietet diese Plätze an.',
       STATE_LAPSED: 'Die Reservierung wurde nicht rechtzeitig bezahlt.',
@@ -95,8 +100,10 @@ export const t = ownWords({
     agreedElsewhereText:
       'Nichts wurde geändert. Wählen Sie einen anderen Platz, oder ändern Sie zuerst jenes Abo oder bestellen Sie es ab.',
     showOther: 'Jenes Abo zeigen',
-    endsOver: 'Es gibt keinen Termin mehr, also fließt kein Geld. Keine Verlängerung bietet dieser Person die Plätze an.',
-    onlyRenewal: 'Es gibt keinen Termin mehr, also fließt kein Geld. Die nächste Verlängerung bietet die hier gewählten Plätze an.',
+    endsOver:
+      'Es gibt keinen Termin mehr, also fließt kein Geld. Keine Verlängerung bietet dieser Person die Plätze an.',
+    onlyRenewal:
+      'Es gibt keinen Termin mehr, also fließt kein Geld. Die nächste Verlängerung bietet die hier gewählten Plätze an.',
     reservesAgain: 'Die kommenden Termine werden wieder reserviert, und es geht eine Zahlungsaufforderung hinaus.',
     sellsAgain:
       'Die kommenden Termine erhalten neue Karten zu ihren Anteilen. Eine noch nicht ausgezahlte Erstattung wird damit verrechnet.',

@@ -48,7 +48,7 @@ const kindAt = ({ ticketKinds }, kindId) => ticketKinds?.find((kind) => kind.kin
  * @param {(request: HoldSeriesRequestJson, seats: string[]) => Promise<void>} props.onHold
  * @param {boolean} [props.atCounter]
  * @param {string[]} [props.theirs] at the counter, the seats of the subscriber who renews
-  * @param {boolean} [props.areTheirsFree] whether they can be chosen, whatever the map says
+ * @param {boolean} [props.areTheirsFree] whether they can be chosen, whatever the map says
  * @param {string} [props.lateLabel] the button's text for somebody who joins late, and so pays other prices
  * @param {FollowsJson} [props.follows] at the counter, the subscription whose kinds the chosen seats keep
  * @param {Changing} [props.changing]
@@ -130,9 +130,7 @@ export function SeriesChoice({
   const isFollowing = chosen.length > 0 && Boolean(follows || (!atCounter && kept.length > 0));
   const carried = useLoaded(
     async () =>
-      isFollowing
-        ? call(SERIES, 'GetSeriesSeats', { ...ofDates, seatIds: chosen.map(idOf), follows })
-        : undefined,
+      isFollowing ? call(SERIES, 'GetSeriesSeats', { ...ofDates, seatIds: chosen.map(idOf), follows }) : undefined,
     [isFollowing, chosen.join()],
   );
   /** @param {string} key */
@@ -190,7 +188,7 @@ export function SeriesChoice({
         ${(isBest || (hasMap && !isClosed && !changing?.isOver)) && html`<${BestFields} ...${{ prices: forBest, category, count }} limit=${dates[0].seatLimitPerBooking || DEFAULT_LIMIT} onChange=${change}>${hasMap && best}<//>`}
         ${showsMap && html`<p class="hint">${t.chooseSeats}</p>`}
         ${seats.error && html`<${Refusal} error=${seats.error} retry=${seats.reload} />`}
-        ${hold.error && !hold.error.metadata?.subscription && html`<${RefusedDate} error=${hold.error} dates=${dates} />`}
+        ${hold.error && !Object(hold.error).metadata?.subscription && html`<${RefusedDate} error=${hold.error} dates=${dates} />`}
       </section>
       ${showsMap && (sale ? html`<${Hall} ...${PLAIN_HALL} sale=${sale} chosen=${chosen} focus=${focus} onToggle=${toggle} />` : !seats.error && html`<${Waiting} />`)}
       ${lines.length > 0 && summary}
