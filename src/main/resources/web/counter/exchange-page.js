@@ -3,7 +3,9 @@
 import { exactMoney } from '../office/amounts.js';
 import { BalanceBar } from '../office/balance-parts.js';
 import { listEvents } from '../office/catalog.js';
+import { loadHall } from '../office/hall-places.js';
 import { t as subscriptionWords } from '../office/subscription-words.js';
+import { offers } from '../shared/booking-status.js';
 import { bookingName, lastPart, newRequestId } from '../shared/ids.js';
 import { ownWords } from '../shared/own-words.js';
 import { Note, Title } from '../shared/parts.js';
@@ -39,7 +41,7 @@ import { t } from './words.js';
 /** @import { FactRows } from '../staff/layout.js' */
 
 /**
- * @typedef {{ name?: string, seats: string[], newEvent: string, keepTerms?: boolean, freeChange?: boolean, payLater?: boolean, add?: boolean }} Order
+ * @typedef {{ name?: string, seats: string[], newEvent: string, keepTerms?: boolean, freeChange?: boolean, makeUp?: boolean, payLater?: boolean, add?: boolean }} Order
  * @typedef {{ sold: BookingJson, sums: ExchangeSumsJson, waives: boolean, change?: Money }} Result
  */
 
@@ -64,6 +66,8 @@ const x = ownWords({
     offInvoice: 'Taken off the open invoice',
     even: 'Difference',
     freeTerms: 'Subscription: another night of this production costs nothing, in the same category and kind of ticket.',
+    makeUp:
+      'This night is cancelled. Another night of the production costs the subscriber’s share, in the same category and kind of ticket. A refund that was not paid out yet pays for it.',
     freeChange: 'Subscriber’s free change',
     keep: (code = '') => `Keep the discount of ${code}`,
     confirm: 'Exchange',
@@ -104,6 +108,8 @@ const x = ownWords({
     offInvoice: 'Von der offenen Rechnung abgezogen',
     even: 'Differenz',
     freeTerms: 'Abo: Ein anderer Termin dieser Produktion kostet nichts, in derselben Kategorie und Kartenart.',
+    makeUp:
+      'Dieser Termin fällt aus. Ein anderer Termin der Produktion kostet den Abo-Anteil, in derselben Kategorie und Kartenart. Eine noch nicht ausgezahlte Erstattung wird verrechnet.',
     freeChange: 'Kostenloser Abo-Tausch',
     keep: (code = '') => `Rabatt von ${code} behalten`,
     confirm: 'Umtauschen',
@@ -144,7 +150,7 @@ export function ExchangePage({ id, booking }) {
       beside ? api('booking.BookingService', 'GetBooking', { name: beside }) : undefined,
     ]);
     return {
-      old,
+      old: offers(old, 'ACTION_MAKE_UP') ? { ...old, tickets: await ticketsToMakeUp(old, `events/${id}`) } : old,
       events,
       moved,
       others: await restOfParty(old, `events/${id}`),
@@ -155,6 +161,13 @@ export function ExchangePage({ id, booking }) {
     <${UnlessUnanswered}>
       <${Loaded} state=${loaded}>${(/** @type {object} */ found) => html`<${Exchange} key=${booking} ...${found} parent="events/${id}" />`}<//>
     <//>`;
+}
+
+/** A cancelled booking lists no tickets, so its lines stand for them. @type {(old: BookingJson, event: string) => Promise<TicketJson[]>} */
+async function ticketsToMakeUp({ name, lines = [] }, event) {
+  const { places } = await loadHall(event);
+  const ids = lines.filter(({ toMakeUp }) => toMakeUp).map(({ sold }) => lastPart(sold?.seat));
+  return ids.map((id) => ({ name: `${name}/tickets/${id}`, seat: places.get(id) }));
 }
 
 /** @param {{ others: BookingJson[], moved?: BookingJson }} props */
@@ -177,7 +190,8 @@ function Exchange({ old, others, moved, events, parent }) {
   const [result, setResult] = useState(/** @type {Result | undefined} */ (undefined));
   if (result) return html`<${Exchanged} ...${result} ...${{ add, others }} />`;
   const event = events.find(({ name }) => name === parent);
-  const options = onOffer(events).map((each) => [
+  const makeUp = offers(old, 'ACTION_MAKE_UP');
+  const options = onOffer(events).filter(({ run }) => !makeUp || run === event?.run).map((each) => [
     each.name,
     `${each.displayName} · ${when(each.startTime, each.timeZone)}`,
   ]);
@@ -186,12 +200,12 @@ function Exchange({ old, others, moved, events, parent }) {
   const order = {
     name: old.name,
     newEvent,
-    ...(add ? { add, seats: [] } : { seats, keepTerms, freeChange: true, payLater: true }),
+    ...(add ? { add, seats: [] } : { seats, keepTerms, freeChange: true, makeUp, payLater: true }),
   };
   const oldTickets = html`
     <${Card} title=${x.title(old.number)} text=${event && `${event.displayName} · ${dateAndTime(event.startTime ?? 0, event.timeZone)}`}
       actions=${html`<a href=${counterPath(old)}>${t.showBooking}</a>`}>
-      <${CheckField} label=${x.only} name="add" value=${add} onChange=${setAdd} />
+      ${makeUp ? html`<p class="hint">${x.makeUp}</p>` : html`<${CheckField} label=${x.only} name="add" value=${add} onChange=${setAdd} />`}
       ${add && html`<p>${describeSeats(tickets.map(({ seat = {} }) => seat)).join('; ')}</p>`}
       ${!add && html`<${CheckList} label=${x.oldValue} options=${tickets.map((ticket) => [seatOf(ticket), nameOfSeat(ticket.seat ?? {}), kindOf(ticket)])} value=${seats} onChange=${setSeats} />`}
       ${!add && html`<${LeftBehind} others=${others} />`}

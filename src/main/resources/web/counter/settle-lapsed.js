@@ -73,7 +73,15 @@ function LateSale({ all, reload, onClose }) {
     lastOrder.set({ change: money.change });
     navigate(inArea(order.name));
   };
-  const { tooLate, settledAlready } = reservationWords;
+  /** A subscription is sold whole, so its seats are ticked together. @type {(i: number, next: string[]) => void} */
+  const pick = (i, next) => {
+    const { series } = all[i].booking;
+    const isOn = next.length > picked[i].length;
+    const together = (at = 0) => (all[at].booking.series !== series ? picked[at] : isOn ? all[at].seats : []);
+    setPicked(picked.map((each, at) => (series ? together(at) : at === i ? next : each)));
+  };
+  const { settledAlready } = reservationWords;
+  const tooLate = all.every(({ booking }) => booking.series) ? reservationWords.subscriptionTooLate : reservationWords.tooLate;
   const texts = {
     ...t.problems,
     SEAT_UNAVAILABLE: tooLate,
@@ -88,7 +96,7 @@ function LateSale({ all, reload, onClose }) {
       ${all.map(
         ({ booking, event, seats }, i) => html`
           <${Performance} event=${event} isSale=${picked[i].length > 0} />
-          <${TicketChoice} ...${{ booking, seats }} mayBeEmpty=${Boolean(name)} value=${picked[i]} onChange=${(/** @type {string[]} */ next) => setPicked(picked.map((each, at) => (at === i ? next : each)))} />`,
+          <${TicketChoice} ...${{ booking, seats }} mayBeEmpty=${Boolean(name)} value=${picked[i]} onChange=${(/** @type {string[]} */ next) => pick(i, next)} />`,
       )}
       <${Problem} error=${preview.error} texts=${texts} />
       <div role="status">${due && html`<${Facts} kind="sums" rows=${[[o.toPay, exactMoney(due)]]} />`}</div>

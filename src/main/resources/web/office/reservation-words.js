@@ -22,6 +22,10 @@ export const t = ownWords({
       'No longer available',
       'No money was recorded. Untick what is gone, have other seats reserved and settle those, or send the money back.',
     ],
+    subscriptionTooLate: [
+      'No longer available',
+      'No money was recorded. Change the subscription to other seats and settle those, or send the money back.',
+    ],
     settledAlready: [
       'Somebody has dealt with this reservation',
       'No money was recorded. Look at the new booking first.',
@@ -69,6 +73,10 @@ export const t = ownWords({
     tooLate: [
       'Nicht mehr verfügbar',
       'Es wurde kein Geld gebucht. Wählen Sie ab, was vergeben ist, lassen Sie andere Plätze reservieren, oder zahlen Sie das Geld zurück.',
+    ],
+    subscriptionTooLate: [
+      'Nicht mehr verfügbar',
+      'Es wurde kein Geld gebucht. Lassen Sie das Abo auf andere Plätze ändern, oder zahlen Sie das Geld zurück.',
     ],
     settledAlready: [
       'Jemand hat diese Reservierung schon bearbeitet',

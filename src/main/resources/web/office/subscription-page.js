@@ -44,13 +44,13 @@ import { Verbs } from './verbs.js';
 /** Successors can form a ring if a move was taken back. */
 const MAX_SUCCESSORS = 5;
 
-/** A reservation that was paid online leads to the subscription that it has become. @type {(name: string, hops?: number) => Promise<Held>} */
+/** A reservation that was paid online or settled late leads to the subscription that it has become. @type {(name: string, hops?: number) => Promise<Held>} */
 export async function loadSubscription(name, hops = 0) {
   const [subscription, { booking, buyer = {} }] = await Promise.all([
     api(SERIES, 'GetSubscription', { name, allowEnded: true }),
     api(REPORTS, 'GetBookingHistory', { name }),
   ]);
-  const successor = booking?.counter?.successor;
+  const successor = booking?.counter?.successor ?? (subscription.state === 'STATE_ENDED' && booking?.counter?.takenAgainBy);
   if (!subscription.bookings && successor && hops < MAX_SUCCESSORS) return loadSubscription(successor, hops + 1);
   const names = new Set(subscription.bookings?.map(eventOf) ?? subscription.reinstatedEvents);
   return { name, subscription, events: await Promise.all([...names].map(loadEvent)), buyer };
@@ -96,8 +96,10 @@ function Subscription({ reload, ...shown }) {
   const [first] = bookings;
   const mayChange = offers(subscription, 'ACTION_EXCHANGE');
   const mayDecline = offers(subscription, 'ACTION_TAKE_BACK');
-  const booking = first ?? { name, state: balance?.standing === 'STANDING_RESERVED' ? 'STATE_RESERVED' : undefined };
-  const { arrival, open, dialog } = useDialogs({ ...shown, booking, purchases, isSubscription: true }, reload, {
+  const [lapsed, ...lapsedWith] = subscription.lapsedBookings ?? [];
+  const late = lapsed && { name: lapsed, status: 'STATUS_LAPSED', counter: { lapsedWith } };
+  const booking = late || first || { name, state: balance?.standing === 'STANDING_RESERVED' ? 'STATE_RESERVED' : undefined };
+  const { arrival, open, dialog } = useDialogs({ ...shown, booking, purchases, isSubscription: !late }, reload, {
     '#decline': mayDecline && DeclineDialog,
   });
   const print = reserved ? { booking: first } : { all: bookings.map((each) => each.name) };

@@ -77,7 +77,7 @@ function Booking(props) {
       <${UnfinishedPayment} payment=${booking} cancelLabel=${w.cancelPayment}
         onCancel=${() => cancelPayment(booking).finally(source.refresh)} />`;
   }
-  if (status === 'STATUS_EVENT_CANCELLED') return html`<${CalledOff} ...${copy} />`;
+  if (status === 'STATUS_EVENT_CANCELLED') return html`<${CalledOff} ...${copy} makeUp=${isLive && can(booking, 'ACTION_MAKE_UP') && html`<${Exchange} booking=${booking} hasMail=${hasMail} />`} />`;
   const end = {
     STATUS_EXCHANGED: t.exchanged,
     STATUS_REPLACED: counterWords.replaced,
@@ -118,7 +118,7 @@ function Booking(props) {
 /** An exchange needs the buyer's session, or an account that has confirmed the booking's address by mail. */
 const Exchange = ({ booking, hasMail }) =>
   useStore(user)?.name === booking.user || booking.buyerHasAccount || hasMail
-    ? html`<p class="actions no-print"><a class="button quiet" href="/${booking.name}/exchange">${booking.returnTerms?.freeChange ? t.changeNight : t.exchange}</a></p>`
+    ? html`<p class="actions no-print"><a class="button quiet" href="/${booking.name}/exchange">${booking.returnTerms?.freeChange || can(booking, 'ACTION_MAKE_UP') ? t.changeNight : t.exchange}</a></p>`
     : html`<p class="hint no-print">${t.exchangeAtCounter}</p>`;
 
 const isUnspent = ({ redeemTime, transferred }) => !redeemTime && !transferred;
@@ -146,10 +146,11 @@ const Over = ({ event, booking, title }) => html`
   </div>
   ${!booking.exchanged && !booking.counter?.successor && !booking.counter?.takenAgain && html`<p class="actions"><a class="button quiet" href="/${event.name}">${w.bookAgain}</a></p>`}`;
 
-const CalledOff = ({ event, booking }) => html`
+const CalledOff = ({ event, booking, makeUp }) => html`
   <${Title}>${translated(event.displayName)}<//>
   <${EventFacts} event=${event} />
   <${CancelledNote} event=${event} />
   <${NewBookings} booking=${booking} />
   ${!booking.received && html`<${MoneyFacts} booking=${booking} />`}
+  ${makeUp}
   <p class="actions"><a class="button quiet" href="/">${w.seeWhatIsOn}</a></p>`;

@@ -51,7 +51,7 @@ export function MoneyFacts({ booking, zone }) {
 /** @param {SoleOrderJson} order */
 function OrderExtras({ spentVouchers = [], donation, giftCount, exchange, exchanged, surplus }) {
   const sentences = [
-    exchange && t.byOldTickets(money(exchanged)),
+    !isFree(exchanged) && t.byOldTickets(money(exchanged)),
     !isFree(surplus) && t.surplus(money(surplus)),
     ...spentVouchers.map(({ number = 0, amount, balance }) => t.byVoucher(money(amount), number, money(balance))),
     !isFree(donation) && t.donated(money(donation)),

@@ -30,16 +30,19 @@ export function ExchangePage({ id, booking: bookingId }) {
   const [isOrdinary, setOrdinary] = useState(false);
   const [booking, event] = value ?? [];
   const hasNights = event?.run && !isOrdinary;
-  const isFree = hasNights && booking?.returnTerms?.freeChange;
+  const makeUp = booking && can(booking, 'ACTION_MAKE_UP');
+  const isFree = makeUp || (hasNights && booking?.returnTerms?.freeChange);
   let content = html`<${error ? Refusal : Waiting} error=${error} retry=${reload} />`;
   if (['unauthenticated', 'not_found'].includes(error?.code ?? '')) content = html`<${Entry} />`;
-  else if (booking && !can(booking, 'ACTION_EXCHANGE_ONLINE')) content = html`<p>${t.noExchange}</p>`;
+  else if (makeUp && isOrdinary) content = html`<p>${t.noOtherNight}</p>`;
+  else if (booking && !makeUp && !can(booking, 'ACTION_EXCHANGE_ONLINE')) content = html`<p>${t.noExchange}</p>`;
   else if (booking && event) {
     content = hasNights
       ? html`
       <div><h2><bdi>${translated(event.displayName)}</bdi></h2><${EventFacts} event=${event} /></div>
-      <${Nights} booking=${booking} from=${event} onNone=${() => setOrdinary(true)} />
-      <p class="aside"><button class="link" onClick=${() => setOrdinary(true)}>${t.otherExchange}</button></p>`
+      ${makeUp && html`<p>${t.makeUp}</p>`}
+      <${Nights} booking=${booking} from=${event} makeUp=${makeUp} onNone=${() => setOrdinary(true)} />
+      ${!makeUp && html`<p class="aside"><button class="link" onClick=${() => setOrdinary(true)}>${t.otherExchange}</button></p>`}`
       : html`<${OldTickets} booking=${booking} event=${event} />`;
   }
   return html`<div class="narrow"><${Title}>${isFree ? t.changeNight : t.exchange}<//>${content}</div>`;

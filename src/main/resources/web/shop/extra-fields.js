@@ -62,7 +62,7 @@ export function Sums({ quote, vouchers = [], exchange }) {
         ${label}
         <button type="button" class="link" aria-label=${w.remove(label)} onClick=${() => changeExtras(without)}>${w.removeCard}</button>
       </span>
-      <span>${amount && `−${money(amount)}`}</span>
+      <span>${!isFree(amount) && `−${money(amount)}`}</span>
       ${note && html`<small>${note}</small>`}
     </li>`;
   const byVoucher = vouchers.map(({ code, name }) => {

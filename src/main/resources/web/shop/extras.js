@@ -16,6 +16,7 @@ import { Store, useStore } from '../shared/store.js';
  * @property {string} booking
  * @property {string[]} seats
  * @property {boolean} [isExchangeOnly] the new tickets cannot be returned either
+ * @property {boolean} [makeUp] the old tickets are those of a cancelled night
  * @property {string} [title]
  */
 

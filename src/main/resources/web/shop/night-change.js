@@ -31,6 +31,7 @@ const t = ownWords({
     free: 'Nothing to pay',
     more: (amount = '') => `${amount} to pay`,
     less: (amount = '') => `${amount} back as a voucher`,
+    owed: (amount = '') => `${amount}, paid with your refund`,
     reserve: 'Reserve these seats',
     later: 'Your old tickets stay valid until you confirm the exchange on the next page.',
     confirm: 'Change to this night',
@@ -47,6 +48,7 @@ const t = ownWords({
     free: 'Nichts zu zahlen',
     more: (amount = '') => `${amount} zu zahlen`,
     less: (amount = '') => `${amount} zurück als Gutschein`,
+    owed: (amount = '') => `${amount}, mit Ihrer Erstattung bezahlt`,
     reserve: 'Diese Plätze reservieren',
     later: 'Ihre alten Karten gelten, bis Sie den Umtausch auf der nächsten Seite bestätigen.',
     confirm: 'Auf diesen Termin tauschen',
@@ -54,33 +56,37 @@ const t = ownWords({
   },
 });
 
-/** @param {string} name the booking's */
-async function load(name) {
-  const { nights = [] } = await call(SERIES, 'ListNights', { name, withDifferences: true });
+/**
+ * @param {string} name the booking's
+ * @param {boolean} [makeUp] whether its night is cancelled
+ */
+async function load(name, makeUp) {
+  const { nights = [] } = await call(SERIES, 'ListNights', { name, withDifferences: true, makeUp });
   const events = await Promise.all(
     nights.map(({ event }) => call('catalog.CatalogService', 'GetEvent', { name: event })),
   );
   return nights.map((night, i) => ({ night, event: events[i] }));
 }
 
-/** Makes these seats of a booking pay at the checkout. @type {(booking: BookingJson, event: EventJson, seats: string[]) => void} */
-export function tradeIn({ name = '', returnTerms }, { displayName }, seats) {
-  const isExchangeOnly = returnTerms?.rule === 'RULE_EXCHANGE_ONLY';
-  changeExtras({ exchange: { booking: name, seats, isExchangeOnly, title: displayName } });
+/** Makes these seats of a booking pay at the checkout. @type {(booking: BookingJson, event: EventJson, seats: string[], makeUp?: boolean) => void} */
+export function tradeIn({ name = '', returnTerms }, { displayName }, seats, makeUp) {
+  const isExchangeOnly = makeUp || returnTerms?.rule === 'RULE_EXCHANGE_ONLY';
+  changeExtras({ exchange: { booking: name, seats, isExchangeOnly, makeUp, title: displayName } });
 }
 
 /** @param {NightJson} night */
-function costOf({ difference: amount = {} }) {
+function costOf({ difference: amount = {}, freeChange }) {
   if (nanos(amount) === 0) return t.free;
+  if (freeChange) return t.owed(money(amount));
   return nanos(amount) > 0
     ? t.more(money(amount))
     : t.less(money(difference({ currencyCode: amount.currencyCode }, amount)));
 }
 
-/** @param {{ booking: BookingJson, from: EventJson, onNone: () => void }} props `from` is the booking's event */
-export function Nights({ booking, from, onNone }) {
+/** @param {{ booking: BookingJson, from: EventJson, makeUp?: boolean, onNone: () => void }} props `from` is the booking's event */
+export function Nights({ booking, from, makeUp, onNone }) {
   const { name = '' } = booking;
-  const loaded = useLoaded(() => load(name), []);
+  const loaded = useLoaded(() => load(name, makeUp), []);
   useEffect(() => {
     if (loaded.value?.length === 0) onNone();
   }, [loaded.value]);
@@ -93,7 +99,7 @@ export function Nights({ booking, from, onNone }) {
   // A call without an answer is repeated under its id. A refusal brings new offers, and with them a new id.
   const requestId = useMemo(newRequestId, [offer]);
   const changeFreely = async () => {
-    const order = await call(SERIES, 'ChangeNight', { name, night: offer, requestId });
+    const order = await call(SERIES, 'ChangeNight', { name, night: offer, makeUp, requestId });
     navigate(`/${order.name}`, { replace: true });
   };
   const reserve = async () => {
@@ -102,7 +108,7 @@ export function Nights({ booking, from, onNone }) {
     const seats = tickets.map(({ seat }) => `${event}/seats/${seat?.seatId}`);
     const request = { parent: event, hold: { seats }, follows: { booking: name, seats: old }, requestId };
     const hold = await holdSeats(request).finally(refreshReservations);
-    tradeIn(booking, from, old);
+    tradeIn(booking, from, old, makeUp);
     navigate(`/${hold.name}`);
   };
   const change = useAction(async () => {
@@ -132,18 +138,18 @@ export function Nights({ booking, from, onNone }) {
           <span>${dateAndTime(startTime, event.timeZone)}<br /><small class="hint">${!isHere && `${translated(event.venueDisplayName)} · `}${what}</small></span>
         </label>
         ${isPicked && picked === tried && change.error && html`<${Refusal} error=${change.error} />`}
-        ${isPicked && tickets && html`<${Offer} night=${night} isBusy=${change.isBusy || !loaded.value} onConfirm=${() => change.run()} />`}
+        ${isPicked && tickets && html`<${Offer} night=${night} makeUp=${makeUp} isBusy=${change.isBusy || !loaded.value} onConfirm=${() => change.run()} />`}
       </div>`;
   };
   return html`<div class="order" role="radiogroup" aria-label=${t.choose}><h2>${t.choose}</h2>${last.current.map(row)}</div>`;
 }
 
-/** @param {{ night: NightJson, isBusy: boolean, onConfirm: () => void }} props */
-const Offer = ({ night, isBusy, onConfirm }) => html`
+/** @param {{ night: NightJson, makeUp?: boolean, isBusy: boolean, onConfirm: () => void }} props */
+const Offer = ({ night, makeUp, isBusy, onConfirm }) => html`
   <ul class="kinds">
     ${night.tickets?.map(({ seat = {}, kindDisplayName }) => html`<li><span>${describeSeats([seat])} ${seat.access && html`<small>${w.access[seat.access === 'ACCESS_WHEELCHAIR' ? 1 : 2]}</small>`}</span><span>${translated(kindDisplayName) || w.fullPrice}</span></li>`)}
   </ul>
   <${NotKept} terms=${night.notKept} />
   <p><strong>${costOf(night)}</strong></p>
   <button class="primary" disabled=${isBusy} onClick=${onConfirm}>${night.freeChange ? t.confirm : t.reserve}</button>
-  <p class="hint">${night.freeChange ? t.terms : t.later}</p>`;
+  ${!makeUp && html`<p class="hint">${night.freeChange ? t.terms : t.later}</p>`}`;

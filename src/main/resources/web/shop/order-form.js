@@ -99,6 +99,7 @@ export function OrderForm({
     donation: isFree(donation) ? undefined : donation,
     exchange: exchange?.booking,
     exchangeSeats: exchange?.seats,
+    makeUp: exchange?.makeUp,
     ...more,
   };
   const isPlain = onBook && !exchange && !items.donation && vouchers.length === 0;

@@ -205,7 +205,7 @@ function Sums({ order }) {
   const isPaid = stageOf(order) === 'confirmed';
   const shares = html`
     <ul class="sums">
-      ${exchange && row(html`<a href="/${exchange}">${t.byOldTickets}</a>`, exchanged, isPaid && !isFree(surplus) && t.surplus(money(surplus)))}
+      ${exchange && !(isFree(exchanged) && isFree(surplus)) && row(html`<a href="/${exchange}">${t.byOldTickets}</a>`, exchanged, isPaid && !isFree(surplus) && t.surplus(money(surplus)))}
       ${spentVouchers.map(({ voucher, amount }) => row(t.byVoucher(voucher?.number), amount, isPaid && voucher && t.balanceNow(money(voucher.balance))))}
       ${!isFree(order.money) && row(w.payment, order.money)}
     </ul>`;

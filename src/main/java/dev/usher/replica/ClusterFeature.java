@@ -161,6 +161,8 @@ public enum ClusterFeature {
   SETTLING(ClusterVersion.V9),
   /** A subscription is a row of the first seat group. */
   STORED_SUBSCRIPTIONS(ClusterVersion.V9),
+  /** A subscriber whose night is cancelled can take another one at the same price. */
+  MAKE_UPS(ClusterVersion.V9),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

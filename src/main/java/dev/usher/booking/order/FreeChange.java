@@ -16,7 +16,8 @@ import java.util.stream.Collectors;
 
 /**
  * A subscriber changes to another night of the same production for nothing: a new ticket costs what
- * an old one of its category and kind is worth. Each old ticket counts once.
+ * an old one of its category and kind is worth. Each old ticket counts once. One of a cancelled
+ * night was refunded, so the subscriber pays that price again.
  */
 public final class FreeChange {
   /**
@@ -94,7 +95,7 @@ public final class FreeChange {
                 SeatShare.newBuilder()
                     .setSeatId(pair.line().getSeatId())
                     .setListedMinor(pair.line().getPriceMinor())
-                    .setAmountMinor(TicketLines.left(pair.old()))
+                    .setAmountMinor(TicketLines.share(pair.old()))
                     .build())
         .toList();
   }

@@ -155,7 +155,8 @@ public final class OrderQuote {
     var hold = found.getDone().getHold();
     part.setAmountMinor(TicketLines.left(Subscriptions.linesOf(part.build(), hold)))
         .setSeatCount(hold.getSeatIdsCount());
-    if (!hold.getSeriesId().isEmpty()) {
+    // The dates of a lapsed subscription come with their agreed shares.
+    if (!hold.getSeriesId().isEmpty() && part.getSharesCount() == 0) {
       bySeries
           .computeIfAbsent(hold.getSeriesId(), id -> new ArrayList<>())
           .add(SubscriptionPrice.Evening.of(part, hold, view));

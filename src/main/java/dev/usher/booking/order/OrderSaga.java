@@ -240,6 +240,7 @@ public record OrderSaga(SeatSteps log) {
         LockTickets.newBuilder()
             .setNewBooking(Orders.ref(orderId))
             .addAllSeatIds(terms.getOldTickets().getSeatIdsList())
+            .setMakeUp(terms.getOldTickets().getMakeUp())
             .setUserId(ownerId.isEmpty() ? userId : ownerId);
     return ExchangeCommand.newBuilder()
         .setBooking(terms.getOldTickets().getBooking())

@@ -24,6 +24,7 @@ import dev.usher.seats.SeatGroupView.HoldStatus;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.CancelledNights;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
@@ -429,6 +430,7 @@ public final class BookingProtoMapper {
         .setReturned(line.getReturned())
         .setReleased(Reservations.isReleased(record, line))
         .setLapsed(Reservations.hasLapsed(record, line))
+        .setToMakeUp(CancelledNights.hasRight(record, line))
         .build();
   }
 

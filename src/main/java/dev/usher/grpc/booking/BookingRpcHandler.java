@@ -350,6 +350,7 @@ public final class BookingRpcHandler {
               .addAllActions(OfferedActions.ofPurchase(found.record().get(), call))
               .build();
       booking = LateSales.addTo(booking, found.record().get(), call);
+      booking = MakeUps.addTo(booking, found.record().get(), call);
     }
     boolean hasAccount = booking.getUser().equals(caller) && !call.isGuest();
     booking = booking.toBuilder().setBuyerHasAccount(hasAccount).build();

@@ -17,8 +17,11 @@ import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Finds out what has become of a lapsed reservation's places, and whether Settle can sell them. */
 public final class LateSales {
@@ -86,41 +89,58 @@ public final class LateSales {
     }
     next.ifPresent(shown.getCounterBuilder()::setTakenAgainBy);
     if (sold(record, call).isPresent()) {
-      shown.clearActions();
-    } else if (canSettle(record, call)) {
+      return shown.clearActions().build();
+    }
+    var own = toSettle(record, call);
+    if (own.stream().anyMatch(each -> each.getBookingId().equals(record.getBookingId()))) {
       shown
           .addActions(Booking.Action.ACTION_SETTLE)
           .getCounterBuilder()
-          .addAllLapsedWith(restOfBasket(record, call));
+          .addAllLapsedWith(
+              Stream.concat(own.stream(), restOfBasket(record, call).stream())
+                  .filter(each -> !each.getEventId().equals(record.getEventId()))
+                  .map(each -> Exchanges.name(Exchanges.refOf(each)))
+                  .toList());
     }
     return shown.build();
   }
 
-  private static boolean canSettle(BookingRecord booking, CallContext call) {
-    return ClusterFeature.SETTLING.isOn(call.seats().all())
-        && !Subscriptions.isDate(booking)
-        && call.readStale(
-            booking.getEventId(),
-            view -> view.status(booking).allows(Booking.Action.ACTION_RESERVE_AGAIN, view.timeMs()))
-        && takenAgainBy(booking, call).isEmpty();
+  /** Returns what Settle would sell for a reservation: itself, its subscription, or nothing. */
+  private static List<BookingRecord> toSettle(BookingRecord booking, CallContext call) {
+    if (!ClusterFeature.SETTLING.isOn(call.seats().all())) {
+      return List.of();
+    }
+    if (Subscriptions.isDate(booking)) {
+      var subscription = LapsedSubscription.read(booking, call);
+      return subscription.canBeSettled(call) ? subscription.dates() : List.of();
+    }
+    return call.readStale(
+                booking.getEventId(),
+                view ->
+                    view.status(booking).allows(Booking.Action.ACTION_RESERVE_AGAIN, view.timeMs()))
+            && takenAgainBy(booking, call).isEmpty()
+        ? List.of(booking)
+        : List.of();
   }
 
-  private static List<String> restOfBasket(BookingRecord lapsed, CallContext call) {
+  /** Leaves out the other dates of the reservation's own subscription. */
+  private static List<BookingRecord> restOfBasket(BookingRecord lapsed, CallContext call) {
     var keepingId = lapsed.getCounter().getKeeping().getId();
     if (keepingId.isEmpty()) {
       return List.of();
     }
     var inScope = call.eventsInScope();
+    var seriesIds = new HashSet<>(Set.of(Subscriptions.seriesOf(lapsed)));
     return await(CustomerBill.reservationsOf(call.seats(), lapsed.getUserId(), call.timeout()))
         .stream()
         .map(BookingStatus::booking)
         .filter(
             each ->
                 each.getCounter().getKeeping().getId().equals(keepingId)
-                    && !each.getEventId().equals(lapsed.getEventId())
-                    && inScope.test(each.getEventId())
-                    && canSettle(each, call))
-        .map(each -> Exchanges.name(Exchanges.refOf(each)))
+                    && inScope.test(each.getEventId()))
+        .filter(each -> !Subscriptions.isDate(each) || seriesIds.add(Subscriptions.seriesOf(each)))
+        .flatMap(each -> toSettle(each, call).stream())
+        .filter(each -> !each.getBookingId().equals(lapsed.getBookingId()))
         .toList();
   }
 }

@@ -113,6 +113,12 @@ public record LapsedReservation(
     return byArea.values().stream().flatMap(List::stream).toList();
   }
 
+  /** Whether all tickets that have lapsed are wanted. */
+  public boolean isWhole() {
+    return lines().size()
+        == old.getLinesList().stream().filter(line -> Reservations.hasLapsed(old, line)).count();
+  }
+
   /** Returns the reservation as if it were open, with only the wanted tickets. */
   public BookingRecord asReserved() {
     return old.toBuilder()

@@ -26,6 +26,7 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.booking.BalanceMessages;
 import dev.usher.grpc.booking.HolderViews;
+import dev.usher.grpc.booking.MakeUps;
 import dev.usher.grpc.booking.SeatRequests;
 import dev.usher.grpc.booking.TicketCodeService;
 import dev.usher.grpc.booking.TicketKinds;
@@ -36,6 +37,7 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.CancelledNights;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
@@ -89,7 +91,11 @@ public record ExchangeRpcHandler(
     if (in.getAdd()) {
       return add(in, order, call);
     }
-    if (in.getFreeChange() && ClusterFeature.FREE_CHANGE_AT_COUNTER.isOn(call.seats().all())) {
+    if (in.getMakeUp()) {
+      MakeUps.require(order.oldBooking(), call.userId(), call);
+    }
+    if ((in.getFreeChange() || in.getMakeUp())
+        && ClusterFeature.FREE_CHANGE_AT_COUNTER.isOn(call.seats().all())) {
       order = withFreeSeats(order, call);
     }
     if (in.getValidateOnly()) {
@@ -112,8 +118,14 @@ public record ExchangeRpcHandler(
       return order;
     }
     var named = order.lock().getLock().getSeatIdsList();
+    var left =
+        order.lock().getLock().getMakeUp() ? CancelledNights.lines(old) : Reservations.lines(old);
+    // A repeated call finds the tickets in its own lock.
     var given =
-        Reservations.lines(old).stream()
+        Exchanges.find(old, order.newBooking())
+            .map(own -> Exchanges.lines(old, own))
+            .orElse(left)
+            .stream()
             .filter(line -> named.isEmpty() || named.contains(line.getSeatId()))
             .toList();
     var seats = order.seatsFor(given);
@@ -154,9 +166,12 @@ public record ExchangeRpcHandler(
     if (!eventId.equals(order.newBooking().getEventId())
         || in.getSeatsCount() > 0
         || in.getKeepTerms()
+        || in.getMakeUp()
         || in.getWaive()) {
       call.fields()
-          .add("add", "needs the old booking's event, and none of seats, keep_terms and waive");
+          .add(
+              "add",
+              "needs the old booking's event, and none of seats, keep_terms, make_up and waive");
     }
     call.check();
     var old =
@@ -230,6 +245,7 @@ public record ExchangeRpcHandler(
                     newEventId,
                     ResourceIds.exchangeId(call.userId(), old.id(), newEventId, requestId)))
             .setStaffUserId(call.userId())
+            .setMakeUp(in.getMakeUp())
             .setReason(call.fields().lines("reason", in.getReason(), SeatLimits.MAX_TEXT_LENGTH))
             .setOrderDigest(ByteString.copyFrom(digest, 0, SeatLimits.MAX_ORDER_DIGEST_BYTES));
     if (in.getSeatsCount() > 0) {
@@ -281,7 +297,8 @@ public record ExchangeRpcHandler(
     var sums = sums(price, eventId, old, laterPayout(old, price));
     var given = command.getExchange().getLinesList();
     boolean isFree =
-        price.lines().size() == given.size()
+        !order.lock().getLock().getMakeUp()
+            && price.lines().size() == given.size()
             && freePairs(old, given, eventId, price.lines(), call).size() == given.size();
     return ExchangeTicketsResponse.newBuilder()
         .setSums(sums.toBuilder().setFreeChange(isFree))

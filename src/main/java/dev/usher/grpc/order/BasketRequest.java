@@ -123,12 +123,13 @@ record BasketRequest(
   }
 
   private static void parseExchange(OrderItems in, OrderTerms.Builder terms, Violations fields) {
-    if (in.getExchange().isEmpty() && in.getExchangeSeatsCount() == 0) {
+    if (in.getExchange().isEmpty() && in.getExchangeSeatsCount() == 0 && !in.getMakeUp()) {
       return;
     }
     var old =
         ResourceNames.parseEventResource(in.getExchange(), "bookings", "items.exchange", fields);
     var tickets = terms.getOldTicketsBuilder().setBooking(Exchanges.ref(old.eventId(), old.id()));
+    tickets.setMakeUp(in.getMakeUp());
     if (in.getExchangeSeatsCount() > 0) {
       tickets.addAllSeatIds(
           ResourceNames.parseSeats(

@@ -10,6 +10,7 @@ import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
+import dev.usher.grpc.booking.LapsedSubscription;
 import dev.usher.grpc.booking.LateSales;
 import dev.usher.grpc.booking.SeatRequests;
 import dev.usher.grpc.counter.LapsedReservation;
@@ -27,13 +28,16 @@ import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.TicketLine;
 import dev.usher.seats.purchase.Balance;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /**
  * Settles lapsed reservations: holds their places again, and sells the holds as one order at the
- * agreed prices. The reservations stay lapsed.
+ * agreed prices. The reservations stay lapsed. A date of a subscription stands for all its dates to
+ * come.
  *
  * <p>The ids of each hold and each new booking follow from the reservation, and not from the
  * request. Only one order can lock that hold, and the log refuses the lock once that booking
@@ -44,6 +48,7 @@ final class LateSettlement {
   private final OrderReads reads;
   private final CallContext call;
   private final List<LapsedReservation> reservations;
+  private final List<LapsedSubscription> subscriptions = new ArrayList<>();
   private final BookingRecord first;
 
   LateSettlement(SettleRequest in, List<BookingRecord> named, OrderReads reads, CallContext call) {
@@ -52,30 +57,55 @@ final class LateSettlement {
     this.call = call;
     this.first = named.getFirst();
     ApiErrors.requireSupported(ClusterFeature.SETTLING.isOn(call.seats().all()));
-    if (!named.stream()
+    requireTogether(
+        named.stream()
             .allMatch(
-                each -> each.getCounter().getLapsed() && each.getUserId().equals(first.getUserId()))
-        || named.stream().map(BookingRecord::getEventId).distinct().count() < named.size()) {
+                each ->
+                    each.getCounter().getLapsed() && each.getUserId().equals(first.getUserId())));
+    var lapsed = new ArrayList<BookingRecord>();
+    var keys = new HashSet<String>();
+    for (var each : named) {
+      if (!Subscriptions.isDate(each)) {
+        lapsed.add(each);
+      } else if (keys.add(Subscriptions.keyOf(each))) {
+        subscriptions.add(LapsedSubscription.read(each, call));
+        lapsed.addAll(subscriptions.getLast().dates());
+      }
+    }
+    requireTogether(
+        lapsed.stream().map(BookingRecord::getEventId).distinct().count() == lapsed.size());
+    if (lapsed.isEmpty()) {
+      throw notReserved(first, "is a date of a subscription that has no date left.");
+    }
+    this.reservations = LapsedReservation.of(lapsed, in.getSeatsList(), "seats", call);
+    if (!reservations.stream()
+        .allMatch(each -> each.isWhole() || !Subscriptions.isDate(each.old()))) {
+      call.fields().add("seats", "must have all seats of a subscription");
+    }
+    call.check();
+  }
+
+  private void requireTogether(boolean areTogether) {
+    if (!areTogether) {
       call.fields()
           .add(
               "other_names",
               "must be lapsed reservations of one user at different events, if any has lapsed");
     }
     call.check();
-    for (var each : named) {
-      if (Subscriptions.isDate(each)) {
-        throw notReserved(
-            each,
-            "is a date of a lapsed subscription. Reserve the whole subscription again, and settle"
-                + " that.");
-      }
-    }
-    this.reservations = LapsedReservation.of(named, in.getSeatsList(), "seats", call);
   }
 
   /** Returns what the places would cost, or fails as the sale would if they cannot be had. */
   Balance preview() {
     requireUnsold();
+    for (var each : subscriptions) {
+      if (!each.canBeSettled(call)) {
+        throw notReserved(
+            each.named(),
+            "is a date of a subscription that was declined or replaced, or has no date left.");
+      }
+      each.requireOwnSeats(call);
+    }
     reservations.forEach(this::findPlaces);
     return agreed();
   }
@@ -165,10 +195,14 @@ final class LateSettlement {
    * places.
    */
   private CreateHold findPlaces(LapsedReservation reservation) {
-    var withCode =
+    var places =
         SeatRequests.ofSale(reservation.old().getEventId(), reservation.choice(), "", call)
-            .setHoldId(holdId(reservation))
-            .build();
+            .setHoldId(holdId(reservation));
+    var seriesId = Subscriptions.seriesOf(reservation.old());
+    if (!seriesId.isEmpty()) {
+      places.getSeriesBuilder().setSeriesId(seriesId);
+    }
+    var withCode = places.build();
     var coded = quote(withCode, reservation);
     if (!coded.hasRefusal()
         && coded.getDone().getHold().getTotalMinor() == reservation.asReserved().getTotalMinor()) {
@@ -182,8 +216,11 @@ final class LateSettlement {
           refusal.toBuilder()
               .setMessage(
                   refusal.getMessage()
-                      + " No money was recorded. Settle only the seats that can be had, have other"
-                      + " seats reserved, or send the money back.")
+                      + " No money was recorded. "
+                      + (seriesId.isEmpty()
+                          ? "Settle only the seats that can be had, have other seats reserved,"
+                          : "Change the subscription to other seats,")
+                      + " or send the money back.")
               .build());
     }
     return plain.hasRefusal() ? withCode : withoutCode;
@@ -201,6 +238,7 @@ final class LateSettlement {
     try {
       reservations.forEach(each -> items.wanted().addParts(atAgreedPrices(each, hold(each))));
       reservations.forEach(each -> each.passContactOn(LateSales.bookingFor(each.old())));
+      subscriptions.forEach(each -> each.addTo(items.wanted(), items.orderId(), call));
       var buyer = call.readDirectory(view -> view.user(first.getUserId()));
       buyer.ifPresent(user -> Bills.passAddressOn(user, items, call));
       items.wanted().setNoCustomer(buyer.isEmpty());
@@ -249,7 +287,8 @@ final class LateSettlement {
   private static OrderPart.Builder partOf(LapsedReservation reservation) {
     return OrderPart.newBuilder()
         .setBooking(LateSales.bookingFor(reservation.old()))
-        .setHoldId(holdId(reservation));
+        .setHoldId(holdId(reservation))
+        .setNoReturn(Subscriptions.isDate(reservation.old()));
   }
 
   private static String holdId(LapsedReservation reservation) {

@@ -31,6 +31,7 @@ import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.booking.BuyerRules;
 import dev.usher.grpc.booking.HolderViews;
+import dev.usher.grpc.booking.MakeUps;
 import dev.usher.grpc.booking.OfferedActions;
 import dev.usher.grpc.payment.PaymentChoice;
 import dev.usher.payment.HouseWays;
@@ -46,6 +47,7 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ExpectedAmount;
 import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.OrderTerms;
+import dev.usher.seats.proto.PayOrderAtCounter;
 import dev.usher.ticket.BookingName;
 import java.time.Duration;
 import java.util.Comparator;
@@ -187,6 +189,10 @@ public final class OrderRpcHandler {
           .wanted()
           .getOldTicketsBuilder()
           .setOwnerId(ownerId.equals(call.userId()) ? "" : ownerId);
+      if (in.getMakeUp()) {
+        call.check();
+        MakeUps.require(items.wanted().getOldTickets().getBooking(), ownerId, call);
+      }
     }
     if (bill.isEmpty()) {
       return items;
@@ -234,7 +240,15 @@ public final class OrderRpcHandler {
     return quote;
   }
 
-  public Order create(CreateOrderRequest in, CallContext call) {
+  private Order create(CreateOrderRequest in, CallContext call) {
+    return create(in, false, call);
+  }
+
+  /**
+   * @param bySetOff whether the order makes up for a cancelled night whose refund is still owed,
+   *     and pays for it
+   */
+  public Order create(CreateOrderRequest in, boolean bySetOff, CallContext call) {
     var requestId =
         call.fields().required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
     var id =
@@ -283,7 +297,7 @@ public final class OrderRpcHandler {
             call,
             () -> {
               Bills.giveAddress(in.getEmail(), basket, call);
-              return place(basket, payment, call);
+              return place(basket, payment, bySetOff, call);
             });
     var order = answer(id, result, call);
     return call.isByLink() ? ApiErrors.readBack(() -> withNewAddress(id, call)) : order;
@@ -325,9 +339,14 @@ public final class OrderRpcHandler {
   }
 
   private BookingCoordinator.Result place(
-      Basket basket, BookingCoordinator.BookingRequest payment, CallContext call) {
-    var priced = reads.price(basket, call);
-    var order = await(OrderReads.saga(call).begin(basket.orderId(), priced));
+      Basket basket,
+      BookingCoordinator.BookingRequest payment,
+      boolean bySetOff,
+      CallContext call) {
+    var saga = OrderReads.saga(call);
+    var begun = await(saga.begin(basket.orderId(), reads.price(basket, call)));
+    var setOff = PayOrderAtCounter.newBuilder().setBySetOff(true).build();
+    var order = bySetOff ? await(saga.payOrEnd(begun, setOff)) : begun;
     if (order.isUndecided()) {
       // The rest of the time is for the delivery.
       return await(bookings.book(payment, call.timeout().multipliedBy(3).dividedBy(4)));

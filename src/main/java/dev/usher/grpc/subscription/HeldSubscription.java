@@ -7,6 +7,7 @@ import dev.usher.api.order.v1.Subscription.State;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.booking.AgreedSeats;
 import dev.usher.grpc.party.Parties;
 import dev.usher.grpc.party.Party;
 import dev.usher.replica.statemachine.ContentEtag;
@@ -113,7 +114,7 @@ record HeldSubscription(
   }
 
   static boolean isToCome(SeatGroupView.Event event, SeatGroupView view) {
-    return !event.row().hasCancellation() && event.startTimeMs() > view.timeMs();
+    return Subscriptions.isToCome(event.row(), view.timeMs());
   }
 
   /** Makes a date of the bookings at each event that is to come. */

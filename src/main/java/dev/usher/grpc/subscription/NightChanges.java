@@ -22,7 +22,9 @@ import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.BuyerRules;
+import dev.usher.grpc.booking.MakeUps;
 import dev.usher.grpc.order.OrderReads;
+import dev.usher.grpc.order.OrderRpcHandler;
 import dev.usher.grpc.party.Destination;
 import dev.usher.grpc.party.Party;
 import dev.usher.raft.Bytes;
@@ -30,6 +32,7 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.CancelledNights;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.ScannedTickets;
 import dev.usher.seats.booking.Subscriptions;
@@ -41,24 +44,19 @@ import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.SeatShare;
 import dev.usher.seats.proto.TicketLine;
+import dev.usher.seats.purchase.PurchaseReader;
 import dev.usher.ticket.BookingName;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.BiFunction;
 
 /**
  * Offers a party the other nights of a production, and makes a subscriber's free change as an order
  * that the old tickets pay. An account that reaches the booking by its confirmed address acts as
  * the booking's user, so the new tickets stay that subscriber's.
- *
- * @param ordering makes an order as CreateOrder does
  */
-record NightChanges(
-    BuyerRules buyers,
-    OrderReads reads,
-    BiFunction<CreateOrderRequest, CallContext, Order> ordering) {
+record NightChanges(BuyerRules buyers, OrderReads reads, OrderRpcHandler orders) {
   private static final int MAX_NIGHTS = 100;
 
   /**
@@ -72,7 +70,8 @@ record NightChanges(
    *
    * @param run empty if the booking cannot be exchanged online at this time
    * @param isFree whether the booking has the subscriber's free change
-   * @param lines the tickets that are neither scanned nor sent on
+   * @param lines the tickets that are neither scanned nor sent on, or those to make up for
+   * @param owedMinor what staff could pay out of the purchase of a cancelled night; otherwise 0
    */
   private record Old(
       BookingRecord booking,
@@ -80,19 +79,40 @@ record NightChanges(
       boolean isFree,
       List<TicketLine> lines,
       Party party,
-      Set<String> switchedOff) {}
+      Set<String> switchedOff,
+      long owedMinor) {}
 
-  private Old read(String name, CallContext owner) {
+  private Old read(String name, boolean makesUp, CallContext owner) {
     var ids = ResourceNames.parseEventResource(name, "bookings", "name", owner.fields());
     var switchedOff = owner.read(BookingName.ORDERS, FreeChange::switchedOff);
-    return owner
-        .read(
-            ids.eventId(),
-            view ->
-                view.booking(ids.eventId(), ids.id())
-                    .filter(booking -> booking.getUserId().equals(owner.userId()))
-                    .map(booking -> describe(view.status(booking), switchedOff, view)))
-        .orElseThrow(() -> ApiErrors.notFound(name));
+    var old =
+        owner
+            .read(
+                ids.eventId(),
+                view ->
+                    view.booking(ids.eventId(), ids.id())
+                        .filter(booking -> booking.getUserId().equals(owner.userId()))
+                        .map(booking -> describe(view.status(booking), switchedOff, view)))
+            .orElseThrow(() -> ApiErrors.notFound(name));
+    return makesUp ? asCancelled(old, owner) : old;
+  }
+
+  private static Old asCancelled(Old old, CallContext call) {
+    var booking = old.booking();
+    boolean isOffered = MakeUps.isOffered(booking, call);
+    var lines = CancelledNights.lines(booking);
+    var balance = await(PurchaseReader.read(booking, call.seats(), call.timeout())).balance();
+    return call.readStale(
+        booking.getEventId(),
+        view ->
+            new Old(
+                booking,
+                isOffered ? view.status(booking).event().getRun() : "",
+                isOffered,
+                lines,
+                Party.of(booking, lines, view),
+                old.switchedOff(),
+                Math.max(0, -balance.toSettle())));
   }
 
   private Old describe(BookingStatus status, Set<String> switchedOff, SeatGroupView view) {
@@ -110,7 +130,8 @@ record NightChanges(
         !run.isEmpty() && FreeChange.applies(booking, status.event(), switchedOff),
         lines,
         Party.of(booking, lines, view),
-        switchedOff);
+        switchedOff,
+        0);
   }
 
   private long nowMs(SeatGroupView view) {
@@ -118,7 +139,8 @@ record NightChanges(
   }
 
   ListNightsResponse list(ListNightsRequest in, CallContext call) {
-    var old = read(in.getName(), await(buyers.access().identify(call, "", in.getName())));
+    var old =
+        read(in.getName(), in.getMakeUp(), await(buyers.access().identify(call, "", in.getName())));
     if (old.run().isEmpty() || !(old.isFree() || in.getWithDifferences())) {
       return ListNightsResponse.getDefaultInstance();
     }
@@ -173,14 +195,14 @@ record NightChanges(
     var lines = offer.lines(to);
     var shares = freeShares(old, id, lines, call);
     boolean isFree = shares.size() == lines.size();
-    if (in.getWithDifferences()) {
+    if (in.getWithDifferences() || in.getMakeUp()) {
       var part = OrderPart.newBuilder().addAllShares(shares).build();
       long price =
           TicketLines.left(lines.stream().map(line -> Subscriptions.lineOf(part, line)).toList());
+      long difference = price - TicketLines.left(old.lines());
       night
-          .setFreeChange(isFree)
-          .setDifference(
-              MoneyCodec.toProto(price - TicketLines.left(old.lines()), event.currency()))
+          .setFreeChange(isFree && difference <= old.owedMinor())
+          .setDifference(MoneyCodec.toProto(difference, event.currency()))
           .addAllNotKept(offer.notKept());
     } else if (!isFree) {
       return night.build();
@@ -232,15 +254,21 @@ record NightChanges(
             .setTtlMillis(HOLD_TTL_MS);
     call.check();
     var owner = await(buyers.access().identify(call, "", in.getName()));
-    var old = read(in.getName(), owner);
+    var old = read(in.getName(), in.getMakeUp(), owner);
+    var oldSeatIds = night.getTicketsList().stream().map(Night.Ticket::getOldSeatId).toList();
+    long dueMinor =
+        old.booking().getLinesList().stream()
+            .filter(line -> in.getMakeUp() && oldSeatIds.contains(line.getSeatId()))
+            .mapToLong(TicketLines::share)
+            .sum();
     var order =
         CreateOrderRequest.newBuilder()
             .setRequestId(requestId)
-            .setExpectedMoney(MoneyCodec.toProto(0, old.booking().getCurrency()));
+            .setExpectedMoney(MoneyCodec.toProto(dueMinor, old.booking().getCurrency()));
     if (night.hasStartTime()) {
       order.putExpectedStartTimes(night.getEvent(), night.getStartTime());
     }
-    var items = order.getItemsBuilder().setExchange(in.getName());
+    var items = order.getItemsBuilder().setExchange(in.getName()).setMakeUp(in.getMakeUp());
     items.addHolds(ResourceNames.hold(eventId, hold.getHoldId()));
     for (var ticket : night.getTicketsList()) {
       items.addExchangeSeats(ResourceNames.seat(old.booking().getEventId(), ticket.getOldSeatId()));
@@ -255,9 +283,9 @@ record NightChanges(
     hold.setUserId(owner.userId());
     try {
       if (await(OrderReads.saga(call).read(orderId)).isEmpty()) {
-        begin(old, hold, orderId, owner, call);
+        begin(old, dueMinor, hold, orderId, owner, call);
       }
-      return ordering.apply(order.build(), owner.withRequest(order.build()));
+      return orders.create(order.build(), dueMinor > 0, owner.withRequest(order.build()));
     } catch (ApiErrors.CallException error) {
       // A call that is to be repeated keeps its hold.
       if (error.reason().code() != Code.UNAVAILABLE) {
@@ -272,7 +300,12 @@ record NightChanges(
    * booking the email address of the old booking.
    */
   private void begin(
-      Old old, CreateHold.Builder hold, String orderId, CallContext owner, CallContext call) {
+      Old old,
+      long dueMinor,
+      CreateHold.Builder hold,
+      String orderId,
+      CallContext owner,
+      CallContext call) {
     var block = BookingMoney.ticketBlock(old.booking());
     if (block.isPresent()) {
       var name = ResourceNames.booking(old.booking().getEventId(), old.booking().getBookingId());
@@ -281,7 +314,7 @@ record NightChanges(
           "These tickets cannot be changed, because their payment is disputed or refunded.",
           Map.of("name", name));
     }
-    if (!old.isFree()) {
+    if (!old.isFree() || dueMinor > old.owedMinor()) {
       throw ApiErrors.of(
           ErrorReason.PRICE_CHANGED,
           "These tickets cannot be changed to another date free of charge; read the booking"

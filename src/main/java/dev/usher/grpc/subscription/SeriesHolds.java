@@ -22,6 +22,7 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.account.BookingAccess;
+import dev.usher.grpc.booking.AgreedSeats;
 import dev.usher.grpc.booking.BuyerRules;
 import dev.usher.grpc.booking.SeatRequests;
 import dev.usher.grpc.catalog.VisibleSeries;

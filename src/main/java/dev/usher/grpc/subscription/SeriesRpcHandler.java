@@ -41,7 +41,7 @@ public final class SeriesRpcHandler {
       OrderRpcHandler orders,
       ScanPool scans) {
     var holds = new SeriesHolds(buyers, reads);
-    var nights = new NightChanges(buyers, reads, orders::create);
+    var nights = new NightChanges(buyers, reads, orders);
     rpcs.expensive(SeriesServiceGrpc.getListNightsMethod(), nights::list);
     rpcs.unary(SeriesServiceGrpc.getChangeNightMethod(), nights::change);
     rpcs.unary(SeriesServiceGrpc.getSaveSeriesMethod(), SeriesRpcHandler::save);

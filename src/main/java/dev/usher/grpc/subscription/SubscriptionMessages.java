@@ -1,5 +1,6 @@
 package dev.usher.grpc.subscription;
 
+import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.SeatMap;
 import dev.usher.api.order.v1.Subscription;
 import dev.usher.grpc.CallContext;
@@ -7,9 +8,11 @@ import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.BalanceMessages;
 import dev.usher.grpc.booking.BookingProtoMapper;
+import dev.usher.grpc.booking.LapsedSubscription;
 import dev.usher.grpc.booking.OfferedActions;
 import dev.usher.grpc.order.OrderProtoMapper;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.price.TicketPrice;
 import dev.usher.seats.proto.AgreedSeat;
@@ -48,6 +51,7 @@ record SubscriptionMessages(HeldSubscription held, CallContext call) {
     if (!isShown) {
       return shown.build();
     }
+    offerLateSale(shown);
     held.bookings()
         .forEach(each -> shown.addBookings(BookingProtoMapper.booking(each).orElseThrow()));
     held.ended().forEach(date -> shown.addReinstatedEvents(ResourceNames.event(date.eventId())));
@@ -64,6 +68,19 @@ record SubscriptionMessages(HeldSubscription held, CallContext call) {
                 ? Subscriptions.isUnsold(held.named())
                 : held.state() == Subscription.State.STATE_RESERVED)
         .build();
+  }
+
+  private void offerLateSale(Subscription.Builder shown) {
+    if (shown.getState() != Subscription.State.STATE_LAPSED) {
+      return;
+    }
+    var lapsed = LapsedSubscription.of(held.named(), held.holder(), call);
+    if (lapsed.canBeSettled(call)) {
+      shown.addActions(Booking.Action.ACTION_SETTLE);
+      lapsed
+          .dates()
+          .forEach(each -> shown.addLapsedBookings(Exchanges.name(Exchanges.refOf(each))));
+    }
   }
 
   private List<Subscription.Ticket> tickets(SeatGroupView view) {

@@ -77,7 +77,11 @@ public final class Exchanges {
 
   /** Whether the booking has ended because all the tickets that it still had were exchanged. */
   public static boolean isExchanged(BookingRecordOrBuilder booking) {
-    int count = booking.getExchangesList().stream().mapToInt(ExchangeRecord::getSeatIdsCount).sum();
+    int count =
+        booking.getExchangesList().stream()
+            .filter(exchange -> !exchange.getMakeUp())
+            .mapToInt(ExchangeRecord::getSeatIdsCount)
+            .sum();
     return (count > 0 && count == booking.getLinesCount() && !hasLock(booking))
         || booking.getExchangesList().stream().anyMatch(ExchangeRecord::getTookTheRest);
   }

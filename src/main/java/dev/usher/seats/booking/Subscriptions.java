@@ -7,6 +7,7 @@ import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.price.TicketPrice;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecordOrBuilder;
+import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.OrderTerms;
@@ -141,6 +142,11 @@ public final class Subscriptions {
         .findFirst()
         .ifPresent(share -> line.setPriceMinor(share.getAmountMinor()).clearFeeMinor());
     return (part.hasExchanged() ? line.setExchanged(part.getExchanged()) : line).build();
+  }
+
+  /** Whether a date can still be sold or changed with the rest of its subscription. */
+  public static boolean isToCome(EventRecord event, long timeMs) {
+    return !event.hasCancellation() && event.getStartTimeMillis() > timeMs;
   }
 
   /** Whether a date was reserved with the others of its subscription, and has never been sold. */

@@ -224,6 +224,11 @@ public final class Bookkeeper {
     return version.has(ClusterFeature.SETTLING);
   }
 
+  /** Whether the cancellation of an event notes a subscriber's right to another night. */
+  public boolean marksCalledOff() {
+    return version.has(ClusterFeature.MAKE_UPS);
+  }
+
   /** Whether an exchange notes that it has taken a booking's last tickets. */
   public boolean marksLastExchange() {
     return version.has(ClusterFeature.SETTLING);

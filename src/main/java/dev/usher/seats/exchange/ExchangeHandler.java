@@ -4,6 +4,7 @@ import dev.usher.error.ErrorReason;
 import dev.usher.seats.ExchangeView;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.CancelledNights;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.core.BookingTable;
@@ -28,6 +29,7 @@ import dev.usher.seats.proto.ReturnTickets;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.StaffAction;
+import dev.usher.seats.proto.TicketLine;
 import dev.usher.seats.refund.CreditHandler;
 import dev.usher.seats.refund.EventCancellationHandler;
 import dev.usher.seats.refund.ExchangeLocks;
@@ -45,6 +47,8 @@ import java.util.stream.Stream;
  *   valid → locked → returned    the new booking is sold
  *           locked → valid       it is rejected or fenced
  * </pre>
+ *
+ * <p>The tickets of {@link CancelledNights} are returned already, so only their right is locked.
  */
 record ExchangeHandler(
     ExchangeLocks table,
@@ -119,6 +123,9 @@ record ExchangeHandler(
                   ErrorReason.REQUEST_ID_REUSED,
                   "This request id has made another exchange; use a new one."));
     }
+    if (command.getMakeUp()) {
+      return decideMakeUp(booking, command, then);
+    }
     List<String> seatIds =
         command.getSeatIdsCount() == 0 ? booking.getSeatIdsList() : command.getSeatIdsList();
     var giveBack =
@@ -153,19 +160,36 @@ record ExchangeHandler(
     if (refusal.isPresent()) {
       return SeatResults.refused(refusal.get());
     }
-    return then.apply(
-        booking.toBuilder()
-            .addExchanges(
-                ExchangeRecord.newBuilder()
-                    .setNewBooking(command.getNewBooking())
-                    .addAllSeatIds(seatIds)
-                    .setLocked(true)
-                    .setValueMinor(credit.getAmountMinor())
-                    .setUnpaidMinor(unpaid)
-                    .setTraced(command.getPayLater())
-                    .setStaffUserId(command.getStaffUserId())
-                    .setReason(command.getReason())
-                    .setOrderDigest(command.getOrderDigest())));
+    var lock = newLock(command, seatIds).setValueMinor(credit.getAmountMinor());
+    return then.apply(booking.toBuilder().addExchanges(lock.setUnpaidMinor(unpaid)));
+  }
+
+  private SeatResult decideMakeUp(
+      BookingRecord booking,
+      LockTickets command,
+      Function<BookingRecord.Builder, SeatResult> then) {
+    var open = CancelledNights.lines(booking).stream().map(TicketLine::getSeatId).toList();
+    List<String> seatIds = command.getSeatIdsCount() == 0 ? open : command.getSeatIdsList();
+    if (open.isEmpty() || !open.containsAll(seatIds)) {
+      return SeatResults.refused(CancelledNights.noRight(booking));
+    }
+    return check(command)
+        .or(() -> SeatCommandChecks.seatIds(seatIds))
+        .or(() -> TransferHandler.checkNotBlocked(booking))
+        .map(SeatResults::refused)
+        .orElseGet(() -> then.apply(booking.toBuilder().addExchanges(newLock(command, seatIds))));
+  }
+
+  private static ExchangeRecord.Builder newLock(LockTickets command, List<String> seatIds) {
+    return ExchangeRecord.newBuilder()
+        .setNewBooking(command.getNewBooking())
+        .addAllSeatIds(seatIds)
+        .setLocked(true)
+        .setMakeUp(command.getMakeUp())
+        .setTraced(command.getPayLater())
+        .setStaffUserId(command.getStaffUserId())
+        .setReason(command.getReason())
+        .setOrderDigest(command.getOrderDigest());
   }
 
   private Optional<Refusal> check(LockTickets command) {
@@ -222,7 +246,10 @@ record ExchangeHandler(
     var changed = booking.toBuilder();
     int position = booking.getExchangesList().indexOf(lock);
     BookingRecord ended;
-    if (command.hasCarriedMinor()) {
+    if (command.hasCarriedMinor() && lock.getMakeUp()) {
+      changed.getExchangesBuilder(position).clearLocked();
+      ended = books.put(index, timeMs, changed);
+    } else if (command.hasCarriedMinor()) {
       changed
           .getExchangesBuilder(position)
           .clearLocked()

@@ -44,7 +44,7 @@ public record ExchangePrice(
             free ->
                 offer.getLinesList().stream()
                     .filter(old -> old.getSeatId().equals(free.getOldSeatId())))
-        .map(old -> TicketLines.left(old) - TicketLines.feeLeft(old))
+        .map(old -> TicketLines.share(old) - TicketLines.feeLeft(old))
         .map(minor -> line.toBuilder().setPriceMinor(minor).clearDiscountMinor().build())
         .findFirst()
         .orElse(line);

@@ -59,6 +59,11 @@ public final class TicketLines {
     return lines.stream().mapToLong(TicketLines::left).sum();
   }
 
+  /** Returns what another night of the run costs the subscriber who has this ticket. */
+  public static long share(TicketLine line) {
+    return line.hasCalledOffMinor() ? line.getCalledOffMinor() : left(line);
+  }
+
   /** The part of the fee that has not been credited. */
   public static long feeLeft(TicketLine line) {
     return Math.min(line.getFeeMinor() - line.getFeeCreditedMinor(), left(line));

@@ -106,10 +106,11 @@ final class OrderChecks {
   }
 
   private static boolean addsUp(SubscriptionRecord subscription, OrderTerms terms) {
-    return Subscriptions.heldParts(terms, subscription.getSeriesId()).stream()
-            .mapToLong(OrderPart::getAmountMinor)
-            .sum()
-        == subscription.getPricesMinorList().stream().mapToLong(Long::longValue).sum();
+    return subscription.getSettledLate()
+        || Subscriptions.heldParts(terms, subscription.getSeriesId()).stream()
+                .mapToLong(OrderPart::getAmountMinor)
+                .sum()
+            == subscription.getPricesMinorList().stream().mapToLong(Long::longValue).sum();
   }
 
   static boolean isAmount(long minor, long min) {

@@ -192,6 +192,9 @@ record OrderHandler(
   }
 
   SeatResult pay(long index, long timeMs, String id, PayOrderAtCounter command) {
+    if (command.getBySetOff()) {
+      return leaveToSetOff(index, timeMs, id);
+    }
     var order =
         orders
             .find(id)
@@ -245,6 +248,25 @@ record OrderHandler(
         till.take(command.getReceived().getMinor(), command.getPaymentsList(), command.getShift());
     var paid = SetOffs.receive(invoiced, timeMs, money, record);
     return SeatResults.done(books().put(index, timeMs, invoiced, paid, List.of(record)));
+  }
+
+  /** Sells an order that makes up for a cancelled night, and leaves its price to a set-off. */
+  private SeatResult leaveToSetOff(long index, long timeMs, String id) {
+    var order = orders.find(id).orElse(null);
+    if (order == null || !order.isOpen()) {
+      return current(id);
+    }
+    var refusal =
+        order.terms().getOldTickets().getMakeUp()
+            ? till.checkInvoice(Invoices.DEFAULT_DAYS, List.of())
+            : SeatCommandChecks.malformed("by_set_off", "only for a cancelled night");
+    if (refusal.isPresent()) {
+      return SeatResults.refused(refusal.get());
+    }
+    var draft = BookingTable.newRecord(index, timeMs, order.attempt().orElseThrow().getOrder());
+    TillMoney.invoice(timeMs, SetOffs.markSetsOff(draft), Invoices.DEFAULT_DAYS);
+    var commit = new OrderCommit(sale.attempts(), sale.rejections(), books());
+    return SeatResults.done(commit.sell(index, timeMs, draft, List.of(), Bookkeeper.byBuyer()));
   }
 
   private Optional<Refusal> checkPrice(StoredOrder order, PayOrderAtCounter command) {

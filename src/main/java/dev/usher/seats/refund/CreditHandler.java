@@ -4,6 +4,7 @@ import dev.usher.error.ErrorReason;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.CancelledNights;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.ReturnRight;
@@ -196,10 +197,14 @@ public final class CreditHandler {
   }
 
   private Plan planAll(long timeMs, BookingRecord booking, StaffAction staff) {
+    var event = events.get(booking.getEventId()).row();
     return plan(
         timeMs,
         books.upgraded(booking),
-        line -> TicketLines.returned(line, false),
+        line ->
+            TicketLines.returned(
+                books.marksCalledOff() ? CancelledNights.withRight(line, booking, event) : line,
+                false),
         byStaff(staff).setActor(Actor.ACTOR_EVENT_CANCELLATION),
         false);
   }

@@ -8,6 +8,7 @@ import com.google.common.collect.Iterables;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.Booking.Action;
 import dev.usher.api.booking.v1.BookingLine;
+import dev.usher.api.catalog.v1.ReturnTerms;
 import dev.usher.api.order.v1.Bill;
 import dev.usher.api.order.v1.SettleResponse;
 import dev.usher.grpc.testing.ApiScene;
@@ -293,7 +294,7 @@ class LateSettlementTest {
   }
 
   @Test
-  void aSubscriptionMustBeReservedAgainAsAWhole() {
+  void aDateOfASubscriptionIsSoldAsSuch() {
     things.put("$elsewhere", scene.show(40));
     things.put(
         "$it",
@@ -303,8 +304,13 @@ class LateSettlementTest {
             "$to items { holds: '$seriesHold' }" + deadline()));
     lapse("$event");
 
-    assertThat(booking("$it").getActionsList()).isEmpty();
-    assertThatThrownBy(() -> settle(transfer(40))).hasMessageContaining("whole subscription");
+    assertThat(booking("$it").getActionsList()).containsExactly(Booking.Action.ACTION_SETTLE);
+    var due = settle("name: '$it' validate_only: true").getBalance().getToSettle();
+
+    settle(transfer((int) due.getUnits()));
+
+    assertThat(sold().getSeries()).isEqualTo(things.get("$series"));
+    assertThat(sold().getReturnTerms().getRule()).isEqualTo(ReturnTerms.Rule.RULE_EXCHANGE_ONLY);
   }
 
   @Test

@@ -9,6 +9,7 @@ import dev.usher.api.order.v1.Subscriber;
 import dev.usher.api.order.v1.Subscription;
 import dev.usher.api.payment.v1.ReconcilePaymentsResponse;
 import dev.usher.booking.recovery.RecoveryTask;
+import dev.usher.booking.recovery.SetOffRecovery;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.seats.UserBookingsQuery;
@@ -387,6 +388,21 @@ final class SubscriptionOffice {
         task.find(Set.of()).toCompletableFuture().join().stream()
             .map(item -> task.complete(item).toCompletableFuture().join());
     return !results.toList().contains(false);
+  }
+
+  /** Gives the customer {@code Owner} the account that calls as {@code owner}. */
+  SubscriptionOffice withAccount() {
+    scene.get("$confirmed");
+    users.put("Owner", scene.get("$user"));
+    return this;
+  }
+
+  /** Returns what a customer has to pay in euros, or if negative is owed, after all set-offs. */
+  long toSettle(String who) {
+    while (!new SetOffRecovery(edge.seats).find(Set.of()).toCompletableFuture().join().isEmpty()) {
+      run(new SetOffRecovery(edge.seats));
+    }
+    return subscription(who).getBalance().getToSettle().getUnits();
   }
 
   void assertBooksAgree() {

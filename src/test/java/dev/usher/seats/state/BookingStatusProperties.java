@@ -49,6 +49,7 @@ class BookingStatusProperties {
               Action.ACTION_CORRECT_PURCHASE,
               Action.ACTION_CHANGE_RESERVATION,
               Action.ACTION_RESERVE_AGAIN,
+              Action.ACTION_MAKE_UP,
               Action.ACTION_UNSPECIFIED,
               Action.UNRECOGNIZED));
   private static final int OPEN_SHIFT = RandomCommands.SHIFTS + 1;
@@ -195,6 +196,7 @@ class BookingStatusProperties {
           ACTION_CORRECT_PURCHASE,
           ACTION_CHANGE_RESERVATION,
           ACTION_RESERVE_AGAIN,
+          ACTION_MAKE_UP,
           ACTION_UNSPECIFIED,
           UNRECOGNIZED ->
           throw new IllegalArgumentException(action + " is no command");

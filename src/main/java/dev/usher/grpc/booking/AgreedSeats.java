@@ -1,4 +1,4 @@
-package dev.usher.grpc.subscription;
+package dev.usher.grpc.booking;
 
 import static dev.usher.environment.Waiting.await;
 
@@ -9,6 +9,7 @@ import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.SeriesRecord;
 import dev.usher.seats.proto.SubscriptionRow;
+import dev.usher.seats.subscription.SubscriptionReader;
 import dev.usher.ticket.BookingName;
 import java.util.Collections;
 import java.util.List;
@@ -23,13 +24,13 @@ import java.util.function.Predicate;
  *
  * @param bookings one of its subscriber's bookings for each seat
  */
-record AgreedSeats(Map<String, BookingRecord> bookings) {
+public record AgreedSeats(Map<String, BookingRecord> bookings) {
   /**
    * Finds which of these seats somebody has for one of these dates.
    *
    * @param exceptUserId a holder whose own seats do not count
    */
-  static AgreedSeats read(
+  public static AgreedSeats read(
       SeriesRecord series,
       List<String> eventIds,
       Set<String> seatIds,
@@ -49,7 +50,8 @@ record AgreedSeats(Map<String, BookingRecord> bookings) {
             .distinct()
             .toList();
     var bookings = new TreeMap<String, BookingRecord>();
-    for (var holder : await(HeldSubscription.reader(call).holders(id, userIds))) {
+    var reader = new SubscriptionReader(call.seats(), call.timeout());
+    for (var holder : await(reader.holders(id, userIds))) {
       var rows = holder.rows().stream().filter(meets).filter(holder::counts).toList();
       holder.kindsBySeat(rows).keySet().stream()
           .filter(seatIds::contains)
@@ -58,11 +60,11 @@ record AgreedSeats(Map<String, BookingRecord> bookings) {
     return new AgreedSeats(bookings);
   }
 
-  Set<String> seatIds() {
+  public Set<String> seatIds() {
     return bookings.keySet();
   }
 
-  void requireNone() {
+  public void requireNone() {
     for (var each : bookings.entrySet()) {
       var name = Exchanges.name(Exchanges.refOf(each.getValue()));
       throw ApiErrors.of(
