@@ -113,6 +113,34 @@ public final class HouseModel {
     return Optional.ofNullable(bookings.get(name));
   }
 
+  List<ModelAgreement> agreements(String series) {
+    return bookings().stream()
+        .flatMap(each -> each.agreement.stream())
+        .filter(each -> each.series.equals(series))
+        .distinct()
+        .toList();
+  }
+
+  /** For each series of a user, at how many of the agreed dates there are still tickets. */
+  public Map<String, Long> subscribedDates(String user) {
+    var counts = new TreeMap<String, Long>();
+    bookingsOf(user).stream()
+        .flatMap(each -> each.agreement.stream())
+        .filter(ModelAgreement::isSold)
+        .collect(Collectors.groupingBy(each -> each.series))
+        .forEach(
+            (series, sold) -> {
+              var agreed = sold.stream().flatMap(each -> each.shows.stream());
+              var kept =
+                  sold.stream()
+                      .flatMap(each -> each.bookings.stream())
+                      .filter(ModelBooking::hasPaidTickets)
+                      .map(ModelBooking::show);
+              counts.put(series, Math.min(agreed.distinct().count(), kept.distinct().count()));
+            });
+    return counts;
+  }
+
   public ModelOrder add(ModelOrder order) {
     orders.put(order.name, order);
     if (isErased(order.customer())) {
@@ -397,8 +425,7 @@ public final class HouseModel {
     long value = old.exchanged(given, purchase.show.equals(old.show));
     var booking = sold(purchase, name, tickets);
     booking.payer = Optional.of(old);
-    booking.isExchangeOnly = old.isExchangeOnly;
-    booking.markedSeries = old.markedSeries;
+    booking.follows(old);
     var totals =
         purchase.counterTotals(tickets, deal.keepsTerms() ? given : List.of()).stream()
             .map(total -> deal.isWaived() ? Math.min(total + fees, value) : total + fees)

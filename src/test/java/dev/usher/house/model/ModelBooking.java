@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -89,11 +90,11 @@ public final class ModelBooking extends ModelPayer {
   /** Its series, or that of the tickets that have paid for it. */
   String markedSeries;
 
-  /** The booking that it replaces since a change of the whole subscription. */
-  Optional<ModelBooking> rebookedFrom = Optional.empty();
+  /** Empty unless it has a {@link #markedSeries}. */
+  Optional<ModelAgreement> agreement = Optional.empty();
 
-  /** The reservation for another show that this one has become. */
-  private Optional<ModelBooking> successor = Optional.empty();
+  /** Whether it was moved to another show, or tickets were exchanged online or for another show. */
+  boolean hasChangedNight;
 
   /** A returned ticket has given its seat up, so its category is no longer that of its sale. */
   boolean hasSwappedSeats;
@@ -283,33 +284,21 @@ public final class ModelBooking extends ModelPayer {
         && !markedSeries.equals(ModelShow.SERIES_WITHOUT_FREE_CHANGE);
   }
 
-  /** The tickets that count for a renewal: those that are left, or were changed to another show. */
-  List<ModelTicket> subscribed() {
-    if (successor.isPresent()) {
-      return successor.get().subscribed().isEmpty() ? List.of() : tickets;
-    }
-    return tickets.stream()
-        .filter(each -> each.isChanged || (isPaid && !each.isReturned && !show.isCancelled()))
-        .toList();
+  /** It belongs to the subscription of the booking that it replaces, if that has one. */
+  void follows(ModelBooking old) {
+    isExchangeOnly = old.isExchangeOnly;
+    markedSeries = old.markedSeries;
+    old.agreement.ifPresent(agreed -> agreed.add(this));
   }
 
-  /** A reserved date that has moved has them once the other night is paid. */
-  boolean hasSeatsInItsSeries() {
-    return successor.isPresent()
-        ? !subscribed().isEmpty()
-        : isOpen() || (isPaid && !ticketsLeft().isEmpty() && !show.isCancelled());
+  boolean hasPaidTickets() {
+    return isPaid && !ticketsLeft().isEmpty() && !show.isCancelled();
   }
 
-  /** The date as it was first sold, if this booking counts for one in its customer's file. */
-  public Optional<ModelBooking> dateInFile() {
-    var first = this;
-    while (first.rebookedFrom.isPresent()) {
-      first = first.rebookedFrom.get();
-    }
-    boolean counts =
-        (isPaid && !ticketsLeft().isEmpty() && !show.isCancelled())
-            || tickets.stream().anyMatch(each -> each.isExchanged && !each.isRebooked);
-    return Optional.of(first).filter(date -> counts && !date.series().isEmpty());
+  SortedMap<String, String> kindsBySeat() {
+    var kinds = new TreeMap<String, String>();
+    ticketsLeft().forEach(each -> kinds.put(each.seat, each.kind));
+    return kinds;
   }
 
   public long payByMs() {
@@ -438,7 +427,8 @@ public final class ModelBooking extends ModelPayer {
 
   /** This reservation has become one for another show. */
   public void movedTo(ModelBooking next) {
-    successor = Optional.of(next);
+    hasChangedNight = true;
+    next.follows(this);
     next.bill = bill;
     next.telephone = telephone;
     endedUnpaid();
@@ -717,8 +707,8 @@ public final class ModelBooking extends ModelPayer {
       ticket.isReturned = true;
       ticket.isReturnedByBuyer = true;
       ticket.isExchanged = true;
-      ticket.isChanged = !isForThisShow;
     }
+    hasChangedNight |= !isForThisShow;
     return value;
   }
 

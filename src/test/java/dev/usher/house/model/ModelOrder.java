@@ -271,8 +271,7 @@ public final class ModelOrder extends ModelPayer {
       choice.oldBooking.ifPresent(
           old -> {
             old.checkInReturnPeriod(purchase.begunMs);
-            parts.getLast().isExchangeOnly = old.isExchangeOnly;
-            parts.getLast().markedSeries = old.markedSeries;
+            parts.getLast().follows(old);
           });
     }
     for (var reservation : choice.reservations) {
@@ -289,6 +288,7 @@ public final class ModelOrder extends ModelPayer {
     checkSums();
     if (choice.seriesPrice > 0) {
       parts.getFirst().tickets.forEach(ticket -> checkShares(ticket.seat));
+      ModelAgreement.of(house, parts);
     }
   }
 

@@ -124,14 +124,18 @@ public final class ModelShow {
     return seat.startsWith("yard") ? "Yard" : seat.startsWith("stalls-a-") ? "Premium" : "Standard";
   }
 
-  /** A show that has a limit for each buyer sells to no guest. */
   public static final String SERIES_WITHOUT_FREE_CHANGE = "series/choice";
 
-  /** All shows but the gala are nights of one production. */
+  static boolean hasSameSeats(String series) {
+    return !series.equals(SERIES_WITHOUT_FREE_CHANGE);
+  }
+
+  /** Three shows are nights of one production. */
   public static String runOf(String name) {
     return name.matches("events/(hamlet|carmen|giselle)") ? "repertoire" : "";
   }
 
+  /** A show that has a limit for each buyer sells to no guest. */
   public static boolean limitsBuyers(String name) {
     return name.endsWith("gala") || name.endsWith("carmen");
   }

@@ -4,6 +4,7 @@ import dev.usher.house.model.ModelPurchase.Channel;
 import dev.usher.house.model.ModelPurchase.Told;
 import dev.usher.house.model.ModelShow.Kind;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
 /** One change of all the dates of a subscription, from before its request. */
 public final class ModelSubscription {
   /**
-   * What becomes of one of the usual tickets.
+   * What becomes of one of the agreed seats.
    *
    * @param oldSeat empty for one ticket more
    * @param newSeat empty for one ticket fewer
@@ -42,13 +43,15 @@ public final class ModelSubscription {
     }
   }
 
-  /** Every series of the simulation sells this many dates for its price. */
-  private static final int DATES_SOLD = 2;
-
   private final HouseModel house;
   private final List<ModelBooking> dates;
   private final List<ModelShow> seriesShows;
-  private final List<String> usualSeats;
+  private final int datesSold;
+
+  /** All that the holder has bought of a series is one subscription. */
+  private final List<ModelAgreement> agreements;
+
+  private final SortedMap<String, String> agreed = new TreeMap<>();
 
   /** For each show, to know which prices it has had since. */
   private final Map<ModelShow, ModelPurchase> priceLists;
@@ -58,22 +61,58 @@ public final class ModelSubscription {
 
   /**
    * @param dates by their start
-   * @param usualSeats those that it has at most dates
+   * @param datesSold how many dates the series sells for its price
    */
   public ModelSubscription(
-      HouseModel house,
-      List<ModelBooking> dates,
-      List<ModelShow> seriesShows,
-      List<String> usualSeats) {
+      HouseModel house, List<ModelBooking> dates, List<ModelShow> seriesShows, int datesSold) {
     this.house = house;
     this.dates = dates;
     this.seriesShows = seriesShows;
-    this.usualSeats = usualSeats;
+    this.datesSold = datesSold;
+    var own = dates.getFirst().agreement.orElseThrow();
+    this.agreements =
+        house.agreements(own.series).stream()
+            .filter(
+                each ->
+                    each.equals(own)
+                        || (dates.getFirst().isPaid
+                            && each.isSold()
+                            && !own.holder().isEmpty()
+                            && each.holder().equals(own.holder())))
+            .toList();
     this.priceLists =
         house.shows().stream()
             .collect(
                 Collectors.toMap(
                     show -> show, show -> house.begin(show, Channel.EXCHANGE, "", "")));
+  }
+
+  /**
+   * Compares the seats that Usher shows with the agreed ones. A subscriber who has other seats at
+   * each date is shown those of one date.
+   */
+  public void isShownWith(Map<String, String> shown) {
+    agreements.stream().filter(ModelAgreement::stands).forEach(each -> agreed.putAll(each.seats));
+    if (agreed.isEmpty() || agreements.stream().anyMatch(each -> each.seats.isEmpty())) {
+      agreed.clear();
+      agreed.putAll(shown);
+    }
+    Expect.equal(shown, agreed, "what is agreed for %s", dates.getFirst().name);
+  }
+
+  /** One agreement takes the place of all that the subscription had. */
+  private void agree(Wish wish) {
+    var shows = agreements.stream().flatMap(each -> each.shows.stream()).distinct().toList();
+    var next = new ModelAgreement(agreements.getFirst().series, shows, agreed);
+    next.seats.remove(wish.oldSeat());
+    if (!wish.newSeat().isEmpty()) {
+      next.seats.put(wish.newSeat(), wish.kind());
+    }
+    for (var old : agreements) {
+      old.bookings.forEach(next::add);
+      next.invited.addAll(old.invited);
+    }
+    next.takeSeats(house);
   }
 
   /** Whether they were bought or reserved together, as dates of one series. */
@@ -97,7 +136,7 @@ public final class ModelSubscription {
             .allMatch(
                 date -> {
                   long others = standIns(date).count();
-                  long missing = usualSeats.size() - (date.ticketsLeft().size() - others);
+                  long missing = agreed.size() - (date.ticketsLeft().size() - others);
                   return (others == 0 || missing == 0 || (others == 1 && missing == 1))
                       && date.ticketsLeft().stream()
                           .noneMatch(each -> each.seat.startsWith("yard"));
@@ -109,7 +148,7 @@ public final class ModelSubscription {
   }
 
   private Stream<ModelTicket> standIns(ModelBooking date) {
-    return date.ticketsLeft().stream().filter(each -> !usualSeats.contains(each.seat));
+    return date.ticketsLeft().stream().filter(each -> !agreed.containsKey(each.seat));
   }
 
   private Optional<ModelTicket> meant(ModelBooking date, Wish wish) {
@@ -120,21 +159,16 @@ public final class ModelSubscription {
         .filter(any -> !wish.oldSeat().isEmpty());
   }
 
-  private static SortedMap<String, String> kindsBySeat(ModelBooking date) {
-    var kinds = new TreeMap<String, String>();
-    date.ticketsLeft().forEach(each -> kinds.put(each.seat, each.kind));
-    return kinds;
-  }
-
+  /** A seat that replaces another follows its tickets. A further one comes once for an evening. */
   private SortedMap<String, String> kindsAfter(ModelBooking date, Wish wish) {
-    var kinds = kindsBySeat(date);
+    var kinds = date.kindsBySeat();
     var old = meant(date, wish);
+    old.ifPresent(ticket -> kinds.remove(ticket.seat));
     if (wish.newSeat().equals(wish.oldSeat())) {
       old.ifPresent(ticket -> kinds.put(ticket.seat, wish.kind()));
-      return kinds;
-    }
-    old.ifPresent(ticket -> kinds.remove(ticket.seat));
-    if (!wish.newSeat().isEmpty()) {
+    } else if (wish.oldSeat().isEmpty()
+        ? !isSecondNight(date)
+        : old.isPresent() && !wish.newSeat().isEmpty()) {
       kinds.put(wish.newSeat(), wish.kind());
     }
     return kinds;
@@ -142,6 +176,7 @@ public final class ModelSubscription {
 
   /** All dates end. Returns what is refunded. */
   public long declined() {
+    agreements.forEach(each -> each.isDeclined = true);
     long refund = dates.stream().mapToLong(ModelSubscription::end).sum();
     expectMail(dates.getLast(), refund);
     return refund;
@@ -187,12 +222,12 @@ public final class ModelSubscription {
     var outcomes = new LinkedHashMap<ModelBooking, Outcome>();
     var ended = new ArrayList<ModelBooking>();
     var directions = new HashSet<Boolean>();
-    long price = seriesPrice.applyAsLong(wish.kind()) * evenings().size() / DATES_SOLD;
+    long price = seriesPrice.applyAsLong(wish.kind()) * evenings().size() / datesSold;
     for (var date : dates) {
       var wanted = kindsAfter(date, wish);
       if (wanted.isEmpty()) {
         ended.add(date);
-      } else if (!wanted.equals(kindsBySeat(date))) {
+      } else if (!wanted.equals(date.kindsBySeat())) {
         var outcome = read.apply(date);
         Expect.equal(
             outcome.tickets().stream().collect(Collectors.toMap(Told::seat, Told::kind)),
@@ -210,7 +245,7 @@ public final class ModelSubscription {
       }
     }
     Expect.that(directions.size() < 2, "G27: %s costs more at one date and less at another", wish);
-    if (shares.size() == evenings().size()) {
+    if (shares.size() == evenings().size() && dates.stream().noneMatch(this::isSecondNight)) {
       Expect.equal(ModelPayer.sum(shares), price, "G27: the sum of the new shares for %s", wish);
     }
     long refund = ended.stream().mapToLong(ModelSubscription::end).sum();
@@ -225,6 +260,7 @@ public final class ModelSubscription {
         refund += Math.max(0, value - last.total());
       }
     }
+    agree(wish);
     if (last != null) {
       expectMail(last, refund);
     }
@@ -254,7 +290,7 @@ public final class ModelSubscription {
         evenings().stream()
             .map(show -> priceLists.get(show).prices(told.kind(), told.seat()))
             .toList();
-    var own = listed.get(dates.indexOf(date));
+    var own = listed.get(evenings().indexOf(eveningOf(date)));
     long least = price * own.getMin() / listed.stream().mapToLong(each -> each.getMax()).sum();
     long most =
         Math.ceilDiv(price * own.getMax(), listed.stream().mapToLong(each -> each.getMin()).sum());
@@ -271,25 +307,35 @@ public final class ModelSubscription {
     shares.add(told.price());
   }
 
-  /**
-   * The shows over which the price is split: one for each date, then those that are gone. Another
-   * night of a production stands for the series' night.
-   */
+  /** The shows over which the price is split: those of the dates, then those that are gone. */
   private List<ModelShow> evenings() {
-    var unclaimed = new ArrayList<>(seriesShows);
-    dates.forEach(date -> unclaimed.remove(date.show));
-    var evenings = new ArrayList<ModelShow>();
-    for (var date : dates) {
-      var run = seriesShows.contains(date.show) ? "" : ModelShow.runOf(date.show.name());
-      evenings.add(
-          unclaimed.stream()
-              .filter(show -> !run.isEmpty() && ModelShow.runOf(show.name()).equals(run))
-              .findFirst()
-              .orElse(date.show));
-      unclaimed.remove(evenings.getLast());
-    }
-    unclaimed.stream().limit(Math.max(0, DATES_SOLD - dates.size())).forEach(evenings::add);
-    return evenings;
+    var own = dates.stream().map(this::eveningOf).distinct().toList();
+    return Stream.of(
+            own.stream(),
+            agreements.stream().flatMap(each -> each.shows.stream()),
+            seriesShows.stream())
+        .flatMap(Function.identity())
+        .distinct()
+        .limit(Math.max(datesSold, own.size()))
+        .toList();
+  }
+
+  /** Another night of a production stands for the series' night, if possible one that was left. */
+  private ModelShow eveningOf(ModelBooking date) {
+    var run = seriesShows.contains(date.show) ? "" : ModelShow.runOf(date.show.name());
+    return seriesShows.stream()
+        .filter(show -> !run.isEmpty() && ModelShow.runOf(show.name()).equals(run))
+        .min(Comparator.comparing(this::hasDateAt))
+        .orElse(date.show);
+  }
+
+  /** Whether a part of the party goes to this night, and the rest to the series' own. */
+  private boolean isSecondNight(ModelBooking date) {
+    return !eveningOf(date).equals(date.show) && hasDateAt(eveningOf(date));
+  }
+
+  private boolean hasDateAt(ModelShow show) {
+    return dates.stream().anyMatch(date -> date.show.equals(show));
   }
 
   private static ModelBooking reseat(ModelBooking date, Outcome outcome) {
@@ -303,11 +349,10 @@ public final class ModelSubscription {
   private ModelBooking replace(ModelBooking old, Outcome outcome) {
     var given = old.ticketsLeft();
     long value = old.exchanged(given, true);
-    given.forEach(ticket -> ticket.isRebooked = true);
     var purchase = priceLists.get(old.show).forSubscriber(old.user(), old.mail.buyer());
     var next = house.sold(purchase.inSeries(old.markedSeries), outcome.name(), outcome.tickets());
     next.isListedFor(old.owner());
-    next.rebookedFrom = Optional.of(old);
+    next.follows(old);
     next.payer = Optional.of(old);
     next.origin = old.origin;
     next.paidAtCounter = Math.max(0, next.total() - value);

@@ -19,12 +19,6 @@ public final class ModelTicket {
   boolean isReturnedByBuyer;
   boolean isExchanged;
 
-  /** It was exchanged online, or for another show. */
-  boolean isChanged;
-
-  /** A change of the whole subscription has replaced it. */
-  boolean isRebooked;
-
   boolean hasMoved;
 
   /** The address of the friend who was sent it; empty while the buyer has it. */

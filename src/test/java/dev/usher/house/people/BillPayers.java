@@ -29,6 +29,7 @@ import dev.usher.api.order.v1.SettleResponse;
 import dev.usher.api.order.v1.UpdateBillRequest;
 import dev.usher.booking.ResourceIds;
 import dev.usher.house.model.Expect;
+import dev.usher.house.model.ModelAgreement;
 import dev.usher.house.model.ModelBill;
 import dev.usher.house.model.ModelBooking;
 import dev.usher.house.model.ModelOrder;
@@ -197,6 +198,7 @@ record BillPayers(
           cart.choice().seriesPrice * reservations.getFirst().tickets().size(),
           "G27: the reserved shares of %s",
           orderId);
+      ModelAgreement.of(house.model, reservations);
     }
     return reservations;
   }

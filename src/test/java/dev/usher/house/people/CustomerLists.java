@@ -21,6 +21,7 @@ import dev.usher.house.model.ModelOrder;
 import dev.usher.house.world.EventLoop;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -142,10 +143,9 @@ record CustomerLists(SimulatedHouse house, ApiCaller clerk) {
         file.getSubscriptionsList().stream()
             .collect(
                 Collectors.toMap(each -> each.getSeries(), each -> (long) each.getDateCount())),
-        bookings.stream()
-            .flatMap(each -> each.dateInFile().stream())
-            .distinct()
-            .collect(Collectors.groupingBy(ModelBooking::series, Collectors.counting())),
+        users.stream()
+            .flatMap(user -> house.model.subscribedDates(user).entrySet().stream())
+            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Long::sum)),
         "the subscriptions of %s",
         name);
     if (!bookings.isEmpty()) {

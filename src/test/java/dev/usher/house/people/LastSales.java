@@ -96,7 +96,7 @@ record LastSales(
     var sale = new Sale(patrons.newGuest());
     sales.add(sale);
     var shows =
-        house.model.shows().stream().filter(show -> !ModelShow.limitsBuyers(show.name())).toList();
+        house.likelyShows().stream().filter(show -> !ModelShow.limitsBuyers(show.name())).toList();
     var cart = new Cart();
     boolean isOrder = house.chance(50);
     for (var show : isOrder ? house.someOf(shows) : List.of(house.loop.anyOf(shows))) {

@@ -28,7 +28,7 @@ record Latecomers(SimulatedHouse house, Patrons patrons, TicketOwners owners) {
   /** For the deadlines within that time from now. */
   List<Runnable> errands(Duration time) {
     var all = new ArrayList<Runnable>();
-    for (var show : house.model.shows()) {
+    for (var show : house.likelyShows()) {
       for (var deadline : DEADLINES) {
         long leftMs = show.latestMs(deadline) - house.loop.millis();
         if (leftMs > EARLY_MS && leftMs < time.toMillis() && !show.isCancelled()) {

@@ -35,7 +35,8 @@ record NightChangers(
           .accept(buyer);
     }
     house.withBooking(
-        isOwn, (old, errand) -> change(buyer.caller, old, Reached.SUBSCRIBER_CHANGES_NIGHT));
+        isOwn.and(each -> !ModelShow.runOf(each.show().name()).isEmpty()),
+        (old, errand) -> change(buyer.caller, old, Reached.SUBSCRIBER_CHANGES_NIGHT));
   }
 
   /** A guest subscribes at the counter, and then makes an account with the same address. */
@@ -46,7 +47,10 @@ record NightChangers(
     // The second change is often that of a ticket which the first has made.
     for (int i = 0; i < 2 && account.isConfirmed; i++) {
       house.withBooking(
-          each -> hasTickets(each) && each.mail().buyer().equals(visitor.address()),
+          each ->
+              hasTickets(each)
+                  && each.hasFreeChange()
+                  && each.mail().buyer().equals(visitor.address()),
           (old, errand) -> change(account.caller, old, Reached.NIGHT_IS_CHANGED_BY_ADDRESS));
     }
   }

@@ -19,6 +19,7 @@ import dev.usher.api.report.v1.GetBookingHistoryRequest;
 import dev.usher.api.report.v1.SearchBookingsRequest;
 import dev.usher.api.report.v1.SearchBookingsResponse;
 import dev.usher.house.model.Expect;
+import dev.usher.house.model.ModelAgreement;
 import dev.usher.house.model.ModelBooking;
 import dev.usher.house.model.ModelCustomer;
 import dev.usher.house.model.ModelImport;
@@ -212,6 +213,9 @@ record OldSystem(
         booking.mail().expect("tickets", address);
       }
       bookings.add(booking);
+    }
+    if (!bookings.isEmpty()) {
+      ModelAgreement.of(house.model, bookings);
     }
     house.model.reads(address, profile.language());
     if (!bookings.isEmpty() && !line.getTelephone().isEmpty()) {

@@ -60,7 +60,7 @@ record OrderBuyers(SimulatedHouse house, Patrons patrons, OrderBook book) {
   }
 
   private List<ModelShow> showsFor(Patron buyer) {
-    return house.model.shows().stream()
+    return house.likelyShows().stream()
         .filter(show -> !buyer.isGuest || !ModelShow.limitsBuyers(show.name()))
         .toList();
   }

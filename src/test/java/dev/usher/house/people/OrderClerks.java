@@ -61,7 +61,7 @@ record OrderClerks(
   /** Holds a seat for some of the shows. */
   Cart fill(Visitor visitor) {
     var cart = new Cart();
-    for (var show : house.someOf(house.model.shows())) {
+    for (var show : house.someOf(house.likelyShows())) {
       var purchase = house.model.begin(show, Channel.COUNTER, visitor.user(), visitor.address());
       var request = HoldSeatsRequest.newBuilder().setParent(show.name());
       request.getChoiceBuilder().getBestAvailableBuilder().setCount(1);

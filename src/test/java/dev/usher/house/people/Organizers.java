@@ -104,7 +104,9 @@ final class Organizers {
     open("hamlet", Duration.ZERO);
     open("carmen", Duration.ZERO);
     open("giselle", untilSecondDay);
-    return open("gala", Duration.ZERO);
+    var gala = open("gala", Duration.ZERO);
+    IntStream.rangeClosed(1, 3 + house.upTo(3)).forEach(i -> open("concert" + i, Duration.ZERO));
+    return gala;
   }
 
   private void createVenue(String id) {
@@ -254,7 +256,7 @@ final class Organizers {
   /** Runs a change of a show that is not cancelled, and that nobody else is changing. */
   void edit(Consumer<ModelShow> change) {
     house
-        .any(house.model.shows().stream().filter(show -> !show.isEdited && !show.isCancelled()))
+        .any(house.likelyShows().stream().filter(show -> !show.isEdited && !show.isCancelled()))
         .ifPresent(
             show -> {
               show.isEdited = true;
@@ -416,7 +418,7 @@ final class Organizers {
     }
   }
 
-  /** At most half of the shows. */
+  /** At most two shows. */
   void cancel(ModelShow show) {
     if (house.model.shows().stream().filter(each -> each.wasAsked(Kind.CANCEL)).count() < 2) {
       var request = CancelEventRequest.newBuilder().setName(show.name()).setReason("Storm warning");

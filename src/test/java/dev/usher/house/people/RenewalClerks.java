@@ -17,6 +17,7 @@ import dev.usher.api.order.v1.RenewSeriesRequest;
 import dev.usher.api.order.v1.RenewSeriesResponse;
 import dev.usher.api.order.v1.Subscriber;
 import dev.usher.house.model.Expect;
+import dev.usher.house.model.ModelAgreement;
 import dev.usher.house.model.ModelBill;
 import dev.usher.house.model.ModelBooking;
 import dev.usher.house.model.ModelPurchase;
@@ -26,7 +27,6 @@ import dev.usher.house.model.ModelShow.Deadline;
 import dev.usher.house.model.ModelSubscribers;
 import dev.usher.house.model.ModelTicket;
 import dev.usher.house.world.EventLoop;
-import dev.usher.house.world.Excuse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -142,9 +142,9 @@ final class RenewalClerks {
       }
     }
     seatsBefore.clear();
-    old.byUser().keySet().stream()
+    old.users().stream()
         .filter(this::isQuiet)
-        .forEach(user -> seatsBefore.put(user, old.seatsOf(user)));
+        .forEach(user -> seatsBefore.put(user, old.agreedWith(user)));
     var before = subscribers();
     var early = invited().filter(each -> each.isOpen() && each.payByMs() < endMs).toList();
     early.forEach(each -> each.mayBeBilled(endMs));
@@ -170,7 +170,7 @@ final class RenewalClerks {
                   now.equals(before.get(user))
                       && isQuiet(user)
                       && !house.model.isErased(user)
-                      && old.seatsOf(user).equals(seatsBefore.get(user));
+                      && old.agreedWith(user).equals(seatsBefore.get(user));
               Expect.that(
                   !isUnchanged
                       || (now.getRenewal() != Subscriber.Renewal.RENEWAL_NOT_INVITED
@@ -262,7 +262,9 @@ final class RenewalClerks {
                 old.datesOf(user).stream()
                     .flatMap(date -> date.tickets().stream())
                     .anyMatch(ticket -> seats.contains(ticket.seat())))
-        .max(Comparator.comparing(user -> !Collections.disjoint(old.seatsOf(user).keySet(), seats)))
+        .max(
+            Comparator.comparing(
+                user -> !Collections.disjoint(old.agreedWith(user).keySet(), seats)))
         .orElse(listed.getUser());
   }
 
@@ -347,6 +349,7 @@ final class RenewalClerks {
       reservations.add(reservation);
     }
     ModelBill.keep(reservations, List.of(), 0, true);
+    ModelAgreement.of(house.model, reservations).invited.add(user);
     reservations.getLast().billed();
     // Staff may have changed that customer's address while the renewal ran.
     Optional.ofNullable(customersBefore.get(buyer))
@@ -372,8 +375,9 @@ final class RenewalClerks {
           user,
           kinds,
           agreed);
-    } else if (isQuiet(user) && old.seatsOf(user).equals(seatsBefore.get(user))) {
-      Expect.equal(kinds, old.seatsOf(user), "the seats and kinds that are renewed for %s", user);
+    } else if (isQuiet(user) && old.agreedWith(user).equals(seatsBefore.get(user))) {
+      Expect.equal(
+          kinds, old.agreedWith(user), "the seats and kinds that are renewed for %s", user);
     }
     Expect.equal(
         reservations.stream().mapToLong(ModelBooking::total).sum(),
@@ -394,11 +398,10 @@ final class RenewalClerks {
     }
     dates.stream().filter(show -> !show.isCancelled()).forEach(this::requireReleasedInTime);
     var listed = subscribers();
-    var expected = old.byUser();
-    Expect.equal(listed.keySet(), expected.keySet(), "the subscribers of %s", FIRST);
+    Expect.equal(listed.keySet(), old.users(), "the subscribers of %s", FIRST);
     listed.forEach(
         (user, told) -> {
-          var seats = old.seatsOf(user).keySet();
+          var seats = old.agreedWith(user).keySet();
           Expect.equal(
               told.getSeatIdsList(), List.copyOf(seats), "the seats of the subscriber %s", user);
           Expect.that(
@@ -423,9 +426,6 @@ final class RenewalClerks {
               states);
           if (told.getRenewal() == Subscriber.Renewal.RENEWAL_ENDED) {
             var own = next.renewalsOf(user, old);
-            if (own.stream().map(ModelBooking::owner).anyMatch(next::hasOnlyAChangedNight)) {
-              house.story.excuses(Excuse.ONLY_A_CHANGED_NIGHT);
-            }
             Expect.that(
                 told.getLapsed()
                     ? own.stream().anyMatch(ModelBooking::hasLapsed)

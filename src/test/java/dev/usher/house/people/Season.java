@@ -238,7 +238,7 @@ public final class Season {
             .<Runnable>map(
                 account -> () -> patrons.occupy(account, buyer -> shoppers.enterRoom(buyer, gala)))
             .toList();
-    // Subscribers come early, since the small hall soon has no seat that is free at two dates.
+    // Subscribers come early, since the small hall soon has no seat that is free at all dates.
     Stream<Runnable> early =
         Stream.of(nights::changeByAddress, () -> patrons.withAccount(nights::changeOwn));
     var first = new ArrayList<>(early.filter(any -> house.chance(60)).toList());

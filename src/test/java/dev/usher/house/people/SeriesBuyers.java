@@ -31,10 +31,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Subscribers. The first two shows are one series, and the other two the series that renews it. A
- * third has any two of the four shows.
+ * Subscribers. The first series has four to six shows, and the one that renews it four others. A
+ * third has any four of all shows.
  */
 record SeriesBuyers(
     SimulatedHouse house, Patrons patrons, OrderBuyers online, OrderClerks counter) {
@@ -71,7 +72,7 @@ record SeriesBuyers(
       if (name.equals(CHOICE)) {
         series
             .setSameSeat(false)
-            .setChoiceCount(2)
+            .setChoiceCount(dateCount(house, name))
             .setFreeChange(false)
             .setSaleEndTime(Timestamps.fromMillis(CHOICE_END_MS));
       }
@@ -87,10 +88,14 @@ record SeriesBuyers(
   static List<ModelShow> showsOf(SimulatedHouse house, String series) {
     var all = house.model.shows();
     return switch (series) {
-      case FIRST -> all.subList(0, 2);
-      case NEXT -> all.subList(2, 4);
+      case FIRST -> Stream.concat(all.stream().limit(2), all.stream().skip(6)).toList();
+      case NEXT -> all.subList(2, 6);
       default -> all;
     };
+  }
+
+  static int dateCount(SimulatedHouse house, String series) {
+    return series.equals(CHOICE) ? 4 : showsOf(house, series).size();
   }
 
   void subscribe(Patron buyer) {
@@ -150,7 +155,7 @@ record SeriesBuyers(
       String series,
       List<String> seats) {
     var shows = new ArrayList<>(showsOf(house, series));
-    while (shows.size() > 2) {
+    while (shows.size() > dateCount(house, series)) {
       shows.remove(house.loop.anyOf(shows));
     }
     var kind = series.equals(FIRST) && house.chance(30) ? "reduced" : "full";

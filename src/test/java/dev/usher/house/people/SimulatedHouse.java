@@ -128,9 +128,14 @@ final class SimulatedHouse {
     return some.isEmpty() ? List.of(loop.anyOf(choices)) : some;
   }
 
+  /** Mostly the first four, so that people compete for seats. The others fill the series. */
+  List<ModelShow> likelyShows() {
+    return chance(20) ? model.shows() : model.shows().subList(0, 4);
+  }
+
   /** Seldom a cancelled one. */
   ModelShow anyShow() {
-    var show = loop.anyOf(model.shows());
+    var show = loop.anyOf(likelyShows());
     return show.isCancelled() && chance(80) ? anyShow() : show;
   }
 

@@ -165,7 +165,8 @@ record SubscriptionClerks(
             house.model,
             dates,
             SeriesBuyers.showsOf(house, named.markedSeries()),
-            List.copyOf(usual.keySet()));
+            SeriesBuyers.dateCount(house, named.markedSeries()));
+    subscription.isShownWith(usual);
     var first = dates.getFirst();
     var state =
         first.isPaid() ? ModelSubscription.isInvoiced(first) ? "INVOICED" : "PAID" : "RESERVED";
@@ -175,6 +176,7 @@ record SubscriptionClerks(
           .callExpecting(
               DeclineSubscriptionRequest.newBuilder()
                   .setName(named.name())
+                  .setAllowEnded(house.chance(30))
                   .setEtag(shown.getEtag()),
               refused -> isOutdated(refused, named.name(), shown));
       subscription.declined();

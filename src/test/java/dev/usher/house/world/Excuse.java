@@ -13,9 +13,7 @@ public enum Excuse {
       "reconcile names a buyer whom staff have refunded both in Usher and at the provider"),
   REFUSED_JOURNAL_WRITE(
       "Pekko logs an error when the journal refuses a write, and the saga recovers"),
-  QUARANTINED_MAIL("a mail is quarantined after several nodes have crashed while they sent it"),
-  ONLY_A_CHANGED_NIGHT(
-      "a subscription counts as ended when all its dates but a changed night are cancelled");
+  QUARANTINED_MAIL("a mail is quarantined after several nodes have crashed while they sent it");
 
   private final String text;
 
