@@ -58,3 +58,10 @@ this show is the one that the page shows:
   in_page: true
   steps:
     - { say: "two tickets for this show", looking_at: tempest, hear: ["2 tickets for The Tempest"] }
+
+the page of a show that is over sells no other show:
+  in_page: true
+  steps:
+    - { say: "two tickets for this show", looking_at: over, hear: ["no longer on sale"], free: 16 }
+    - { say: "one ticket please", as: berta, looking_at: over, hear: ["no longer on sale"], free: 16 }
+    - { say: "two tickets for the Tempest", looking_at: over, hear: ["2 tickets for The Tempest"] }

@@ -93,22 +93,27 @@ public record SubjectRules(RuleContext turn) {
 
   /** So is a request in a conversation without a subject. A date may mean another performance. */
   NluResult eventOfPage(NluResult message) {
-    boolean order =
-        message.is(IntentId.BOOK_TICKETS, IntentId.CHECK_AVAILABILITY)
-            || (message.is(IntentId.INFORM)
-                && message.has(SlotId.QUANTITY, SlotId.SEAT, SlotId.SECTION));
     return !turn.conversation().hasSubject()
-            && (order || (asksAboutEvent(message) && !message.has(SlotId.DATE)))
+            && (isOrder(message) || (asksAboutEvent(message) && !message.has(SlotId.DATE)))
             && !message.has(SlotId.EVENT, SlotId.CITY, SlotId.VENUE, SlotId.CHOICE)
         ? daysOfEvent(withShownEvent(message))
         : message;
   }
 
+  /** An order also means a shown event that is over, so that it gets no seats of another. */
   private NluResult withShownEvent(NluResult message) {
-    return turn.input().catalog().event(turn.shownEventId()).isPresent()
-            && !message.has(SlotId.EVENT)
+    boolean isMeant =
+        turn.input().catalog().event(turn.shownEventId()).isPresent()
+            || (!turn.shownEventId().isEmpty() && isOrder(message) && !message.has(SlotId.DATE));
+    return isMeant && !message.has(SlotId.EVENT)
         ? message.with(SlotId.EVENT, List.of(turn.shownEventId()))
         : message;
+  }
+
+  private static boolean isOrder(NluResult message) {
+    return message.is(IntentId.BOOK_TICKETS, IntentId.CHECK_AVAILABILITY)
+        || (message.is(IntentId.INFORM)
+            && message.has(SlotId.QUANTITY, SlotId.SEAT, SlotId.SECTION));
   }
 
   private static boolean asksAboutEvent(NluResult message) {
