@@ -9,6 +9,7 @@ import dev.usher.seats.proto.EditSubscriptions;
 import dev.usher.seats.proto.GuessedSeries;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.SeriesRecord;
 import dev.usher.seats.proto.SetSeries;
 import dev.usher.seats.proto.SubscriptionRef;
 import dev.usher.seats.proto.SubscriptionRow;
@@ -131,11 +132,15 @@ public final class SubscriptionTable implements SubscriptionView {
 
   /**
    * Marks the seats of the new rows as taken in all older rows that share a date with them. That
-   * happens if a subscriber has returned a seat date by date, and somebody else subscribes to it.
+   * happens if a subscriber has returned a seat date by date, and somebody else subscribes to it. A
+   * series without the same seat at all dates promises no seat, so none is taken there.
    */
   private void takeSeats(List<SubscriptionRow> fresh) {
     ListMultimap<List<String>, SubscriptionRow> takers = ArrayListMultimap.create();
     for (var row : fresh) {
+      if (series.find(row.getSeriesId()).filter(SeriesRecord::getSameSeat).isEmpty()) {
+        continue;
+      }
       row.getSeatsList().stream()
           .filter(seat -> !row.getDeclined() && !seat.getTaken() && !seat.getSeatId().isEmpty())
           .forEach(seat -> takers.put(List.of(row.getSeriesId(), seat.getSeatId()), row));

@@ -3,6 +3,8 @@ package dev.usher.grpc.subscription;
 import static dev.usher.grpc.subscription.SubscriptionOffice.euros;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.TextFormat;
+import dev.usher.api.order.v1.ListSeriesResponse;
 import dev.usher.api.order.v1.Subscriber.Renewal;
 import dev.usher.api.order.v1.Subscription;
 import dev.usher.booking.recovery.SetOffRecovery;
@@ -162,6 +164,29 @@ class StoredSubscriptionTest {
           assertThat(balance("A")).isZero();
         });
     office.assertBooksAgree();
+  }
+
+  @Test
+  void aSeriesWithoutTheSameSeatTakesNoSeatFromAnotherSubscriber() {
+    office.play("sell A a-1; return A 2; return A 3; return A 4; begin 1; join B a-2");
+    var series =
+        office
+            .scene
+            .call(ListSeriesResponse.class, "ORGANIZER", "ListSeries", "")
+            .getSeriesList()
+            .stream()
+            .filter(each -> each.getName().equals("series/" + office.seriesId()))
+            .findFirst()
+            .orElseThrow();
+    office.scene.call(
+        "ORGANIZER",
+        "SaveSeries",
+        "series { %s }"
+            .formatted(TextFormat.printer().printToString(series.toBuilder().clearSameSeat())));
+
+    office.play("change B a-1");
+
+    assertThat(office.subscribers()).isEqualTo("A a-1, B a-1");
   }
 
   @Test
