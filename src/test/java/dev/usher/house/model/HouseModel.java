@@ -121,6 +121,12 @@ public final class HouseModel {
         .toList();
   }
 
+  /** Whether a subscriber has one of the seats, even without any ticket for it. */
+  public boolean isAgreed(String series, Collection<String> seats) {
+    return agreements(series).stream()
+        .anyMatch(each -> each.stands() && !Collections.disjoint(each.seats.keySet(), seats));
+  }
+
   /** For each series of a user, at how many of the agreed dates there are still tickets. */
   public Map<String, Long> subscribedDates(String user) {
     var counts = new TreeMap<String, Long>();

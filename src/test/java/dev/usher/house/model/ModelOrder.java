@@ -410,7 +410,7 @@ public final class ModelOrder extends ModelPayer {
       List<ModelMail.Delivered> mailed, Predicate<String> isReachable, HouseModel house) {
     mailed.forEach(this::checkAmounts);
     mailed.stream()
-        .filter(mail -> !mail.kind().equals("reservation"))
+        .filter(mail -> !mail.kind().matches("reservation|moved"))
         .forEach(mail -> new MailBalance(house, this, mail).check());
     Expect.that(
         !getsMail(any -> true)
@@ -464,6 +464,9 @@ public final class ModelOrder extends ModelPayer {
       mail.expect(
           Figure.TO_PAY, Collections.nCopies(quotedMoney == 0 ? 1 : 2, quotedMoney).stream());
       mail.expectOneOf(Figure.PAID_BY_VOUCHER, Set.of(quotedTotal - quotedMoney));
+    } else if (mail.kind().equals("moved")) {
+      // Only an order that waits for its payment gets this notice itself.
+      mail.expectOneOf(Figure.TO_PAY, Set.of(quotedMoney));
     } else if (mail.kind().equals("refund") && hasPlainMoney()) {
       mail.expectOneOf(Figure.CREDIT, Stream.concat(credits.stream(), Stream.of(0L)).toList());
       var amounts = Stream.concat(choice.gifts.stream(), credits.stream()).toList();
@@ -496,7 +499,9 @@ public final class ModelOrder extends ModelPayer {
     mail.expectOneOf(Figure.PAID_BY_TICKETS, Set.of(exchanged));
     mail.expectOneOf(
         Figure.PAID,
-        isOnInvoice ? MailSums.withAnyOf(Set.of(0L), laterPayments, 1) : Set.of(money));
+        isOnInvoice
+            ? MailSums.withAnyOf(Set.of(0L), laterPayments, 1)
+            : MailSums.withAnyOf(Set.of(money), settledAmounts, 1));
     if (hasPlainMoney() && !isOnInvoice) {
       mail.expectOneOf(Figure.REFUND, Set.of(surplus));
     }

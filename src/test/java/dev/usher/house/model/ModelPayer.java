@@ -61,6 +61,9 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
   /** In an origin: how often Settle has taken money for issued tickets, or paid some out. */
   int settledPayments;
 
+  /** The amounts that Settle has taken. */
+  final List<Long> settledAmounts = new ArrayList<>();
+
   /** The balances that its gift vouchers had before staff lowered them. */
   final List<Long> formerGifts = new ArrayList<>();
 
@@ -158,6 +161,7 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
   /** Settle has taken this amount for the whole purchase. */
   public void settled(long amount) {
     origin.paidLater(amount);
+    origin.settledAmounts.add(amount);
     origin.settledPayments++;
   }
 

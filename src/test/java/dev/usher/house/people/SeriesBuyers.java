@@ -158,6 +158,8 @@ record SeriesBuyers(
     while (shows.size() > dateCount(house, series)) {
       shows.remove(house.loop.anyOf(shows));
     }
+    // At the counter, a subscriber can join for the dates that are not cancelled.
+    boolean isLate = channel == Channel.COUNTER && shows.removeIf(ModelShow::isCancelled);
     var kind = series.equals(FIRST) && house.chance(30) ? "reduced" : "full";
     long price = price(series, kind);
     var purchases =
@@ -178,15 +180,31 @@ record SeriesBuyers(
             HoldSeriesRequest.newBuilder()
                 .setName(series)
                 .setAtCounter(channel == Channel.COUNTER)
+                .setDatesLeft(isLate)
                 .addChoices(choice)
                 .addAllEvents(shows.stream().map(ModelShow::name).toList()),
-            refused -> hasEnded && refused.reason.equals("SALE_ENDED"));
+            refused ->
+                switch (refused.reason) {
+                  case "SALE_ENDED" -> hasEnded;
+                  case "SEAT_UNAVAILABLE" -> isLate && house.model.isAgreed(series, seats);
+                  case "FIELD_INVALID" ->
+                      isLate
+                          && shows.stream().anyMatch(show -> show.wasAsked(ModelShow.Kind.CANCEL));
+                  default -> false;
+                });
     Expect.that(!hasEnded, "%s is sold after its end", series);
-    Expect.equal(
-        cents(quote.getTotal()), price * Math.max(1, seats.size()), "the quote for %s", series);
+    long each = cents(quote.getTotal()) / Math.max(1, seats.size());
+    Expect.that(
+        isLate
+            ? 0 < each && each < price
+            : cents(quote.getTotal()) == price * Math.max(1, seats.size()),
+        "a seat of %s is quoted at %d, and all dates cost %d",
+        series,
+        each,
+        price);
     Expect.equal(quote.getPartsCount(), shows.size(), "the number of held dates of %s", series);
     var cart = new Cart();
-    cart.choice().seriesPrice = price;
+    cart.choice().seriesPrice = each;
     cart.choice().kind = kind;
     cart.choice().hasSameSeats = !seats.isEmpty();
     quote.getPartsList().forEach(part -> cart.add(purchases.get(part.getEvent()), part.getHold()));

@@ -245,7 +245,10 @@ record SubscriptionClerks(
       wanted.put(wish.newSeat(), wish.kind());
     }
     var request =
-        ChangeSubscriptionRequest.newBuilder().setName(first.name()).setEtag(shown.getEtag());
+        ChangeSubscriptionRequest.newBuilder()
+            .setName(first.name())
+            .setEtag(shown.getEtag())
+            .setAllowEnded(house.chance(30));
     if (first.isPaid() && house.chance(60)) {
       request.setPayLater(true);
       dates.forEach(ModelBooking::mayShareDebt);
@@ -259,6 +262,10 @@ record SubscriptionClerks(
     Predicate<CallRefused> isExpected =
         refused ->
             isOutdated(refused, first.name(), shown)
+                || (refused.reason.equals("SEAT_UNAVAILABLE")
+                    && request.getAllowEnded()
+                    && !usual.containsKey(wish.newSeat())
+                    && house.model.isAgreed(first.markedSeries(), List.of(wish.newSeat())))
                 || (refused.reason.equals("PRICE_CHANGED") && !subscription.hadOneTariff())
                 || (refused.reason.equals("KIND_NOT_SOLD")
                     && !dates.stream()
