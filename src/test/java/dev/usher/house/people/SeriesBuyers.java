@@ -31,10 +31,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Subscribers. The first two shows are one series, and the other two the series that renews it. A
- * third has any two of the four shows.
+ * Subscribers. The first series has four to six shows, and the one that renews it four others. A
+ * third has any four of all shows.
  */
 record SeriesBuyers(
     SimulatedHouse house, Patrons patrons, OrderBuyers online, OrderClerks counter) {
@@ -71,7 +72,7 @@ record SeriesBuyers(
       if (name.equals(CHOICE)) {
         series
             .setSameSeat(false)
-            .setChoiceCount(2)
+            .setChoiceCount(dateCount(house, name))
             .setFreeChange(false)
             .setSaleEndTime(Timestamps.fromMillis(CHOICE_END_MS));
       }
@@ -87,10 +88,14 @@ record SeriesBuyers(
   static List<ModelShow> showsOf(SimulatedHouse house, String series) {
     var all = house.model.shows();
     return switch (series) {
-      case FIRST -> all.subList(0, 2);
-      case NEXT -> all.subList(2, 4);
+      case FIRST -> Stream.concat(all.stream().limit(2), all.stream().skip(6)).toList();
+      case NEXT -> all.subList(2, 6);
       default -> all;
     };
+  }
+
+  static int dateCount(SimulatedHouse house, String series) {
+    return series.equals(CHOICE) ? 4 : showsOf(house, series).size();
   }
 
   void subscribe(Patron buyer) {
@@ -150,9 +155,11 @@ record SeriesBuyers(
       String series,
       List<String> seats) {
     var shows = new ArrayList<>(showsOf(house, series));
-    while (shows.size() > 2) {
+    while (shows.size() > dateCount(house, series)) {
       shows.remove(house.loop.anyOf(shows));
     }
+    // At the counter, a subscriber can join for the dates that are not cancelled.
+    boolean isLate = channel == Channel.COUNTER && shows.removeIf(ModelShow::isCancelled);
     var kind = series.equals(FIRST) && house.chance(30) ? "reduced" : "full";
     long price = price(series, kind);
     var purchases =
@@ -173,15 +180,31 @@ record SeriesBuyers(
             HoldSeriesRequest.newBuilder()
                 .setName(series)
                 .setAtCounter(channel == Channel.COUNTER)
+                .setDatesLeft(isLate)
                 .addChoices(choice)
                 .addAllEvents(shows.stream().map(ModelShow::name).toList()),
-            refused -> hasEnded && refused.reason.equals("SALE_ENDED"));
+            refused ->
+                switch (refused.reason) {
+                  case "SALE_ENDED" -> hasEnded;
+                  case "SEAT_UNAVAILABLE" -> isLate && house.model.isAgreed(series, seats);
+                  case "FIELD_INVALID" ->
+                      isLate
+                          && shows.stream().anyMatch(show -> show.wasAsked(ModelShow.Kind.CANCEL));
+                  default -> false;
+                });
     Expect.that(!hasEnded, "%s is sold after its end", series);
-    Expect.equal(
-        cents(quote.getTotal()), price * Math.max(1, seats.size()), "the quote for %s", series);
+    long each = cents(quote.getTotal()) / Math.max(1, seats.size());
+    Expect.that(
+        isLate
+            ? 0 < each && each < price
+            : cents(quote.getTotal()) == price * Math.max(1, seats.size()),
+        "a seat of %s is quoted at %d, and all dates cost %d",
+        series,
+        each,
+        price);
     Expect.equal(quote.getPartsCount(), shows.size(), "the number of held dates of %s", series);
     var cart = new Cart();
-    cart.choice().seriesPrice = price;
+    cart.choice().seriesPrice = each;
     cart.choice().kind = kind;
     cart.choice().hasSameSeats = !seats.isEmpty();
     quote.getPartsList().forEach(part -> cart.add(purchases.get(part.getEvent()), part.getHold()));

@@ -165,7 +165,8 @@ record SubscriptionClerks(
             house.model,
             dates,
             SeriesBuyers.showsOf(house, named.markedSeries()),
-            List.copyOf(usual.keySet()));
+            SeriesBuyers.dateCount(house, named.markedSeries()));
+    subscription.isShownWith(usual);
     var first = dates.getFirst();
     var state =
         first.isPaid() ? ModelSubscription.isInvoiced(first) ? "INVOICED" : "PAID" : "RESERVED";
@@ -175,6 +176,7 @@ record SubscriptionClerks(
           .callExpecting(
               DeclineSubscriptionRequest.newBuilder()
                   .setName(named.name())
+                  .setAllowEnded(house.chance(30))
                   .setEtag(shown.getEtag()),
               refused -> isOutdated(refused, named.name(), shown));
       subscription.declined();
@@ -243,7 +245,10 @@ record SubscriptionClerks(
       wanted.put(wish.newSeat(), wish.kind());
     }
     var request =
-        ChangeSubscriptionRequest.newBuilder().setName(first.name()).setEtag(shown.getEtag());
+        ChangeSubscriptionRequest.newBuilder()
+            .setName(first.name())
+            .setEtag(shown.getEtag())
+            .setAllowEnded(house.chance(30));
     if (first.isPaid() && house.chance(60)) {
       request.setPayLater(true);
       dates.forEach(ModelBooking::mayShareDebt);
@@ -257,6 +262,10 @@ record SubscriptionClerks(
     Predicate<CallRefused> isExpected =
         refused ->
             isOutdated(refused, first.name(), shown)
+                || (refused.reason.equals("SEAT_UNAVAILABLE")
+                    && request.getAllowEnded()
+                    && !usual.containsKey(wish.newSeat())
+                    && house.model.isAgreed(first.markedSeries(), List.of(wish.newSeat())))
                 || (refused.reason.equals("PRICE_CHANGED") && !subscription.hadOneTariff())
                 || (refused.reason.equals("KIND_NOT_SOLD")
                     && !dates.stream()
