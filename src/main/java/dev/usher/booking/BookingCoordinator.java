@@ -54,7 +54,7 @@ public interface BookingCoordinator {
    * @param waitFor the earliest state in which the caller wants the booking: COMMITTED or CONFIRMED
    */
   record BookingRequest(
-      BookingOrder order, boolean interactive, BookingRecord.State waitFor, CardUse cardUse) {}
+      BookingTerms order, boolean interactive, BookingRecord.State waitFor, CardUse cardUse) {}
 
   /**
    * @param caller the owner, or a staff member who gives a reason

@@ -144,7 +144,7 @@ public final class BookingRefusals {
         way, "capture_failed", "The payment could not be captured; the seats were released.");
   }
 
-  public static Refusal belowMinimum(BookingOrder.Price price, long minimumMinor) {
+  public static Refusal belowMinimum(BookingTerms.Price price, long minimumMinor) {
     return of(
         ErrorReason.TOTAL_BELOW_MINIMUM.name(),
         "The total after the discount is too small to pay online: "
@@ -158,7 +158,7 @@ public final class BookingRefusals {
         price.currency());
   }
 
-  public static Refusal priceChanged(BookingOrder.Price price) {
+  public static Refusal priceChanged(BookingTerms.Price price) {
     return of(
         ErrorReason.PRICE_CHANGED.name(),
         "The total is %s, which is not the expected one. Confirm it, and send a new request."

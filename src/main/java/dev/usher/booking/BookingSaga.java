@@ -5,7 +5,7 @@ import dev.usher.booking.BookingCoordinator.BookingRequest;
 import dev.usher.booking.BookingCoordinator.Refused;
 import dev.usher.booking.BookingCoordinator.Result;
 import dev.usher.booking.BookingCoordinator.Unavailable;
-import dev.usher.booking.BookingOrder.BookingIntent;
+import dev.usher.booking.BookingTerms.BookingIntent;
 import dev.usher.booking.SagaStep.StepKind;
 import dev.usher.environment.Backoff;
 import dev.usher.environment.trace.TraceContext;
@@ -43,7 +43,7 @@ public final class BookingSaga {
    */
   record Book(BookingRequest request, Duration timeout, ActorRef<Result> replyTo)
       implements Command {
-    BookingOrder order() {
+    BookingTerms order() {
       return request.order();
     }
 

@@ -33,7 +33,7 @@ public record PaidSeats(SortedMap<String, List<String>> byEvent) {
    * Returns the seats of one booking. It names none if the booking has standing places without a
    * hold, since only the commit chooses those.
    */
-  static PaidSeats of(BookingOrder order, SeatGroupView view) {
+  static PaidSeats of(BookingTerms order, SeatGroupView view) {
     var seatIds =
         view.hold(order.eventId(), order.holdId())
             .<List<String>>map(HoldRecord::getSeatIdsList)

@@ -1,6 +1,6 @@
 package dev.usher.booking;
 
-import dev.usher.booking.BookingOrder.Price;
+import dev.usher.booking.BookingTerms.Price;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.Contact;
 import dev.usher.error.ErrorReason;
@@ -82,7 +82,7 @@ final class PreflightCheck {
    * Checks a new request. This node's own copies may lag behind, so they are trusted only if the
    * check passes; any other result is confirmed by a linearizable read.
    */
-  CompletionStage<PreflightResult> check(BookingOrder order, CardUse cardUse, Duration timeout) {
+  CompletionStage<PreflightResult> check(BookingTerms order, CardUse cardUse, Duration timeout) {
     return backend
         .directory()
         .replica()
@@ -110,7 +110,7 @@ final class PreflightCheck {
   }
 
   private CompletionStage<PreflightResult> checkSeats(
-      BookingOrder order, boolean hasTurn, Duration timeout) {
+      BookingTerms order, boolean hasTurn, Duration timeout) {
     var group = backend.seats().groupOf(order.eventId());
     Function<SeatGroupView, PreflightResult> query = view -> check(view, order, hasTurn);
     return group
@@ -123,7 +123,7 @@ final class PreflightCheck {
   }
 
   private CompletionStage<PreflightResult> checkTurn(
-      PreflightResult unmarked, BookingOrder order, Duration timeout) {
+      PreflightResult unmarked, BookingTerms order, Duration timeout) {
     var unchanged = CompletableFuture.completedFuture(unmarked);
     return unmarked instanceof PreflightFailed(var refusal) && TurnRule.isRefusal(refusal)
         ? new TurnCheck(backend.seats(), backend.directory())
@@ -133,7 +133,7 @@ final class PreflightCheck {
   }
 
   private CompletionStage<PreflightResult> checkPaymentMethod(
-      PreflightResult result, boolean owned, BookingOrder order, Duration timeout) {
+      PreflightResult result, boolean owned, BookingTerms order, Duration timeout) {
     if (owned || !(result instanceof Passed passed) || passed.price().totalMinor() == 0) {
       return CompletableFuture.completedFuture(result);
     }
@@ -153,7 +153,7 @@ final class PreflightCheck {
    * just before paying, so this node's copy may not have it yet.
    */
   private CompletionStage<PreflightResult> completeLabel(
-      PreflightResult result, String knownEmail, BookingOrder order, Duration timeout) {
+      PreflightResult result, String knownEmail, BookingTerms order, Duration timeout) {
     if (!(result instanceof Passed passed) || passed.label().equals(PaymentLabel.NONE)) {
       return CompletableFuture.completedFuture(result);
     }
@@ -171,7 +171,7 @@ final class PreflightCheck {
         (address, text) -> passed.with(new PaymentLabel(passed.label().number(), address, text)));
   }
 
-  private static String emailOf(BookingOrder order, AccountDirectoryView view) {
+  private static String emailOf(BookingTerms order, AccountDirectoryView view) {
     return view.contactOf(order.userId(), order.eventId(), order.bookingId())
         .map(Contact::email)
         .orElse("");
@@ -181,7 +181,7 @@ final class PreflightCheck {
    * Returns the label that the payment gets at the provider. For an order with one part it has that
    * booking's number, which is the only number that the buyer sees.
    */
-  private PaymentLabel label(SeatGroupView view, BookingOrder order) {
+  private PaymentLabel label(SeatGroupView view, BookingTerms order) {
     if (!ClusterFeature.PAYMENT_LABELS.isOn(backend.seats().groupOf(order.eventId()))) {
       return PaymentLabel.NONE;
     }
@@ -197,7 +197,7 @@ final class PreflightCheck {
   }
 
   /** Checks the seats again, linearizably. */
-  CompletionStage<PreflightResult> recheck(BookingOrder order, boolean hasTurn) {
+  CompletionStage<PreflightResult> recheck(BookingTerms order, boolean hasTurn) {
     return backend
         .seats()
         .groupOf(order.eventId())
@@ -205,7 +205,7 @@ final class PreflightCheck {
         .exceptionally(failure -> new PreflightUnavailable());
   }
 
-  private PreflightResult check(SeatGroupView view, BookingOrder order, boolean hasTurn) {
+  private PreflightResult check(SeatGroupView view, BookingTerms order, boolean hasTurn) {
     var existing = view.booking(order.eventId(), order.bookingId());
     if (existing.isPresent()) {
       return new KnownBooking(existing.get(), view.refusal(order.eventId(), order.bookingId()));
@@ -246,7 +246,7 @@ final class PreflightCheck {
    * only a discount or a reservation, which has the counter's prices, can be below it.
    */
   private static Optional<PreflightResult> checkMinimum(
-      SeatGroupView view, BookingOrder order, Price price) {
+      SeatGroupView view, BookingTerms order, Price price) {
     boolean hasPromo =
         !order.promoKey().isEmpty()
             || view.hold(order.eventId(), order.holdId()).filter(HoldRecord::hasPromo).isPresent();
@@ -263,13 +263,13 @@ final class PreflightCheck {
    * The booking id does not depend on the event, so the same id at another event means that the
    * request id was reused.
    */
-  private static boolean isBookedAtAnotherEvent(SeatGroupView view, BookingOrder order) {
+  private static boolean isBookedAtAnotherEvent(SeatGroupView view, BookingTerms order) {
     return view.findSoldBooking(order.bookingId())
         .filter(booking -> booking.getUserId().equals(order.userId()))
         .isPresent();
   }
 
-  private static PreflightResult checkPrice(Passed passed, BookingOrder order) {
+  private static PreflightResult checkPrice(Passed passed, BookingTerms order) {
     var price = passed.price();
     var expected = order.expectedTotalMinor();
     boolean changed =
@@ -289,7 +289,7 @@ final class PreflightCheck {
   }
 
   /** The refusal if a known booking was made for another order. */
-  static Optional<Refusal> findMismatch(BookingRecord booking, BookingOrder order) {
+  static Optional<Refusal> findMismatch(BookingRecord booking, BookingTerms order) {
     var price = new Price(booking.getTotalMinor(), booking.getCurrency());
     var expected = order.expectedTotalMinor();
     boolean otherPrice =

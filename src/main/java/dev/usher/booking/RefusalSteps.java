@@ -1,7 +1,7 @@
 package dev.usher.booking;
 
 import dev.usher.booking.BookingCoordinator.Refused;
-import dev.usher.booking.BookingOrder.BookingIntent;
+import dev.usher.booking.BookingTerms.BookingIntent;
 import dev.usher.booking.SagaStep.StepKind;
 import dev.usher.booking.tender.CardTender;
 import dev.usher.environment.Backoff;
@@ -37,8 +37,8 @@ final class RefusalSteps {
     MAYBE
   }
 
-  private final OrderSteps steps;
-  private final BookingOrder order;
+  private final BookingSteps steps;
+  private final BookingTerms order;
   private final CardTender card;
   private final Backoff backoff;
   private final Function<BookingRecord, SagaStep> ifBooked;
@@ -47,7 +47,7 @@ final class RefusalSteps {
    * @param ifBooked continues with a booking that was committed before the refusal
    */
   RefusalSteps(
-      OrderSteps steps,
+      BookingSteps steps,
       CardTender card,
       Backoff backoff,
       Function<BookingRecord, SagaStep> ifBooked) {

@@ -8,7 +8,7 @@ import dev.usher.booking.BookingCoordinator.PaymentUnknown;
 import dev.usher.booking.BookingCoordinator.Refused;
 import dev.usher.booking.BookingCoordinator.Result;
 import dev.usher.booking.BookingCoordinator.Unavailable;
-import dev.usher.booking.BookingOrder.BookingIntent;
+import dev.usher.booking.BookingTerms.BookingIntent;
 import dev.usher.booking.tender.CardTender;
 import dev.usher.environment.trace.TraceContext;
 import dev.usher.replica.ClusterFeature;

@@ -6,9 +6,9 @@ import dev.usher.booking.BookingCoordinator.PaymentUnknown;
 import dev.usher.booking.BookingCoordinator.Refused;
 import dev.usher.booking.BookingCoordinator.Result;
 import dev.usher.booking.BookingCoordinator.Unavailable;
-import dev.usher.booking.BookingOrder.BookingIntent;
-import dev.usher.booking.BookingOrder.Price;
 import dev.usher.booking.BookingSaga.SagaSettings;
+import dev.usher.booking.BookingTerms.BookingIntent;
+import dev.usher.booking.BookingTerms.Price;
 import dev.usher.booking.PreflightCheck.KnownBooking;
 import dev.usher.booking.PreflightCheck.Passed;
 import dev.usher.booking.PreflightCheck.PreflightFailed;
@@ -163,7 +163,7 @@ public final class SagaFlow {
    *     its attempt
    */
   SagaStep check(
-      BookingOrder order,
+      BookingTerms order,
       boolean interactive,
       CardUse cardUse,
       Duration timeout,
@@ -177,7 +177,7 @@ public final class SagaFlow {
   }
 
   /** Forgets a saga that has ended. */
-  void forget(BookingOrder order) {
+  void forget(BookingTerms order) {
     store.delete(order.bookingId());
   }
 
@@ -204,7 +204,7 @@ public final class SagaFlow {
 
   CompletionStage<SeatOutcome> commitSeats(BookingIntent intent) {
     var order = intent.order();
-    return new OrderSteps(order, backend).propose("commit/", order.commitCommand(intent));
+    return new BookingSteps(order, backend).propose("commit/", order.commitCommand(intent));
   }
 
   /** How long a payment can stay unfinished. */
@@ -214,8 +214,8 @@ public final class SagaFlow {
 
   /** The steps of one booking. */
   private final class Saga {
-    private final BookingOrder order;
-    private final OrderSteps steps;
+    private final BookingTerms order;
+    private final BookingSteps steps;
     private final RefusalSteps refusals;
     private final CompletableFuture<?> deadlineNear;
 
@@ -225,10 +225,10 @@ public final class SagaFlow {
     /** The interim result until the attempt is recorded. */
     private final Result unrecorded;
 
-    Saga(BookingOrder order, CompletableFuture<?> deadlineNear) {
+    Saga(BookingTerms order, CompletableFuture<?> deadlineNear) {
       this.deadlineNear = deadlineNear;
       this.order = order;
-      this.steps = new OrderSteps(order, backend);
+      this.steps = new BookingSteps(order, backend);
       this.refusals = new RefusalSteps(steps, card, settings.backoff(), this::repeat);
       this.paymentUnknown = new PaymentUnknown(order.eventId(), order.bookingId());
       // OrderSaga opens a basket's order in the log before its payment begins.

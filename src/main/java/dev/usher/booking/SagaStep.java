@@ -15,7 +15,7 @@ import java.util.concurrent.CompletionStage;
  *     result if this is its end
  * @param pause how long to wait before the step
  */
-record SagaStep(StepKind kind, BookingOrder order, Result interim, Duration pause, Action action) {
+record SagaStep(StepKind kind, BookingTerms order, Result interim, Duration pause, Action action) {
   /** Executes a step and returns the next one. Its stage never fails. */
   @FunctionalInterface
   interface Action {
@@ -83,7 +83,7 @@ record SagaStep(StepKind kind, BookingOrder order, Result interim, Duration paus
   private static final Set<StepKind> JOURNAL_STEPS = EnumSet.of(StepKind.LOAD, StepKind.SAVE);
 
   /** The last step of a saga. */
-  static SagaStep last(StepKind kind, BookingOrder order, Result result) {
+  static SagaStep last(StepKind kind, BookingTerms order, Result result) {
     return new SagaStep(
         kind,
         order,

@@ -1,7 +1,7 @@
 package dev.usher.booking;
 
 import dev.usher.booking.BookingCoordinator.Refused;
-import dev.usher.booking.BookingOrder.BookingIntent;
+import dev.usher.booking.BookingTerms.BookingIntent;
 import dev.usher.sharding.CborSerializable;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

@@ -28,7 +28,7 @@ final class SavedCards {
    *
    * @return whether the card is stored; never fails
    */
-  CompletionStage<Boolean> keep(BookingOrder order) {
+  CompletionStage<Boolean> keep(BookingTerms order) {
     var key = order.userId() + "/keep-card/" + order.bookingId();
     return backend
         .payments()

@@ -9,7 +9,7 @@ import dev.usher.auth.AuthActorMessages.Principal;
 import dev.usher.auth.Role;
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.BookingCoordinator.CancellationRequest;
-import dev.usher.booking.BookingOrder;
+import dev.usher.booking.BookingTerms;
 import dev.usher.booking.ResourceIds;
 import dev.usher.booking.TurnCheck;
 import dev.usher.chat.conversation.ConfirmationRequest.SavedCard;
@@ -134,7 +134,7 @@ public record ActionExecutor(
   private BookingCoordinator.BookingRequest request(
       ChatClient.Turn turn, DialogueAction.Book book) {
     return new BookingCoordinator.BookingRequest(
-        new BookingOrder(
+        new BookingTerms(
                 turn.userId(),
                 ResourceIds.bookingId(turn.userId(), book.requestId()),
                 book.eventId(),

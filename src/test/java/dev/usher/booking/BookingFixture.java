@@ -7,8 +7,8 @@ import dev.usher.booking.BookingCoordinator.Booked;
 import dev.usher.booking.BookingCoordinator.BookingRequest;
 import dev.usher.booking.BookingCoordinator.Refused;
 import dev.usher.booking.BookingCoordinator.Result;
-import dev.usher.booking.BookingOrder.BookingIntent;
-import dev.usher.booking.BookingOrder.Price;
+import dev.usher.booking.BookingTerms.BookingIntent;
+import dev.usher.booking.BookingTerms.Price;
 import dev.usher.booking.recovery.OrphanAuthorizationCleanup;
 import dev.usher.booking.recovery.RecoveryActor;
 import dev.usher.booking.recovery.RecoveryTask;
@@ -185,7 +185,7 @@ public final class BookingFixture implements AutoCloseable {
   public static BookingRequest paying(
       String name, String requestId, String paymentMethodId, String holdId, String... seatIds) {
     return new BookingRequest(
-        new BookingOrder(
+        new BookingTerms(
             name,
             ResourceIds.bookingId(name, requestId),
             EVENT,
@@ -208,7 +208,7 @@ public final class BookingFixture implements AutoCloseable {
   /** The same order for another event. */
   public static BookingRequest at(String eventId, BookingRequest request) {
     return new BookingRequest(
-        new BookingOrder(
+        new BookingTerms(
             request.order().userId(),
             request.order().bookingId(),
             eventId,
@@ -247,7 +247,7 @@ public final class BookingFixture implements AutoCloseable {
       boolean interactive,
       State waitFor) {
     return new BookingRequest(
-        new BookingOrder(
+        new BookingTerms(
             request.order().userId(),
             request.order().bookingId(),
             request.order().eventId(),
@@ -279,7 +279,7 @@ public final class BookingFixture implements AutoCloseable {
   }
 
   /** Requests the payment of one seat, as a saga does. */
-  public CompletionStage<AuthorizeOutcome> authorize(BookingOrder order) {
+  public CompletionStage<AuthorizeOutcome> authorize(BookingTerms order) {
     return payments.authorize(
         SagaFlow.authorizationRequest(
             new BookingIntent(order, new Price(PRICE, "EUR"), 0, false, 0, CardUse.SAVED)));

@@ -33,11 +33,11 @@ class BookingSerializationTest {
 
   private static SavedSaga saga(long holdExpireMs) {
     var order =
-        new BookingOrder(
+        new BookingTerms(
             "ann", "b1", "show", List.of("a-1", "a-2"), "", "pm_1", OptionalLong.of(5000), "EUR");
     return SavedSaga.pending(
-        new BookingOrder.BookingIntent(
-            order, new BookingOrder.Price(5000, "EUR"), 7, true, holdExpireMs, CardUse.SAVE));
+        new BookingTerms.BookingIntent(
+            order, new BookingTerms.Price(5000, "EUR"), 7, true, holdExpireMs, CardUse.SAVE));
   }
 
   /** The journal has sagas of the release before. */
@@ -55,9 +55,9 @@ class BookingSerializationTest {
 
   @Test
   void aSagaKeepsItsStandingPlacesAndItsPromoCode() {
-    var places = List.of(new BookingOrder.Places("yard", 2, "guests"));
+    var places = List.of(new BookingTerms.Places("yard", 2, "guests"));
     var order =
-        new BookingOrder(
+        new BookingTerms(
             "ann",
             "b1",
             "show",
@@ -72,7 +72,7 @@ class BookingSerializationTest {
             "SPRING",
             "",
             0);
-    var intent = new BookingOrder.BookingIntent(order, new BookingOrder.Price(5000, "EUR"));
+    var intent = new BookingTerms.BookingIntent(order, new BookingTerms.Price(5000, "EUR"));
     var stored = new PersistentSaga.Stored(Optional.of(SavedSaga.pending(intent)));
 
     assertThat(kit.serializationTestKit().verifySerialization(stored, true)).isEqualTo(stored);

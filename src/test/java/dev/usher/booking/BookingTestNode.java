@@ -91,11 +91,11 @@ public final class BookingTestNode implements BookingCoordinator {
   }
 
   /** Commits one seat with a payment, as a saga does. */
-  public void commit(BookingOrder order, String paymentId) {
+  public void commit(BookingTerms order, String paymentId) {
     BookingFixture.await(
         flow.commitSeats(
-            new BookingOrder.BookingIntent(
-                    order, new BookingOrder.Price(BookingFixture.PRICE, "EUR"))
+            new BookingTerms.BookingIntent(
+                    order, new BookingTerms.Price(BookingFixture.PRICE, "EUR"))
                 .withPayment(paymentId, "")));
   }
 

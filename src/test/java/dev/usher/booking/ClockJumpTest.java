@@ -127,9 +127,9 @@ class ClockJumpTest {
     await(
         stripe.authorize(
             SagaFlow.authorizationRequest(
-                new BookingOrder.BookingIntent(
+                new BookingTerms.BookingIntent(
                     order(SandboxFixture.GOOD_CARD).order(),
-                    new BookingOrder.Price(BookingFixture.PRICE, "EUR"),
+                    new BookingTerms.Price(BookingFixture.PRICE, "EUR"),
                     START_MS,
                     false,
                     0,

@@ -46,9 +46,9 @@ final class CrashScenarioRun {
   private final List<Result> answers = new ArrayList<>();
 
   /** The orders whose booking name a buyer was given. */
-  private final Set<BookingOrder> named = new LinkedHashSet<>();
+  private final Set<BookingTerms> named = new LinkedHashSet<>();
 
-  private final BookingOrder order;
+  private final BookingTerms order;
   private boolean isCancelled;
   private boolean hasFailed;
   private boolean isReinstalling;
@@ -224,7 +224,7 @@ final class CrashScenarioRun {
   }
 
   /** The result is the expected one, and a repetition gets the same (G7). */
-  private void checkResult(BookingOrder order) {
+  private void checkResult(BookingTerms order) {
     Optional<Result> result = resultOf(order);
     assertThat(result).isPresent();
     assertThat(resultOf(order)).isEqualTo(result);
@@ -286,7 +286,7 @@ final class CrashScenarioRun {
     return scenario.failingPart() == FailingPart.COORDINATOR ? "BOOKING_FENCED" : "CONFIRMED";
   }
 
-  private long paymentsOf(BookingOrder order) {
+  private long paymentsOf(BookingTerms order) {
     return system.fakeProvider.payments().stream()
         .filter(payment -> payment.bookingId().equals(order.bookingId()))
         .count();
@@ -299,7 +299,7 @@ final class CrashScenarioRun {
         .count();
   }
 
-  private Optional<Result> resultOf(BookingOrder order) {
+  private Optional<Result> resultOf(BookingTerms order) {
     var result = answerOfSurvivor(order);
     // No request got as far as the payment (row 1), so this is a new one.
     if (result.filter(BookingCoordinator.Authorizing.class::isInstance).isPresent()) {
@@ -311,7 +311,7 @@ final class CrashScenarioRun {
     return result;
   }
 
-  private Optional<Result> answerOfSurvivor(BookingOrder order) {
+  private Optional<Result> answerOfSurvivor(BookingTerms order) {
     var results = new ArrayList<Result>();
     survivor().book(order, cardUse(), results::add);
     system.network.sleep(Duration.ofSeconds(30));
@@ -327,11 +327,11 @@ final class CrashScenarioRun {
         .orElse(nodes.getFirst());
   }
 
-  private void ask(int node, BookingOrder wanted) {
+  private void ask(int node, BookingTerms wanted) {
     system.network.receive(() -> book(nodes.get(node), wanted));
   }
 
-  private void book(SimulatedBookingNode node, BookingOrder wanted) {
+  private void book(SimulatedBookingNode node, BookingTerms wanted) {
     node.book(
         wanted,
         cardUse(),
@@ -358,18 +358,18 @@ final class CrashScenarioRun {
     };
   }
 
-  private BookingOrder held(Duration ttl) {
+  private BookingTerms held(Duration ttl) {
     system.hold("ann", "h1", ttl);
     return paying("ann", card(), List.of(), "h1");
   }
 
-  private static BookingOrder order(String name, String card, String seatId) {
+  private static BookingTerms order(String name, String card, String seatId) {
     return paying(name, card, List.of(seatId), "");
   }
 
-  private static BookingOrder paying(
+  private static BookingTerms paying(
       String name, String card, List<String> seatIds, String holdId) {
-    return new BookingOrder(
+    return new BookingTerms(
         name,
         ResourceIds.bookingId(name, SimulatedBookingNode.REQUEST_ID),
         BookingTestData.EVENT,

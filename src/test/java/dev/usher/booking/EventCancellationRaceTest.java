@@ -33,8 +33,8 @@ class EventCancellationRaceTest {
   private static final int BEGIN_MS = 400;
   private static final Duration TIMEOUT = Duration.ofSeconds(5);
   private static final Set<String> NOT_YET = Set.of("RESOURCE_NOT_FOUND", "TICKET_UNPAID");
-  private static final BookingOrder ORDER =
-      new BookingOrder(
+  private static final BookingTerms ORDER =
+      new BookingTerms(
           "ann",
           ResourceIds.bookingId("ann", SimulatedBookingNode.REQUEST_ID),
           EVENT,

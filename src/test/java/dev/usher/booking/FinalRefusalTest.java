@@ -164,7 +164,7 @@ class FinalRefusalTest {
 
   private static BookingRequest withNewCard(BookingRequest r, CardUse use) {
     return new BookingRequest(
-        new BookingOrder(
+        new BookingTerms(
             r.order().userId(),
             r.order().bookingId(),
             r.order().eventId(),

@@ -60,7 +60,7 @@ class PriceChangeTest {
   private static BookingRequest ofKinds(List<String> seatIds, String... kindIds) {
     var request = order("ann", "r1");
     return new BookingRequest(
-        new BookingOrder(
+        new BookingTerms(
             request.order().userId(),
             request.order().bookingId(),
             request.order().eventId(),

@@ -63,7 +63,7 @@ class PromoCodeOrderTest {
 
   private static BookingRequest with(String promoKey, boolean hasCard, BookingRequest order) {
     return new BookingRequest(
-        new BookingOrder(
+        new BookingTerms(
             order.order().userId(),
             order.order().bookingId(),
             HAMLET,

@@ -72,9 +72,9 @@ class SandboxBookingTest {
     var card = card("ann", SandboxFixture.GOOD_CARD);
     var request = paying("ann", "r1", card, "", "a-1");
     var beforeTheCrash =
-        new BookingOrder.BookingIntent(
+        new BookingTerms.BookingIntent(
             request.order(),
-            new BookingOrder.Price(PRICE - 100, "EUR"),
+            new BookingTerms.Price(PRICE - 100, "EUR"),
             fixture.nowMs.get(),
             request.interactive(),
             0,

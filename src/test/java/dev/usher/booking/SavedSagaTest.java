@@ -21,8 +21,8 @@ class SavedSagaTest {
               .withFallback(ConfigFactory.defaultReferenceUnresolved())
               .resolve());
 
-  private static final BookingOrder ORDER =
-      new BookingOrder(
+  private static final BookingTerms ORDER =
+      new BookingTerms(
           "ann", "b1", "show", List.of("a-1", "a-2"), "", "pm_1", OptionalLong.of(5000), "EUR");
 
   @AfterAll
@@ -33,8 +33,8 @@ class SavedSagaTest {
   @Test
   void aSavedSagaComesBackAsItWasWritten() {
     var intent =
-        new BookingOrder.BookingIntent(
-                ORDER, new BookingOrder.Price(5000, "EUR"), 7, true, 9, CardUse.SAVED)
+        new BookingTerms.BookingIntent(
+                ORDER, new BookingTerms.Price(5000, "EUR"), 7, true, 9, CardUse.SAVED)
             .withPayment("pi_1", "https://issuer.example/3ds");
     for (var saga :
         List.of(SavedSaga.pending(intent), new SavedSaga(intent, "insufficient_funds", "No."))) {
@@ -46,8 +46,8 @@ class SavedSagaTest {
   @Test
   void onlyAPaymentOrADeclineAddsToASavedSaga() {
     var intent =
-        new BookingOrder.BookingIntent(
-            ORDER, new BookingOrder.Price(5000, "EUR"), 7, true, 9, CardUse.SAVED);
+        new BookingTerms.BookingIntent(
+            ORDER, new BookingTerms.Price(5000, "EUR"), 7, true, 9, CardUse.SAVED);
     var unpaid = SavedSaga.pending(intent);
     var paid = SavedSaga.pending(intent.withPayment("pi_1", ""));
     var declined = new SavedSaga(intent, "insufficient_funds", "No.");

@@ -66,7 +66,7 @@ final class SimulatedBookingNode {
 
   final NodeId id;
   final SimulatedProcess process;
-  private final Map<BookingOrder, Consumer<Result>> callers = new HashMap<>();
+  private final Map<BookingTerms, Consumer<Result>> callers = new HashMap<>();
   private final SagaBookingCoordinator bookings;
   private int sagaCount;
 
@@ -196,10 +196,10 @@ final class SimulatedBookingNode {
   }
 
   /** While the node lives, the caller gets its answer, and the saga's result when that ends. */
-  void book(BookingOrder order, CardUse cardUse, Consumer<Result> caller) {
+  void book(BookingTerms order, CardUse cardUse, Consumer<Result> caller) {
     var request =
         new BookingRequest(
-            new BookingOrder(
+            new BookingTerms(
                 order.userId(),
                 ResourceIds.bookingId(order.userId(), REQUEST_ID),
                 order.eventId(),

@@ -115,7 +115,7 @@ final class SimulatedBookingSystem {
   }
 
   /** Returns the state that GetBooking gives for the order, or nothing for NOT_FOUND. */
-  Optional<Booking.State> visibleState(BookingOrder order) {
+  Optional<Booking.State> visibleState(BookingTerms order) {
     return BookingTestData.await(
         seatLog.readStale(
             view ->

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The provider takes 12 seconds of simulated time to authorize, and the caller waits for 5. */
 @Tag("slow")
 class SlowAuthorizationTest {
-  private static final BookingOrder ORDER = BookingFixture.order("ann", "r1", "a-1").order();
+  private static final BookingTerms ORDER = BookingFixture.order("ann", "r1", "a-1").order();
 
   private final SimulatedBookingSystem system = new SimulatedBookingSystem(1);
   private final List<Result> answers = new ArrayList<>();
@@ -107,7 +107,7 @@ class SlowAuthorizationTest {
             StepKind.CHECK, StepKind.AUTHORIZE, StepKind.COMMIT, StepKind.CAPTURE, StepKind.END);
   }
 
-  private Result answerOf(SimulatedBookingNode node, BookingOrder order) {
+  private Result answerOf(SimulatedBookingNode node, BookingTerms order) {
     node.book(order, CardUse.SAVED, answers::add);
     system.network.sleep(Duration.ofSeconds(6));
     return answers.getFirst();

@@ -61,7 +61,7 @@ class StandingOrderTest {
   private Result book(BookingRequest seats, int places, String... kindIds) {
     var request =
         new BookingRequest(
-            new BookingOrder(
+            new BookingTerms(
                 seats.order().userId(),
                 seats.order().bookingId(),
                 "gig",
@@ -72,7 +72,7 @@ class StandingOrderTest {
                 "",
                 List.of(kindIds),
                 false,
-                List.of(new BookingOrder.Places("yard", places, "")),
+                List.of(new BookingTerms.Places("yard", places, "")),
                 "",
                 "",
                 0),

@@ -66,8 +66,8 @@ class TicketRedemptionRaceTest {
 
   private static final class Race {
     private static final String SEAT = "a-1";
-    private static final BookingOrder ORDER =
-        new BookingOrder(
+    private static final BookingTerms ORDER =
+        new BookingTerms(
             "ann",
             ResourceIds.bookingId("ann", SimulatedBookingNode.REQUEST_ID),
             BookingTestData.EVENT,

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.auth.TestPrincipal;
 import dev.usher.booking.BookingCoordinator;
-import dev.usher.booking.BookingOrder;
+import dev.usher.booking.BookingTerms;
 import dev.usher.booking.ResourceIds;
 import dev.usher.chat.conversation.DialogueAction;
 import dev.usher.payment.PaymentProvider.CardUse;
@@ -33,7 +33,7 @@ class ActionExecutorTest {
     var anna = TestPrincipal.customer("anna");
     var request =
         new BookingCoordinator.BookingRequest(
-            new BookingOrder(
+            new BookingTerms(
                 anna.userId(),
                 ResourceIds.bookingId(anna.userId(), requestId),
                 "jazz",

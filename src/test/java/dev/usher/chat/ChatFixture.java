@@ -2,7 +2,7 @@ package dev.usher.chat;
 
 import dev.usher.auth.TestPrincipal;
 import dev.usher.booking.BookingCoordinator;
-import dev.usher.booking.BookingOrder;
+import dev.usher.booking.BookingTerms;
 import dev.usher.booking.ResourceIds;
 import dev.usher.booking.exchange.ExchangeSaga;
 import dev.usher.booking.exchange.TestExchanges;
@@ -365,7 +365,7 @@ final class ChatFixture {
             .join();
     var request =
         new BookingCoordinator.BookingRequest(
-            new BookingOrder(
+            new BookingTerms(
                 TestPrincipal.customer("other-" + seatIds.getFirst()).userId(),
                 ResourceIds.bookingId(
                     TestPrincipal.customer("other-" + seatIds.getFirst()).userId(),
@@ -394,7 +394,7 @@ final class ChatFixture {
             .join();
     var request =
         new BookingCoordinator.BookingRequest(
-            new BookingOrder(
+            new BookingTerms(
                 userId,
                 ResourceIds.bookingId(userId, "checkout"),
                 hold.getEventId(),

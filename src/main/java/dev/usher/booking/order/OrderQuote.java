@@ -1,7 +1,7 @@
 package dev.usher.booking.order;
 
-import dev.usher.booking.BookingOrder;
 import dev.usher.booking.BookingRefusals;
+import dev.usher.booking.BookingTerms;
 import dev.usher.booking.tender.SeatSteps;
 import dev.usher.error.ErrorReason;
 import dev.usher.payment.stripe.StripeCurrency;
@@ -302,13 +302,13 @@ public final class OrderQuote {
       terms.removePrepaid(terms.getPrepaidCount() - 1);
       spend(last.getMethod(), last.getReference(), last.getAmountMinor() - shortfall);
     }
-    var price = new BookingOrder.Price(Orders.moneyMinor(terms), currency);
+    var price = new BookingTerms.Price(Orders.moneyMinor(terms), currency);
     if (price.totalMinor() < minimum) {
       return Optional.of(BookingRefusals.belowMinimum(price, minimum));
     }
     var expected = basket.expected();
     return expected.getCurrency().isEmpty()
-            || price.equals(new BookingOrder.Price(expected.getMinor(), expected.getCurrency()))
+            || price.equals(new BookingTerms.Price(expected.getMinor(), expected.getCurrency()))
         ? Optional.empty()
         : Optional.of(BookingRefusals.priceChanged(price));
   }

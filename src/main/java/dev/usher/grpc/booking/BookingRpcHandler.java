@@ -14,7 +14,7 @@ import dev.usher.api.booking.v1.PayReservationRequest;
 import dev.usher.auth.Role;
 import dev.usher.auth.link.LinkSigner;
 import dev.usher.booking.BookingCoordinator;
-import dev.usher.booking.BookingOrder;
+import dev.usher.booking.BookingTerms;
 import dev.usher.booking.ResourceIds;
 import dev.usher.booking.order.FreeChange;
 import dev.usher.error.ErrorReason;
@@ -214,7 +214,7 @@ public final class BookingRpcHandler {
     // Before the card is authorized.
     ApiErrors.requireSupported(hasLines || (promoKey.isEmpty() && in.getStandingCount() == 0));
     return new BookingCoordinator.BookingRequest(
-        new BookingOrder(
+        new BookingTerms(
             call.userId(),
             reservationId.isEmpty()
                 ? ResourceIds.bookingId(call.userId(), requestId)
@@ -294,7 +294,7 @@ public final class BookingRpcHandler {
     return call.has(Role.BOX_OFFICE) || call.has(Role.FINANCE);
   }
 
-  private static Booking toBooking(BookingCoordinator.Result result, BookingOrder order) {
+  private static Booking toBooking(BookingCoordinator.Result result, BookingTerms order) {
     var booking = toBooking(result, order.userId());
     return result instanceof BookingCoordinator.Booked
         ? booking

@@ -9,7 +9,7 @@ import dev.usher.auth.link.LinkSigner;
 import dev.usher.auth.link.LinkSigners;
 import dev.usher.auth.link.VoucherCodes;
 import dev.usher.booking.BookingCoordinator;
-import dev.usher.booking.BookingOrder;
+import dev.usher.booking.BookingTerms;
 import dev.usher.booking.TurnCheck;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.error.ErrorReason;
@@ -158,7 +158,7 @@ public final class BuyerRules {
   /** Places an order, or throws if the caller may not, and counts its outcome. */
   public BookingCoordinator.Result order(
       CreateBookingRequest in,
-      BookingOrder order,
+      BookingTerms order,
       CallContext call,
       Supplier<BookingCoordinator.Result> book) {
     var bookingId = order.bookingId();
@@ -221,7 +221,7 @@ public final class BuyerRules {
   }
 
   private static void checkGuestOrder(
-      CreateBookingRequest in, BookingOrder order, CallContext call) {
+      CreateBookingRequest in, BookingTerms order, CallContext call) {
     // The limits for guests are those of holds.
     if (in.getHold().isEmpty() && !Orders.isOrder(order.eventId())) {
       throw ApiErrors.invalidField(

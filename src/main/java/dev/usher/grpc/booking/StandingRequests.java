@@ -2,7 +2,7 @@ package dev.usher.grpc.booking;
 
 import dev.usher.api.booking.v1.StandingPlaces;
 import dev.usher.auth.Role;
-import dev.usher.booking.BookingOrder.Places;
+import dev.usher.booking.BookingTerms.Places;
 import dev.usher.error.ErrorReason;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;

@@ -16,8 +16,8 @@ import dev.usher.api.order.v1.PayOrderRequest.BankTransfer;
 import dev.usher.api.order.v1.QuoteCounterOrderRequest;
 import dev.usher.api.order.v1.SellOrderRequest;
 import dev.usher.auth.Role;
-import dev.usher.booking.BookingOrder;
 import dev.usher.booking.BookingRefusals;
+import dev.usher.booking.BookingTerms;
 import dev.usher.booking.ResourceIds;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
@@ -345,10 +345,10 @@ public final class CounterOrderRpcHandler {
     if (order.terms().getStaffUserId().isEmpty()) {
       throw notReserved(Orders.name(order.id()), "was not ordered at the counter");
     }
-    var due = new BookingOrder.Price(order.record().getTotalMinor(), order.record().getCurrency());
+    var due = new BookingTerms.Price(order.record().getTotalMinor(), order.record().getCurrency());
     if (order.isOpen()
         && !expected.getCurrency().isEmpty()
-        && !due.equals(new BookingOrder.Price(expected.getMinor(), expected.getCurrency()))) {
+        && !due.equals(new BookingTerms.Price(expected.getMinor(), expected.getCurrency()))) {
       throw ApiErrors.refusal(BookingRefusals.priceChanged(due));
     }
   }

@@ -15,9 +15,9 @@ import dev.usher.api.order.v1.OrderItems;
 import dev.usher.api.order.v1.OrderServiceGrpc;
 import dev.usher.api.order.v1.QuoteOrderRequest;
 import dev.usher.booking.BookingCoordinator;
-import dev.usher.booking.BookingOrder;
 import dev.usher.booking.BookingRefusals;
 import dev.usher.booking.BookingSaga;
+import dev.usher.booking.BookingTerms;
 import dev.usher.booking.ResourceIds;
 import dev.usher.booking.order.Basket;
 import dev.usher.directory.AccountDirectoryView.User;
@@ -325,7 +325,7 @@ public final class OrderRpcHandler {
             how.getSavePaymentMethod(),
             call);
     var order =
-        new BookingOrder(
+        new BookingTerms(
             call.userId(),
             orderId,
             BookingName.ORDERS,

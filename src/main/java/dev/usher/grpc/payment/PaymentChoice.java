@@ -11,7 +11,7 @@ import java.util.Arrays;
 /**
  * The card or other way with which a request pays.
  *
- * @param paymentMethodId as in {@code BookingOrder}
+ * @param paymentMethodId as in {@code BookingTerms}
  */
 public record PaymentChoice(String paymentMethodId, CardUse cardUse) {
   /**

@@ -12,8 +12,8 @@ import dev.usher.api.order.v1.Subscription;
 import dev.usher.api.order.v1.SubscriptionChange;
 import dev.usher.auth.link.PurchaseAddress;
 import dev.usher.booking.BookingCoordinator;
-import dev.usher.booking.BookingOrder;
 import dev.usher.booking.BookingRefusals;
+import dev.usher.booking.BookingTerms;
 import dev.usher.booking.ResourceIds;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.environment.Environment;
@@ -315,7 +315,7 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
     if (!expected.equals(Money.getDefaultInstance()) && !expected.equals(total)) {
       var actual = MoneyCodec.parse(total, "expected_total", call.fields()).orElseThrow();
       throw ApiErrors.refusal(
-          BookingRefusals.priceChanged(new BookingOrder.Price(actual.minor(), actual.currency())));
+          BookingRefusals.priceChanged(new BookingTerms.Price(actual.minor(), actual.currency())));
     }
   }
 

@@ -10,7 +10,7 @@ import dev.usher.auth.TestPrincipal;
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.BookingFixture;
 import dev.usher.booking.BookingFixtureExtension;
-import dev.usher.booking.BookingOrder;
+import dev.usher.booking.BookingTerms;
 import dev.usher.booking.BookingTestData;
 import dev.usher.booking.BookingTestNode;
 import dev.usher.booking.FakePaymentProvider;
@@ -369,13 +369,13 @@ public class PaymentRecoveryTest {
   }
 
   /** Leaves an authorization as a saga does that crashes between T3 and T4. */
-  private BookingOrder authorizeAndCrash(String name, String requestId, String seatId) {
+  private BookingTerms authorizeAndCrash(String name, String requestId, String seatId) {
     var order = order(name, requestId, seatId).order();
     assertThat(BookingFixture.await(fixture.authorize(order))).isInstanceOf(Authorized.class);
     return order;
   }
 
-  private void commit(BookingOrder order) {
+  private void commit(BookingTerms order) {
     var payment =
         fixture.fakeProvider.payments().stream()
             .filter(held -> held.bookingId().equals(order.bookingId()))

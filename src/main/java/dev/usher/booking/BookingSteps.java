@@ -1,7 +1,7 @@
 package dev.usher.booking;
 
 import dev.usher.booking.BookingCoordinator.Result;
-import dev.usher.booking.BookingOrder.BookingIntent;
+import dev.usher.booking.BookingTerms.BookingIntent;
 import dev.usher.booking.SagaStep.StepKind;
 import dev.usher.payment.PaymentProvider.Lookup;
 import dev.usher.payment.PaymentProvider.Payment;
@@ -16,8 +16,8 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Makes the steps of one order's saga, and the calls that several of them share. */
-record OrderSteps(BookingOrder order, BookingDependencies backend) {
+/** Makes the steps of one booking's saga, and the calls that several of them share. */
+record BookingSteps(BookingTerms order, BookingDependencies backend) {
   private static final Logger log = LoggerFactory.getLogger(SagaFlow.class);
 
   /**
@@ -60,7 +60,7 @@ record OrderSteps(BookingOrder order, BookingDependencies backend) {
     var lookup =
         intent.paymentId().isEmpty()
             ? payments.findByBooking(SagaFlow.authorizationRequest(intent))
-            : payments.find(intent.paymentId()).thenApply(OrderSteps::asList);
+            : payments.find(intent.paymentId()).thenApply(BookingSteps::asList);
     return lookup.thenApply(found -> found.orElse(reason -> logUnknown(step, reason)));
   }
 

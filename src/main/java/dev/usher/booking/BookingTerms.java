@@ -23,12 +23,12 @@ import java.util.OptionalLong;
 import java.util.stream.Stream;
 
 /**
- * What a buyer orders. Requests with equal orders are repetitions of each other. The payment method
- * is part of the order: after a decline, another card needs a new request id (G4, G7), and the hold
- * stays for it (G5).
+ * What a buyer asks to book. Requests with equal terms are repetitions of each other. The payment
+ * method is part of the terms: after a decline, another card needs a new request id (G4, G7), and
+ * the hold stays for it (G5).
  *
  * @param bookingId see {@link ResourceIds#bookingId}
- * @param seatIds are sorted, so that orders with the same seats are equal; none with {@code holdId}
+ * @param seatIds are sorted, so that terms with the same seats are equal; none with {@code holdId}
  * @param paymentMethodId a card, or a {@link WayToPay#paymentMethodId}; may be empty if the total
  *     is 0
  * @param expectedTotalMinor if given, another price is refused with PRICE_CHANGED
@@ -39,7 +39,7 @@ import java.util.stream.Stream;
  * @param reservationId see {@code CommitBooking.reservation_id}
  * @param expectedStartMs see {@code CommitBooking.expected_start_time_millis}
  */
-public record BookingOrder(
+public record BookingTerms(
     String userId,
     String bookingId,
     String eventId,
@@ -58,7 +58,7 @@ public record BookingOrder(
    * Sorts the seats and fills in defaults. A saga that an earlier release saved has no kinds,
    * standing places, code or reservation.
    */
-  public BookingOrder {
+  public BookingTerms {
     var sorted = seatIds.stream().sorted().toList();
     kindIds = Objects.requireNonNullElse(kindIds, List.of());
     if (!kindIds.isEmpty()) {
@@ -82,7 +82,7 @@ public record BookingOrder(
   }
 
   /** Creates an order for full-price tickets, or for a hold. */
-  public BookingOrder(
+  public BookingTerms(
       String userId,
       String bookingId,
       String eventId,
@@ -108,8 +108,8 @@ public record BookingOrder(
         0);
   }
 
-  public BookingOrder expectingStart(long startMs) {
-    return new BookingOrder(
+  public BookingTerms expectingStart(long startMs) {
+    return new BookingTerms(
         userId,
         bookingId,
         eventId,
@@ -145,7 +145,7 @@ public record BookingOrder(
    * @param checkedLogMs log time of the last entry before the first request; 0 if it is unknown
    */
   public record BookingIntent(
-      BookingOrder order,
+      BookingTerms order,
       Price price,
       long firstRequestedMs,
       boolean interactive,
@@ -165,7 +165,7 @@ public record BookingOrder(
 
     /** An intent whose payment has not been requested. */
     public BookingIntent(
-        BookingOrder order,
+        BookingTerms order,
         Price price,
         long firstRequestedMs,
         boolean interactive,
@@ -187,7 +187,7 @@ public record BookingOrder(
     }
 
     /** Creates the intent of an order for which this saga has requested no payment. */
-    BookingIntent(BookingOrder order, Price price) {
+    BookingIntent(BookingTerms order, Price price) {
       this(order, price, 0, false, 0, CardUse.SAVED);
     }
 
