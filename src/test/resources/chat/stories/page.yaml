@@ -63,5 +63,9 @@ the page of a show that is over sells no other show:
   in_page: true
   steps:
     - { say: "two tickets for this show", looking_at: over, hear: ["no longer on sale"], free: 16 }
+
+an order that names no show means the page's, even if that is over:
+  in_page: true
+  steps:
     - { say: "one ticket please", looking_at: over, hear: ["no longer on sale"], free: 16 }
     - { say: "two tickets for the Tempest", looking_at: over, hear: ["2 tickets for The Tempest"] }
