@@ -148,9 +148,8 @@ record MailBalance(HouseModel house, ModelPayer subject, ModelMail.Delivered mai
   }
 
   private boolean mayBeTheCause(Step step) {
-    // Cheaper tickets are issued, and so mailed, an entry before the old ones are credited. A
-    // payout
-    // sends no tickets.
+    // Cheaper tickets are issued, and so mailed, an entry before the old ones are credited.
+    // A payout sends no tickets.
     var sums = step.changes().values().stream().reduce(Sums.NONE, Sums::plus);
     if (mail.kind().equals("tickets") && (sums.value() < 0 || sums.back() > 0)) {
       return false;
