@@ -76,7 +76,7 @@ after a list, each booking has a button, in German:
     - { say: "Meine Buchungen", offers: ["Hamlet, 9. Januar", "The Tempest, 1. Februar"] }
     - { say: "Wir kommen lieber an einem anderen Tag", hear: ["nichts geändert", "Welche meinen Sie"] }
     - { choose: "Hamlet, 9. Januar", lacks: [Einzelne zurückgeben] }
-    - { choose: Anderer Termin, hear: ["/events/hamlet-fri/bookings/", "/exchange"] }
+    - { choose: Anderer Termin, hear: ["Meine Karten"], never: ["/events/"] }
     - { choose: Etwas anderes buchen, hear: ["An Evening of Jazz"] }
 
 a booking has no button for what it does not allow:
@@ -107,7 +107,7 @@ a question in between does not lose the booking:
   steps:
     - { say: "two tickets for Hamlet on Friday" }
     - { checkout: pays, say: "Could we make it Saturday instead?", hear: ["was charged", "I have changed nothing"], offers: [Another date] }
-    - { say: "how much was that?", hear: ["seats 3 and 4, £90.00"] }
+    - { say: "how much was that?", hear: ["seats 3 and 4 (side by side), £90.00"] }
     - { say: "are there seats left for Hamlet on Saturday?", hear: ["16 free seats"] }
     - { say: "we'd rather go then", rule: shows_booking }
     - { say: "are there seats left for Hamlet on Saturday?" }

@@ -38,7 +38,7 @@ a hold that an order has locked is neither paid again nor called expired:
   - { checkout: pays_order, say: "has the payment worked?", hear: ["paid with your order"], never: ["charged"] }
   - { say: "cancel my booking" }
   - { say: "yes", hear: ["£80.00 is on its way back through your card", "£10.00 goes back to the voucher"] }
-  - { checkout: hands_back, say: "my bookings", hear: ["£80.00 is on its way back through your card", "£10.00 goes back to the voucher"], never: ["given back"] }
+  - { checkout: hands_back, say: "my bookings", hear: ["£80.00 is on its way back through your card", "£10.00 goes back to the voucher"], never: ["have refunded"] }
 
 the tickets of a subscription are exchanged, not cancelled:
   - { say: "two tickets for the Tempest" }

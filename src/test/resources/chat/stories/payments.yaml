@@ -65,9 +65,9 @@ money is back only when the provider says so:
   - { say: "yes" }
   - { say: "cancel my booking" }
   - { say: "yes", hear: ["£90.00 is on its way back"] }
-  - { say: "Where is my refund?", provider: REFUND_PENDING, hear: ["on its way back"], never: ["was given back"] }
-  - { say: "Where is my refund?", provider: REFUND_SUCCEEDED, hear: ["was given back"] }
-  - { say: "Where is my refund?", provider: REFUND_FAILED, hear: ["has failed"], never: ["given back", "on its way"] }
+  - { say: "Where is my refund?", provider: REFUND_PENDING, hear: ["on its way back"], never: ["have refunded"] }
+  - { say: "Where is my refund?", provider: REFUND_SUCCEEDED, hear: ["have refunded", "five to ten working days"] }
+  - { say: "Where is my refund?", provider: REFUND_FAILED, hear: ["has failed"], never: ["have refunded", "on its way"] }
 
 a refund at the provider is not promised again:
   - { say: "two tickets for the Tempest" }

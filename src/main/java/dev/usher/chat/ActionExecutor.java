@@ -102,6 +102,7 @@ public record ActionExecutor(
       DialogueAction action, ChatClient.Turn turn, long nowMs, Duration timeout) {
     return switch (action) {
       case DialogueAction.Respond respond -> CompletableFuture.completedFuture(() -> respond);
+      case DialogueAction.BestEffort effort -> execute(effort.attempt(), turn, nowMs, timeout);
       case DialogueAction.ReadSeats read ->
           then(readSeats(read.eventId(), turn.userId(), timeout), read.then());
       case DialogueAction.ReadBookings read ->

@@ -348,6 +348,10 @@ public final class ChatbotActor
               .orElseGet(
                   () -> persistThenStart(current, current.counted(book), book.conversation()));
       case DialogueAction.Cancel cancel -> persistThenStart(current, cancel, cancel.conversation());
+      case DialogueAction.BestEffort effort -> {
+        current.setFallback(effort.otherwise());
+        yield execute(current, effort.attempt());
+      }
       case DialogueAction.ReadSeats read -> run(current, read);
       case DialogueAction.ReadBookings read ->
           current.isOfVisitor()
@@ -428,6 +432,10 @@ public final class ChatbotActor
   /** The user may send the same message again: a confirmed action keeps its request id. */
   private Effect<ChatEvent, ChatState> failTurn(
       ChatState state, PendingTurn current, String cause) {
+    var fallback = current.takeFallback();
+    if (fallback.isPresent()) {
+      return execute(current, fallback.get());
+    }
     context.getLog().warn("chat turn failed: conversation={} cause=\"{}\"", id, cause);
     return endUnpersisted(current, immediateReply(state, current.turn(), ReplyId.READ_FAILED));
   }

@@ -46,6 +46,7 @@ final class PendingTurn {
   private int seatsPaid;
   private boolean isDeclined;
   private @Nullable String orderId;
+  private @Nullable DialogueAction fallback;
 
   /**
    * @param lastReplyText empty in the first turn
@@ -124,7 +125,7 @@ final class PendingTurn {
             lastReplyText,
             holdId(),
             now.toEpochMilli());
-    return dialogue.withOmissions(
+    return dialogue.complete(
         conversation,
         input,
         firstAction(dialogue, conversation, input, today, mention.isPresent()));
@@ -203,6 +204,17 @@ final class PendingTurn {
 
   private Optional<Press> press() {
     return Press.parse(turn().text());
+  }
+
+  void setFallback(DialogueAction action) {
+    fallback = action;
+  }
+
+  /** What to do after a failed read, at most once. */
+  Optional<DialogueAction> takeFallback() {
+    var action = Optional.ofNullable(fallback);
+    fallback = null;
+    return action;
   }
 
   boolean isOfVisitor() {

@@ -84,8 +84,7 @@ public final class PreferredSeatChooser {
 
   /** Whether the seats are side by side, with no aisle between them. */
   public boolean areAdjacent(List<Seat> some) {
-    var ranks = some.stream().mapToInt(seat -> rows.rank(seat.position())).summaryStatistics();
-    return ranks.getMax() - ranks.getMin() + 1 == some.size();
+    return rows.areAdjacent(some.stream().mapToInt(Seat::position));
   }
 
   /** Whether a seat is at the end of a row, or beside an aisle in it. */

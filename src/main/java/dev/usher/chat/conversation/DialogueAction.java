@@ -110,6 +110,8 @@ public sealed interface DialogueAction {
       case ReadPurchases read ->
           new ReadPurchases(read.conversation, now -> read.then.apply(now).mapResponse(last));
 
+      case BestEffort effort ->
+          new BestEffort(effort.attempt.mapResponse(last), effort.otherwise.mapResponse(last));
       case ReadCards read -> new ReadCards(cards -> read.then.apply(cards).mapResponse(last));
       case Hold hold -> hold.withThen(held -> hold.then.apply(held).mapResponse(last));
       case Release release -> new Release(release.held, () -> release.then.get().mapResponse(last));
@@ -133,6 +135,9 @@ public sealed interface DialogueAction {
     return mapResponse(
         last -> new Respond(last.conversation(), first.followedBy(link, last.reply())));
   }
+
+  /** Reads for a better reply. If a read fails, the turn goes on with {@code otherwise}. */
+  record BestEffort(DialogueAction attempt, DialogueAction otherwise) implements DialogueAction {}
 
   sealed interface HoldResult {}
 

@@ -28,6 +28,8 @@ public record Press(Kind kind, List<String> values) {
     /** Leaves the options of a correction, and changes nothing. */
     BACK,
     PROGRAMME,
+    /** Begins an order. May take the id of an event and a number of tickets. */
+    ORDER,
     // The first value of each of the following is a booking, as eventId/bookingId.
     BOOKING,
     CANCEL,

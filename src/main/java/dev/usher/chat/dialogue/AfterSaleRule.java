@@ -54,7 +54,7 @@ record AfterSaleRule(
         all -> {
           var meant = myBookings.candidates(before, all, input);
           if (meant.isEmpty() || !before.isIdle()) {
-            return usual.get().mapResponse(done -> withEarlier(all, done));
+            return usual.get().mapResponse(done -> orEnded(all, withEarlier(all, done)));
           }
           if (meant.size() == 1 && saysCancel()) {
             return myBookings.cancelChosen(before, meant.getFirst().key());
@@ -68,12 +68,49 @@ record AfterSaleRule(
                   done ->
                       isUnmatched(done)
                           ? show(meant, all)
-                          : withOwnSum(meant, withEarlier(all, done)));
+                          : orEnded(all, withOwnSum(meant, all, withEarlier(all, done))));
         });
   }
 
-  private DialogueAction show(List<OwnBooking> meant, List<OwnBooking> all) {
+  /** In place of a hand-over, says what has become of the bookings that have just ended. */
+  private Respond orEnded(List<OwnBooking> all, Respond response) {
+    var ended = ended(all);
+    if (ended.isEmpty()
+        || !before.isIdle()
+        || response.reply().id() != ReplyId.HAND_OVER
+        || read.message().is(IntentId.HUMAN_AGENT)) {
+      return response;
+    }
+    var reply =
+        formatter
+            .reply(ReplyId.VISITOR_ANSWER, myBookings.describe(ended))
+            .followedBy("", formatter.reply(ReplyId.ASK_BOX_OFFICE))
+            .withPrefix(formatter.text(ReplyId.NOTHING_CHANGED))
+            .withRules(List.of(RULE));
+    return new Respond(before, myBookings.withLink(reply, ended.getFirst()));
+  }
+
+  /** The ended bookings for which money is still owed, or the newest if no other is left. */
+  private static List<OwnBooking> ended(List<OwnBooking> all) {
+    var ended = all.stream().filter(own -> !MyBookingsHandler.isActive(own)).toList();
+    var owed = ended.stream().filter(own -> own.purchase().balance().owed() > 0).toList();
+    return owed.isEmpty() && ended.equals(all) ? all.stream().limit(1).toList() : owed;
+  }
+
+  /** A booking comes with the others for its event, unless the page shows it. */
+  private List<OwnBooking> withSameEvent(List<OwnBooking> meant, List<OwnBooking> all) {
+    return meant.size() == 1 && !myBookings.isShown(meant.getFirst())
+        ? MyBookingsHandler.atEventOf(meant.getFirst(), all)
+        : meant;
+  }
+
+  private DialogueAction show(List<OwnBooking> candidates, List<OwnBooking> all) {
+    var meant = withSameEvent(candidates, all);
+    var owed = ended(all);
     var reply = formatter.reply(meant.size() == 1 ? ReplyId.WHAT_NEXT : ReplyId.WHICH_NEXT);
+    String lead =
+        formatter.text(ReplyId.NOTHING_CHANGED)
+            + (owed.isEmpty() ? "" : " " + myBookings.describe(owed));
     var others =
         MyBookingsHandler.titles(input).stream()
             .filter(ids -> myBookings.ofProductions(all, ids, input).isEmpty())
@@ -91,7 +128,7 @@ record AfterSaleRule(
                 new Respond(
                         shown.conversation(),
                         others.map(shown.reply()::withFirstSuggestion).orElse(shown.reply()))
-                    .withPrefix(formatter.text(ReplyId.NOTHING_CHANGED)));
+                    .withPrefix(lead));
   }
 
   /** An order for a production that the buyer has booked says that it replaces nothing. */
@@ -109,13 +146,13 @@ record AfterSaleRule(
   }
 
   /** "How much was that?" may ask for the booking's sum as well as for the prices. */
-  private Respond withOwnSum(List<OwnBooking> meant, Respond response) {
+  private Respond withOwnSum(List<OwnBooking> meant, List<OwnBooking> all, Respond response) {
     boolean mayBeOwn =
         read.message().is(IntentId.ASK_PRICE)
             && !input.nluResult().hasValues()
             && !before.isBrowsing();
     return mayBeOwn && meant.size() == 1
-        ? response.withPrefix(myBookings.numberedLine(meant.getFirst()))
+        ? response.withPrefix(myBookings.describe(withSameEvent(meant, all)))
         : response;
   }
 

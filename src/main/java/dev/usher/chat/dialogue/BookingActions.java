@@ -16,9 +16,15 @@ import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.text.Characters;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Gives a reply about bookings the buttons for what each booking's status allows. */
 record BookingActions(ReplyFormatter formatter) {
+  private static final Set<ReplyId> SOLD =
+      Set.of(
+          ReplyId.BOOKED, ReplyId.BOOKED_FREE, ReplyId.BOOKED_COMMITTED, ReplyId.BOOKED_IN_ORDER);
 
   /** Ends the turn with one booking's buttons. That booking is then the conversation's subject. */
   DialogueAction offer(
@@ -29,6 +35,38 @@ record BookingActions(ReplyFormatter formatter) {
             new Respond(
                 conversation.withForm(null).afterShowing(own.key()),
                 reply.withSuggestions(buttons(own, read, input.nowMs()))));
+  }
+
+  /** Gives the reply to a sale the booking's buttons. It is sent even if they cannot be read. */
+  DialogueAction afterSale(Respond response, TurnInput input) {
+    var conversation = response.conversation();
+    var reply = response.reply();
+    if (!SOLD.contains(reply.id()) || !conversation.isIdle()) {
+      return response;
+    }
+    // Words stay for the clients that show no coded buttons.
+    var kept =
+        reply.suggestions().stream()
+            .filter(action -> action.page() != null || !formatter.inPage())
+            .toList();
+    Function<OwnBooking, DialogueAction> withButtons =
+        own ->
+            new ReadSeats(
+                own.booking().getEventId(),
+                read -> {
+                  var all =
+                      Stream.concat(kept.stream(), buttons(own, read, input.nowMs()).stream());
+                  return new Respond(conversation, reply.withSuggestions(all.distinct().toList()));
+                });
+    return new DialogueAction.BestEffort(
+        new DialogueAction.ReadBookings(
+            all ->
+                all.stream()
+                    .filter(own -> own.key().equals(conversation.task().recentBooking()))
+                    .findFirst()
+                    .map(withButtons)
+                    .orElse(response)),
+        response);
   }
 
   /** Ends the turn with a button for each of several bookings. */

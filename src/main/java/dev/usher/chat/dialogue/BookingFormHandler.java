@@ -10,6 +10,7 @@ import dev.usher.chat.conversation.DialogueAction.Respond;
 import dev.usher.chat.conversation.DialogueAction.SeatRequest;
 import dev.usher.chat.conversation.DialogueReply;
 import dev.usher.chat.conversation.Form;
+import dev.usher.chat.conversation.Press;
 import dev.usher.chat.conversation.TurnFacts;
 import dev.usher.chat.conversation.TurnInput;
 import dev.usher.chat.language.ReplyId;
@@ -18,6 +19,7 @@ import dev.usher.chat.rules.KindWishes;
 import dev.usher.chat.understanding.EventCatalog;
 import dev.usher.chat.understanding.SeatPreferences.Wish;
 import dev.usher.error.ErrorReason;
+import dev.usher.seats.EventSeatList;
 import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.proto.HoldRecord;
@@ -75,7 +77,7 @@ record BookingFormHandler(
    */
   private record SeatProposal(
       Event event,
-      List<Seat> plan,
+      EventSeatList plan,
       SeatRequest request,
       List<String> kindIds,
       String code,
@@ -83,6 +85,16 @@ record BookingFormHandler(
     SeatProposal with(List<String> otherKinds, String otherCode) {
       return new SeatProposal(event, plan, request, otherKinds, otherCode, cards);
     }
+  }
+
+  /** Begins an order for what the conversation is about, or for the date that the press names. */
+  DialogueAction order(Conversation conversation, Press press, TurnInput input) {
+    var slots = conversation.slots();
+    if (!press.values().isEmpty()) {
+      var wishes = slots.eventIds().contains(press.value(0)) ? slots : Form.SlotValues.EMPTY;
+      slots = wishes.withoutEvent().withEvent(press.value(0)).withQuantity(press.number(1));
+    }
+    return continueForm(conversation, slots, input);
   }
 
   /** Asks for a missing slot, or proposes seats. */
@@ -111,7 +123,8 @@ record BookingFormHandler(
     if (event.availability().seats() == 0
         && form.slots().quantity() == 0
         && !form.slots().wishes().has(Wish.ACCESSIBLE)) {
-      return new Respond(conversation.withForm(form), formatter.soldOut(event));
+      var soldOut = new Respond(conversation.withForm(form), formatter.soldOut(event));
+      return new OtherDates(formatter, event, input).offer(soldOut, form, 0);
     }
     int quantity = form.slots().quantity();
     if (quantity == 0) {
@@ -261,15 +274,22 @@ record BookingFormHandler(
         boolean free = seats.seats().stream().allMatch(seat -> seat.priceMinor() == 0);
         yield free ? hold.apply(List.of()) : new DialogueAction.ReadCards(hold);
       }
-      case SeatSelector.NoSeats none -> respondNoSeats(search, event.eventId(), none);
+      case SeatSelector.NoSeats none -> respondNoSeats(search, event, seats.seats(), none);
     };
   }
 
-  private Respond respondNoSeats(SeatSearch search, String eventId, SeatSelector.NoSeats none) {
-    var reply = formatter.withWaitlist(none.reply(), eventId).withPrefix(search.prefix());
-    return reply.missing().isEmpty()
-        ? new Respond(search.conversation().withForm(search.form()), reply)
-        : askForSlot(search.conversation(), search.form(), reply.missing().getFirst(), reply);
+  private DialogueAction respondNoSeats(
+      SeatSearch search, Event event, EventSeatList plan, SeatSelector.NoSeats none) {
+    var form = search.form();
+    var reply = formatter.withWaitlist(none.reply(), event.eventId()).withPrefix(search.prefix());
+    var response =
+        reply.missing().isEmpty()
+            ? new Respond(search.conversation().withForm(form), reply)
+            : askForSlot(search.conversation(), form, reply.missing().getFirst(), reply);
+    // The log may know of sales that the plan does not show yet.
+    int free = Room.of(event, plan, form.slots()).free().size();
+    return new OtherDates(formatter, event, search.input())
+        .offer(response, form, free < form.slots().quantity() ? free : 0);
   }
 
   private DialogueAction hold(SeatSearch search, SeatProposal proposal) {
@@ -397,7 +417,8 @@ record BookingFormHandler(
       int eventFree = Integer.parseInt(failed.details().getOrDefault("event_free", "0"));
       return respondNoSeats(
           search,
-          proposal.event().eventId(),
+          proposal.event(),
+          proposal.plan(),
           seatSelector.tooFew(
               proposal.event(),
               SeatMatcher.withSectionOf(proposal.plan(), search.form().slots()),

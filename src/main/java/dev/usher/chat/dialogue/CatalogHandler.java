@@ -8,6 +8,7 @@ import dev.usher.chat.conversation.DialogueAction.Respond;
 import dev.usher.chat.conversation.DialogueReply;
 import dev.usher.chat.conversation.DialogueReply.SuggestedAction;
 import dev.usher.chat.conversation.Form;
+import dev.usher.chat.conversation.Press;
 import dev.usher.chat.conversation.TurnInput;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.ReplyId;
@@ -17,11 +18,8 @@ import dev.usher.chat.understanding.EventCatalog;
 import dev.usher.chat.understanding.SeatPreferences.Wish;
 import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.SeatGroupView.Seat;
-import dev.usher.seats.SeatOffers;
 import dev.usher.seats.event.EventRows.SaleState;
-import dev.usher.seats.proto.BestSeats;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +28,7 @@ import java.util.StringJoiner;
 /** Lists events, free seats and prices. */
 record CatalogHandler(ReplyFormatter formatter, EventResolver eventResolver) {
   private static final int MAX_SUGGESTIONS = 3;
+  private static final int MAX_PARTY = 10;
   private static final String LIST_SEATS = "usher.booking.v1.BookingService/ListSeats";
 
   DialogueAction listEvents(Conversation conversation, Form.SlotValues slots, TurnInput input) {
@@ -120,11 +119,14 @@ record CatalogHandler(ReplyFormatter formatter, EventResolver eventResolver) {
         && !input.nluResult().has(SlotId.QUANTITY)
         && new KindWishes(formatter.language().lexicon()).areAskedFor(input)) {
       var prices = events.stream().map(formatter::kindLines).distinct().toList();
-      return new Respond(
-          keepBookingForm(conversation, form),
+      var reply =
           prices.size() == 1
               ? formatter.reply(ReplyId.KIND_PRICES, prices.getFirst())
-              : formatter.reply(ReplyId.KINDS_VARY, formatter.names(kinds)));
+              : formatter.reply(ReplyId.KINDS_VARY, formatter.names(kinds));
+      var order = Press.Kind.ORDER.button(formatter.text(ReplyId.BUTTON_ORDER));
+      return new Respond(
+          keepBookingForm(conversation, form),
+          conversation.concernsBooking() ? reply : reply.withFirstSuggestion(order));
     }
     var offers = events.stream().map(event -> priceLines(event) + event.saleState(input.nowMs()));
     return EventCatalog.isOneProduction(events) && offers.distinct().count() == 1
@@ -199,13 +201,14 @@ record CatalogHandler(ReplyFormatter formatter, EventResolver eventResolver) {
             .filter(SeatMatcher::isFree)
             .filter(seat -> accessible == SeatMatcher.isAccessible(seat))
             .toList();
+    var otherDates = new OtherDates(formatter, event, input);
     if (free.isEmpty() && (accessible || event.availability().seats() == 0)) {
-      return new Respond(
-          keepBookingForm(conversation, form),
+      var none =
           accessible
               ? formatter.reply(
                   ReplyId.ACCESSIBLE_TOO_FEW, event.displayName(), formatter.tickets(1))
-              : formatter.soldOut(event));
+              : formatter.soldOut(event);
+      return otherDates.offer(new Respond(keepBookingForm(conversation, form), none), form, 0);
     }
     var next = suggestBooking(conversation, form, List.of(event));
     if (!slots.seats().isEmpty()) {
@@ -213,11 +216,36 @@ record CatalogHandler(ReplyFormatter formatter, EventResolver eventResolver) {
           next,
           describeNamedSeats(event, SeatMatcher.findNamed(read.seats(), slots), slots.seats()));
     }
+    var room = Room.of(event, read.seats(), slots);
     var reply =
         accessible || slots.quantity() == 0
-            ? describeFreeSeats(event, free)
-            : describeRoom(event, read, free, slots);
-    return new Respond(next, formatter.withWaitlist(reply, event.eventId()));
+            ? describeFreeSeats(event, free, accessible ? "" : mostTogether(event, room))
+            : describeRoom(event, room, slots);
+    var answer = new Respond(next, formatter.withWaitlist(reply, event.eventId()));
+    return otherDates
+        .offer(answer, form, room.free().size())
+        .mapResponse(
+            done ->
+                done.equals(answer) && reply.id() == ReplyId.AVAILABLE_APART
+                    ? new Respond(next, reply.withSuffix(formatter.text(ReplyId.BOOK_ANYWAY)))
+                    : done);
+  }
+
+  /** Says how many of the free seats are side by side; empty if that cannot be asked. */
+  private String mostTogether(Event event, Room room) {
+    int asked = Math.min(room.free().size(), Math.min(event.seatLimitPerBooking(), MAX_PARTY));
+    if (asked < 2 || room.isStanding() || room.limitMinor() < Long.MAX_VALUE) {
+      return "";
+    }
+    int most = asked;
+    while (!room.hasTogether(most)) {
+      most--;
+    }
+    var reply =
+        most == 1
+            ? ReplyId.NONE_TOGETHER
+            : most < asked ? ReplyId.FEW_TOGETHER : ReplyId.MANY_TOGETHER;
+    return formatter.text(reply, Integer.toString(most));
   }
 
   private DialogueReply describeNamedSeats(
@@ -239,12 +267,10 @@ record CatalogHandler(ReplyFormatter formatter, EventResolver eventResolver) {
   }
 
   /** Says whether a party gets seats, and whether the shop's search finds them side by side. */
-  private DialogueReply describeRoom(
-      Event event, EventSeats read, List<Seat> inSection, Form.SlotValues slots) {
+  private DialogueReply describeRoom(Event event, Room room, Form.SlotValues slots) {
     int count = slots.quantity();
-    long limitMinor = SeatSelector.limitMinor(event, slots.wishes(), count);
-    var free = inSection.stream().filter(seat -> seat.priceMinor() <= limitMinor).toList();
-    String howMany = formatter.freeSeats(free.size());
+    long limitMinor = room.limitMinor();
+    String howMany = formatter.freeSeats(room.free().size());
     if (!slots.section().isEmpty()) {
       var where = slots.section().startsWith("!") ? ReplyId.FREE_OUTSIDE : ReplyId.FREE_IN;
       howMany = formatter.text(where, howMany, slots.section().replace("!", ""));
@@ -254,27 +280,21 @@ record CatalogHandler(ReplyFormatter formatter, EventResolver eventResolver) {
       howMany = formatter.text(ReplyId.FREE_UP_TO, howMany, price);
     }
     ReplyId reply;
-    if (free.size() < count) {
+    if (!room.has(count)) {
       reply = ReplyId.NOT_ENOUGH;
     } else if (count > event.seatLimitPerBooking()) {
       return formatter.reply(
           ReplyId.TOO_MANY, event.displayName(), formatter.tickets(event.seatLimitPerBooking()));
-    } else if (count == 1 || free.stream().allMatch(Seat::isStanding)) {
+    } else if (count == 1 || room.isStanding()) {
       reply = ReplyId.AVAILABLE_ENOUGH;
     } else {
-      var others = new HashSet<>(SeatMatcher.seatIds(read.seats()));
-      free.forEach(seat -> others.remove(seat.seatId()));
-      var together = BestSeats.newBuilder().setCount(count).build();
-      var wish = new SeatOffers.Wish(together, limitMinor, others, "");
-      reply =
-          SeatOffers.find(read.seats(), wish).isEmpty()
-              ? ReplyId.AVAILABLE_APART
-              : ReplyId.AVAILABLE_TOGETHER;
+      reply = room.hasTogether(count) ? ReplyId.AVAILABLE_TOGETHER : ReplyId.AVAILABLE_APART;
     }
-    return formatter.reply(reply, event.displayName(), formatter.tickets(count), howMany);
+    return formatter.reply(
+        reply, event.displayName(), formatter.tickets(count), howMany, formatter.start(event));
   }
 
-  private DialogueReply describeFreeSeats(Event event, List<Seat> free) {
+  private DialogueReply describeFreeSeats(Event event, List<Seat> free, String together) {
     var lines = new StringJoiner("\n");
     for (var price : event.prices()) {
       long count = free.stream().filter(seat -> seat.category().equals(price.category())).count();
@@ -290,7 +310,7 @@ record CatalogHandler(ReplyFormatter formatter, EventResolver eventResolver) {
         event.displayName(),
         formatter.start(event),
         formatter.freeSeats(free.size()),
-        lines.toString());
+        lines.add(together).toString().strip());
   }
 
   /** A question during a booking keeps the form of the booking. */

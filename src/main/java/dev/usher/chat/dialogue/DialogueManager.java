@@ -181,6 +181,7 @@ public final class DialogueManager {
                       () ->
                           interruptionHandler.remind(
                               conversation, input, formatter.reply(ReplyId.PRESS_OUTDATED)));
+          case ORDER -> bookingHandler.order(conversation, press, input);
           case PROGRAMME ->
               catalogHandler.listEvents(
                   conversation.changeSubject().withForm(null), SlotValues.EMPTY, input);
@@ -345,10 +346,14 @@ public final class DialogueManager {
             : answers.askAgain(next, readBack, input));
   }
 
-  /** Makes the reply of a turn begin with what the turn has left out or given up. */
-  public DialogueAction withOmissions(Conversation before, TurnInput input, DialogueAction turn) {
+  /**
+   * Makes the reply of a turn begin with what the turn has left out or given up, and gives a sale
+   * its buttons.
+   */
+  public DialogueAction complete(Conversation before, TurnInput input, DialogueAction turn) {
     return turn.mapResponse(
-        new OmissionReporter(formatter, eventFilter, shop, before, input)::report);
+            new OmissionReporter(formatter, eventFilter, shop, before, input)::report)
+        .mapResponse(response -> myBookingsHandler.actions().afterSale(response, input));
   }
 
   /**

@@ -36,6 +36,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.function.Predicate;
 
 /** Lists the user's bookings, and cancels one after a yes. */
@@ -57,18 +58,22 @@ record MyBookingsHandler(
                 conversation,
                 bookings.isEmpty()
                     ? formatter.reply(ReplyId.PAYMENT_STATUS_NONE)
-                    : withLink(describeNewest(bookings.getFirst()), bookings.getFirst())));
+                    : withLink(describeNewest(bookings), bookings.getFirst())));
   }
 
-  private DialogueReply describeNewest(OwnBooking own) {
+  private DialogueReply describeNewest(List<OwnBooking> all) {
+    var own = all.getFirst();
+    var earlier = atEventOf(own, all).stream().filter(other -> !other.equals(own)).toList();
     var booking = own.booking();
     long charged = BookingPayments.takenAtProvider(booking);
     String captured = formatter.money(charged, booking.getCurrency());
-    return formatter.reply(
-        ReplyId.PAYMENT_STATUS,
-        formatter.date(booking.getCreateTimeMillis(), formatter.zoneOf(own.event())),
-        line(own),
-        charged == 0 ? "" : formatter.text(ReplyId.CHARGED, captured) + " ");
+    var reply =
+        formatter.reply(
+            ReplyId.PAYMENT_STATUS,
+            formatter.date(booking.getCreateTimeMillis(), formatter.zoneOf(own.event())),
+            line(own),
+            charged == 0 ? "" : formatter.text(ReplyId.CHARGED, captured) + " ");
+    return earlier.isEmpty() ? reply : reply.withText(describe(earlier) + "\n" + reply.text());
   }
 
   /** Unfinished payments come last: "cancel the first" counts bookings. */
@@ -102,12 +107,36 @@ record MyBookingsHandler(
   /** Begins a reply with the bookings, and gives it their buttons. */
   DialogueAction show(
       Conversation conversation, DialogueReply reply, List<OwnBooking> bookings, TurnInput input) {
-    var lines = bookings.stream().limit(EventResolver.MAX_LINES).map(this::line).toList();
-    String head =
-        bookings.size() == 1
-            ? numberedLine(bookings.getFirst())
-            : formatter.text(ReplyId.BOOKINGS, String.join("\n", lines));
-    return offer(conversation, reply.withText(head + "\n" + reply.text()), bookings, input);
+    String text = describe(bookings) + "\n" + reply.text();
+    return offer(conversation, reply.withText(text), bookings, input);
+  }
+
+  /** A line for each booking. Several for one event also say whether all their seats adjoin. */
+  String describe(List<OwnBooking> bookings) {
+    if (bookings.size() == 1) {
+      return numberedLine(bookings.getFirst());
+    }
+    var lines = new StringJoiner("\n");
+    bookings.stream().limit(EventResolver.MAX_LINES).map(this::line).forEach(lines::add);
+    String eventId = bookings.getFirst().booking().getEventId();
+    var seats = seatsOf(bookings);
+    if (atEventOf(bookings.getFirst(), bookings).equals(bookings)
+        && formatter.areTogether(eventId, seats).isPresent()) {
+      lines.add(formatter.text(ReplyId.ALL_SEATS, formatter.bookedSeats(eventId, seats)));
+    }
+    return formatter.text(ReplyId.BOOKINGS, lines.toString());
+  }
+
+  /** The buyer's valid bookings for the same event as this one. */
+  static List<OwnBooking> atEventOf(OwnBooking own, List<OwnBooking> all) {
+    String eventId = own.booking().getEventId();
+    return all.stream()
+        .filter(other -> isActive(other) && other.booking().getEventId().equals(eventId))
+        .toList();
+  }
+
+  static List<String> seatsOf(List<OwnBooking> bookings) {
+    return bookings.stream().flatMap(own -> own.booking().getSeatIdsList().stream()).toList();
   }
 
   private DialogueAction offer(
@@ -307,7 +336,11 @@ record MyBookingsHandler(
     // Refunds for tickets that were returned earlier are not this cancellation's.
     String refunded =
         formatter.money(Math.min(quotedMinor, balance.get(Line.PAID_BACK)), booking.getCurrency());
-    return switch (cancelledState(booking, balance)) {
+    var state = cancelledState(booking, balance);
+    if (isGoingBack(state) && RefundSentences.areKnown(refunds) && quotedMinor > 0) {
+      return new RefundSentences(formatter).of(refunds.last(quotedMinor));
+    }
+    return switch (state) {
       case STATE_REFUND_FAILED -> formatter.text(ReplyId.REFUND_FAILED);
       case STATE_REFUND_PENDING -> formatter.text(ReplyId.REFUND_UNDER_WAY, due);
       case STATE_REFUNDED -> quotedMinor == 0 ? "" : formatter.text(ReplyId.REFUND_MADE, refunded);
@@ -423,7 +456,7 @@ record MyBookingsHandler(
                 .thenComparing(own -> !own.booking().getEventId().equals(shownEvent)));
   }
 
-  private boolean isShown(OwnBooking own) {
+  boolean isShown(OwnBooking own) {
     return formatter.facts().page().shows(own.booking().getEventId(), own.booking().getBookingId());
   }
 
@@ -438,9 +471,12 @@ record MyBookingsHandler(
   }
 
   private String line(OwnBooking own) {
+    var booking = own.booking();
     return line(
         own.event(),
-        own.booking().getSeatIdsList(),
+        isActive(own)
+            ? formatter.bookedSeats(booking.getEventId(), booking.getSeatIdsList())
+            : formatter.seats(booking.getEventId(), booking.getSeatIdsList()),
         value(own),
         withChangeOfEvent(own, state(own)));
   }
@@ -483,7 +519,7 @@ record MyBookingsHandler(
     var order = attempt.getOrder();
     return line(
         input.catalog().event(order.getEventId()),
-        attempt.getSeatIdsList(),
+        formatter.seats(order.getEventId(), attempt.getSeatIdsList()),
         formatter.price(order.getTotalMinor(), order.getCurrency()),
         formatter.text(
             attempt.getNextActionUri().isEmpty()
@@ -491,12 +527,12 @@ record MyBookingsHandler(
                 : ReplyId.STATE_AUTHORIZING));
   }
 
-  private String line(Optional<Event> event, List<String> seatIds, String total, String state) {
+  private String line(Optional<Event> event, String seats, String total, String state) {
     return formatter.text(
         ReplyId.BOOKING_LINE,
         formatter.eventName(event),
         event.map(formatter::start).orElse(""),
-        formatter.seats(event.map(Event::eventId).orElse(""), seatIds),
+        seats,
         total.isEmpty() ? state : total + ", " + state);
   }
 
@@ -540,9 +576,19 @@ record MyBookingsHandler(
             || balance.unpaid() > 0
             || balance.get(Line.OWED_AT_COUNTER) > 0
             || RefundSentences.areNeeded(own.purchase().expectedRefundsOf(own.booking()));
-    return needsSums
-        ? withRefunds(formatter.text(ReplyId.STATE_CANCELLED), own)
-        : formatter.text(cancelledState(own.booking(), balance));
+    String cancelled = formatter.text(ReplyId.STATE_CANCELLED);
+    if (needsSums) {
+      return withRefunds(cancelled, own);
+    }
+    var state = cancelledState(own.booking(), balance);
+    var refunds = own.purchase().expectedRefundsOf(own.booking());
+    return isGoingBack(state) && RefundSentences.areKnown(refunds)
+        ? cancelled + ". " + new RefundSentences(formatter).of(refunds.all())
+        : formatter.text(state);
+  }
+
+  private static boolean isGoingBack(ReplyId state) {
+    return state == ReplyId.STATE_REFUND_PENDING || state == ReplyId.STATE_REFUNDED;
   }
 
   /** Adds the booking's own refunds where they are known, and the balance of its purchase. */

@@ -6,6 +6,7 @@ import dev.usher.chat.conversation.DialogueAction.Respond;
 import dev.usher.chat.conversation.DialogueReply;
 import dev.usher.chat.conversation.EventFilter;
 import dev.usher.chat.conversation.Form.SlotValues;
+import dev.usher.chat.conversation.Press;
 import dev.usher.chat.conversation.Purchases;
 import dev.usher.chat.conversation.TurnInput;
 import dev.usher.chat.language.IntentId;
@@ -224,9 +225,15 @@ record OmissionReporter(
             && next.eventId().equals(event.eventId())
             && response.reply().text().contains(seats + ",");
     boolean stays = live.isPresent();
+    // After a correction, the new seats matter more than the name and date of the old ones.
+    boolean corrects =
+        response.conversation().hold() instanceof Conversation.HeldSeats other
+            && (other.eventId().equals(event.eventId()) || Press.parse(input.text()).isPresent());
     var note =
         formatter.reply(
-            stays ? ReplyId.SEATS_IN_BASKET : ReplyId.SEATS_GIVEN_BACK,
+            stays
+                ? ReplyId.SEATS_IN_BASKET
+                : corrects ? ReplyId.SEATS_REPLACED : ReplyId.SEATS_GIVEN_BACK,
             event.displayName(),
             formatter.start(event),
             formatter.time(hold.getExpireTimeMillis(), formatter.zoneOf(event)));

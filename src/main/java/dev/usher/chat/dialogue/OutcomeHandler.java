@@ -138,7 +138,7 @@ record OutcomeHandler(ReplyFormatter formatter) {
             name,
             readBack == null ? formatter.eventName(event) : readBack.eventName(),
             readBack == null ? event.map(formatter::start).orElse("") : formatter.start(readBack),
-            formatter.seats(booking.getEventId(), booking.getSeatIdsList()),
+            formatter.bookedSeats(booking.getEventId(), booking.getSeatIdsList()),
             formatter.money(booking.getTotalMinor(), booking.getCurrency()));
     var done = conversation.withHold(null).withPromoCode("");
     String key = booking.getEventId() + "/" + booking.getBookingId();

@@ -26,7 +26,6 @@ import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.KindRecord;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -40,7 +39,7 @@ import java.util.stream.Stream;
 record ReadBackCorrector(
     ReplyFormatter formatter, BookingFormHandler bookingHandler, KindWishes kinds) {
   /** More options than this do not fit on a phone. */
-  private static final int MAX_OPTIONS = 10;
+  static final int MAX_OPTIONS = 10;
 
   /** Adds the corrections to a reply, if the conversation has an order that can be corrected. */
   DialogueReply withButtons(Conversation conversation, DialogueReply reply, TurnInput input) {
@@ -60,7 +59,9 @@ record ReadBackCorrector(
     if (event.seatLimitPerBooking() > 1) {
       all.add(Kind.NUMBER.button(formatter.text(ReplyId.BUTTON_NUMBER)));
     }
-    if (!otherDates(event, conversation.slots(), input).isEmpty()) {
+    if (!new OtherDates(formatter, event, input)
+        .withSeats(conversation.slots().quantity())
+        .isEmpty()) {
       all.add(Kind.DATE.button(formatter.text(ReplyId.BUTTON_DATE)));
     }
     all.add(Kind.SEATS.button(formatter.text(ReplyId.BUTTON_SEATS)));
@@ -87,19 +88,6 @@ record ReadBackCorrector(
             && (hold == null || slots.eventIds().contains(hold.eventId()))
         ? input.catalog().event(slots.eventIds().getFirst())
         : Optional.empty();
-  }
-
-  /** The nearest dates of the production that are on sale with enough seats, in order. */
-  private List<Event> otherDates(Event event, SlotValues slots, TurnInput input) {
-    return input.catalog().performances(List.of(event.eventId())).stream()
-        .filter(date -> !date.eventId().equals(event.eventId()))
-        .filter(date -> formatter.saleNotice(date, input.nowMs()).isEmpty())
-        .filter(date -> date.availability().seats() >= slots.quantity())
-        .sorted(
-            Comparator.comparingLong(date -> Math.abs(date.startTimeMs() - event.startTimeMs())))
-        .limit(MAX_OPTIONS)
-        .sorted(Comparator.comparingLong(Event::startTimeMs))
-        .toList();
   }
 
   /** One press for one order. */
@@ -208,7 +196,7 @@ record ReadBackCorrector(
     }
 
     private DialogueAction correctDate(String eventId) {
-      var dates = otherDates(event, slots, input);
+      var dates = new OtherDates(formatter, event, input).withSeats(slots.quantity());
       if (dates.stream().anyMatch(date -> date.eventId().equals(eventId))) {
         return order(slots.withoutPlaceAndDate().withoutSeats().withEvent(eventId));
       }

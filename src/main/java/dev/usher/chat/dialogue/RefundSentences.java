@@ -18,13 +18,19 @@ record RefundSentences(ReplyFormatter formatter) {
    */
   static boolean areNeeded(RefundTrail refunds) {
     var booking = refunds.booking();
-    return refunds.sum(share -> share.destination() == RefundTrail.Destination.OLD_TICKETS) == 0
+    return areKnown(refunds)
         && booking.getRefundsList().stream()
             .anyMatch(
                 refund ->
                     Orders.isPart(booking)
                         || !refund.getVoucherId().isEmpty()
                         || BookingPayments.way(booking) != WayToPay.CARD);
+  }
+
+  /** Whether there are refunds, and it is known where each of their shares goes. */
+  static boolean areKnown(RefundTrail refunds) {
+    return refunds.booking().getRefundsCount() > 0
+        && refunds.sum(share -> share.destination() == RefundTrail.Destination.OLD_TICKETS) == 0;
   }
 
   String of(List<Share> shares) {

@@ -12,6 +12,7 @@ import dev.usher.chat.rules.KindWishes;
 import dev.usher.chat.understanding.PhraseMatcher;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatGroupView.Event;
+import dev.usher.seats.plan.StandingAreas;
 import dev.usher.seats.proto.KindRecord;
 import dev.usher.text.Characters;
 import dev.usher.text.MoneyDecimals;
@@ -243,6 +244,25 @@ record ReplyFormatter(Language language, ZoneId zone, boolean inPage, TurnFacts 
     return new SeatNames(this).of(facts.plan(eventId), seatIds);
   }
 
+  /** "Stalls, row A, seats 3 and 4 (side by side)". */
+  String bookedSeats(String eventId, List<String> seatIds) {
+    String names = seats(eventId, seatIds);
+    return areTogether(eventId, seatIds)
+        .map(together -> text(together ? ReplyId.SEATS_TOGETHER : ReplyId.SEATS_APART, names))
+        .orElse(names);
+  }
+
+  /** Empty for a single seat, for standing places, and if the plan is gone. */
+  Optional<Boolean> areTogether(String eventId, List<String> seatIds) {
+    var plan = facts.plan(eventId);
+    var positions = seatIds.stream().map(plan::position).filter(Objects::nonNull).toList();
+    return positions.size() < Math.max(2, seatIds.size())
+            || positions.stream()
+                .anyMatch(at -> StandingAreas.at(plan.definition(), at).isPresent())
+        ? Optional.empty()
+        : Optional.of(plan.rows().areAdjacent(positions.stream().mapToInt(at -> at)));
+  }
+
   /** Adds how to reach the box office, once, after the first line that sends the user there. */
   DialogueReply withContact(DialogueReply reply) {
     String ways =
@@ -359,6 +379,7 @@ record ReplyFormatter(Language language, ZoneId zone, boolean inPage, TurnFacts 
   }
 
   DialogueReply soldOut(Event event) {
-    return withWaitlist(reply(ReplyId.SOLD_OUT, event.displayName()), event.eventId());
+    return withWaitlist(
+        reply(ReplyId.SOLD_OUT, event.displayName(), start(event)), event.eventId());
   }
 }

@@ -274,7 +274,8 @@ record SeatSelector(ReplyFormatter formatter) {
   NoSeats tooFew(Event event, SlotValues slots, int free, int atMost) {
     int eventFree = Math.min(atMost, event.availability().seats());
     if (eventFree == 0) {
-      return new NoSeats(formatter.reply(ReplyId.SOLD_OUT, event.displayName()));
+      return new NoSeats(
+          formatter.reply(ReplyId.SOLD_OUT, event.displayName(), formatter.start(event)));
     }
     boolean otherSection =
         !slots.section().startsWith("!")
@@ -287,6 +288,7 @@ record SeatSelector(ReplyFormatter formatter) {
             event.displayName(),
             formatter.tickets(slots.quantity()),
             formatter.freeSeats(otherSection ? free : eventFree),
+            formatter.start(event),
             slots.section()));
   }
 

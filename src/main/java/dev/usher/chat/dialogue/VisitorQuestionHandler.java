@@ -167,9 +167,17 @@ record VisitorQuestionHandler(
         all ->
             bookings
                 .meant(conversation, all, input)
-                .map(DialogueAction.OwnBooking::booking)
-                .map(own -> describe(conversation, own.getEventId(), own.getSeatIdsList(), aisle))
+                .map(own -> MyBookingsHandler.atEventOf(own, all))
+                .map(own -> describe(conversation, own, bookings.describe(own), aisle))
                 .orElseGet(() -> respondUnknown(conversation)));
+  }
+
+  /** Follows the lines of the bookings for one event with the places of all their seats. */
+  private DialogueAction describe(
+      Conversation conversation, List<DialogueAction.OwnBooking> own, String lines, boolean aisle) {
+    String eventId = own.getFirst().booking().getEventId();
+    return describe(conversation, eventId, MyBookingsHandler.seatsOf(own), aisle)
+        .after(formatter.reply(ReplyId.VISITOR_ANSWER, lines));
   }
 
   private DialogueAction describe(
@@ -202,9 +210,10 @@ record VisitorQuestionHandler(
         .values()
         .forEach(row -> lines.add(place(eventId, plan, row)));
     var preferred = new PreferredSeatChooser(plan);
-    if (seats.size() > 1 && preferred.areAdjacent(seats)) {
-      lines.add(formatter.text(ReplyId.SIDE_BY_SIDE));
-    }
+    formatter
+        .areTogether(eventId, SeatMatcher.seatIds(seats))
+        .map(together -> formatter.text(together ? ReplyId.SIDE_BY_SIDE : ReplyId.NOT_SIDE_BY_SIDE))
+        .ifPresent(lines::add);
     var atAisle = seats.stream().filter(preferred::isAtAisle).toList();
     if (!atAisle.isEmpty()) {
       lines.add(

@@ -63,13 +63,34 @@ record IntentRules(RuleContext turn) {
     boolean where = turn.says(words.whereWords()) && turn.says(words.ownSeats());
     boolean there =
         turn.says(words.placeQuestions()) && (wishes.hasPlace() || turn.says(words.adjacent()));
+    boolean together =
+        turn.says(words.adjacent())
+            && (turn.says(words.placeQuestions())
+                || (turn.says(words.ownSeats()) && turn.isQuestion()));
+    boolean hasNoSubject = turn.conversation().form() == null && !message.hasValues();
     boolean hasSeats =
         turn.conversation().confirmation() != null
             || !turn.input().isHoldOver()
             || !turn.conversation().recentEvent().isEmpty()
-            || (where && turn.conversation().form() == null && !message.hasValues());
-    return (where || there) && hasSeats && !wishes.hasPrice() && afterSale(message).isEmpty()
+            || (where && hasNoSubject);
+    return (((where || there) && hasSeats) || (together && hasNoSubject))
+            && !wishes.hasPrice()
+            && afterSale(message).isEmpty()
         ? Optional.of(message.withIntent(IntentId.EVENT_INFO))
+        : Optional.empty();
+  }
+
+  /** After the free seats of a date, "are any next to each other?" asks for two of those. */
+  Optional<NluResult> freeSeatsTogether(NluResult message) {
+    var conversation = turn.conversation();
+    return conversation.concerns(IntentId.CHECK_AVAILABILITY)
+            && conversation.hold() == null
+            && conversation.slots().eventIds().size() == 1
+            && conversation.slots().quantity() == 0
+            && !message.hasValues()
+            && turn.isQuestion()
+            && turn.says(turn.lexicon().visitors().adjacent())
+        ? Optional.of(message.withIntent(IntentId.CHECK_AVAILABILITY).withQuantity(2))
         : Optional.empty();
   }
 
@@ -317,6 +338,16 @@ record IntentRules(RuleContext turn) {
                   || turn.says(turn.cues().discounts()))
           ? message.withIntent(IntentId.ASK_PRICE)
           : message;
+    }
+    int counted = kinds.counts(turn.input()).values().stream().mapToInt(n -> Math.max(0, n)).sum();
+    // The prices of the kinds end by asking how many of which are needed.
+    if (asked
+        && counted > 0
+        && conversation.concerns(IntentId.ASK_PRICE)
+        && conversation.hasSubject()
+        && !turn.says(turn.cues().price())) {
+      return (message.has(SlotId.QUANTITY) ? message : message.withQuantity(counted))
+          .withIntent(IntentId.BOOK_TICKETS);
     }
     var before = conversation.slots();
     boolean ofEvent =

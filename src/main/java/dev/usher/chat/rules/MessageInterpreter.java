@@ -47,6 +47,7 @@ public final class MessageInterpreter {
         finalRule(UNKNOWN_TITLE, events::unknownTitle),
         new Rule(
             ASKS_FOR_TIME, message -> Optional.of(message).filter(intents::asksForTime), false),
+        finalRule("free_seats_together", intents::freeSeatsTogether),
         finalRule(SEAT_LOCATION, intents::seatLocation),
         rule("number_is_no_choice", numbers::insteadOfChoice),
         rule("chosen_from_list", events::chosenFromList),

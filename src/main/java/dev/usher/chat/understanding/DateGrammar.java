@@ -166,7 +166,23 @@ final class DateGrammar {
                     .or(() -> qualified.bareDay(words, at + 2, from))
                     .stream())
         .filter(day -> day.isOn(weekday) && day.first().isBefore(today.plusYears(1)))
-        .findFirst();
+        .findFirst()
+        .or(() -> figureAfterWeekday(words, at + 1, today).filter(day -> day.isOn(weekday)));
+  }
+
+  /** "Saturday 17" may be the next 17th, but neither "Saturday, 3" nor "Saturday 7 pm" is a day. */
+  private Optional<ParsedDate> figureAfterWeekday(TokenizedMessage words, int at, LocalDate today) {
+    var day = words.number(at, 2);
+    if (day.isEmpty() || !words.gapBefore(at).isBlank() || words.isMark(at + 1)) {
+      return Optional.empty();
+    }
+    boolean ends =
+        at + 1 == words.size()
+            || !words.gapBefore(at + 1).isBlank()
+            || words.in(at + 1, quantities.choiceEnds());
+    return ends
+        ? Optional.of(ParsedDate.of(CalendarDates.nextWithDay(day.getAsInt(), today), at + 1))
+        : Optional.empty();
   }
 
   /** In "March 6 or 7" the last number is a day of that month, and no number of tickets. */

@@ -49,7 +49,10 @@ final class EntityExtractor {
     claims.addAll(moneyGrammar.amounts(words));
     claims.addAll(seatGrammar.seats(words));
     claims.addAll(quantityGrammar.choices(words, requested.contains(SlotId.CHOICE)));
-    claims.addAll(quantityGrammar.quantities(words, requested.contains(SlotId.QUANTITY)));
+    // The figure of a date counts no tickets, even while the assistant waits for their number.
+    quantityGrammar.quantities(words, requested.contains(SlotId.QUANTITY)).stream()
+        .filter(number -> dates.stream().noneMatch(number::overlaps))
+        .forEach(claims::add);
     boolean counted = quantityGrammar.countsTickets(words);
     peopleGrammar.lists(words, requested.contains(SlotId.QUANTITY)).stream()
         .filter(list -> !counted || peopleGrammar.hasSeatOfPerson(words, list))

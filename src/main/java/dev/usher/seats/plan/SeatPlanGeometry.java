@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -185,6 +186,12 @@ public final class SeatPlanGeometry {
 
   public int position(int rank) {
     return positions[rank];
+  }
+
+  /** Whether the seats at these positions are side by side, with no aisle between them. */
+  public boolean areAdjacent(IntStream some) {
+    var found = some.map(this::rank).summaryStatistics();
+    return found.getMax() - found.getMin() + 1 == found.getCount();
   }
 
   /** Whether the seat at a position has a neighbour on at most one side. */

@@ -505,7 +505,7 @@ class PurchaseReadersTest {
         assertThat(amount(reply, "collect €(\\d+)")).as(reply).isEqualTo(row.get("owed"));
       }
       if (row.get("paid back") == 0) {
-        assertThat(reply).doesNotContain("given back");
+        assertThat(reply).doesNotContain("have refunded");
       }
     }
 
