@@ -39,7 +39,7 @@ eine Buchung, gezeigt und storniert:
     - { say: "Meine Buchungen", intent: my_bookings, hear: ["noch keine Buchungen"] }
     - { say: "Zwei Karten für The Tempest" }
     - { say: "Ja", hear: ["Erledigt"] }
-    - { say: "Zeig mir meine Buchungen", hear: ["The Tempest, Sonntag, 1. Februar 2026, 19:30 Uhr: Stalls, Reihe A, Plätze 3 und 4, 90,00 £, bestätigt"] }
+    - { say: "Zeig mir meine Buchungen", hear: ["The Tempest, Sonntag, 1. Februar 2026, 19:30 Uhr: Stalls, Reihe A, Plätze 3 und 4 (nebeneinander), 90,00 £, bestätigt"] }
     - { say: "Storniere meine Buchung", intent: cancel_booking, hear: ["The Tempest", "stornieren?", "90,00 £ gehen an Sie zurück"], bookings: ["tempest:A-3,A-4"] }
     - { say: "Ja", hear: ["ist storniert", "90,00 £"], bookings: [] }
     - { say: "Wo bleibt meine Erstattung?", intent: refund_status, hear: ["The Tempest", "auf dem Weg"] }

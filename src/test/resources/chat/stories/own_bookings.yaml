@@ -5,7 +5,7 @@ none yet:
 one, listed and cancelled:
   - { say: "two tickets for the Tempest" }
   - { say: "yes", hear: ["Done"] }
-  - { say: "show my bookings", hear: ["The Tempest, Sunday 1 February 2026, 19:30: Stalls, row A, seats 3 and 4, £90.00, confirmed"] }
+  - { say: "show my bookings", hear: ["The Tempest, Sunday 1 February 2026, 19:30: Stalls, row A, seats 3 and 4 (side by side), £90.00, confirmed"] }
   - { say: "cancel my booking", hear: ["Cancel The Tempest", "Stalls, row A, seats 3 and 4", "£90.00 goes back"], bookings: ["tempest:A-3,A-4"] }
   - { say: "yes", hear: ["is cancelled", "£90.00"], bookings: [] }
   - { say: "show my bookings", hear: ["cancelled"] }

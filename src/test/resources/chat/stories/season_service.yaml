@@ -37,7 +37,7 @@ answers that are the same for everybody:
   steps:
     - { say: "do I need an account to buy?", hear: ["as a guest"] }
     - { say: "does she need her own ticket?", hear: ["admits one person"] }
-    - { say: "how long does a refund take?", hear: ["several days"] }
+    - { say: "how long does a refund take?", hear: ["five to ten working days"] }
     - { say: "can I reserve tickets and pay later", hear: ["pay when you book", "0113 496 0000"] }
     - { say: "what happens if it's cancelled?", hear: ["refunded in full"] }
     - { say: "can I pick the seats myself?", hear: ["on the map"] }

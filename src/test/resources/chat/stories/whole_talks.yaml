@@ -130,4 +130,9 @@ an order beside a cancellation is not lost:
 an order beside the cancellation of a booking is not lost:
   - { say: "two tickets for the Tempest" }
   - { say: "yes" }
-  - { say: "Cancel that and book three for Hamlet on Friday", hear: ["Hamlet"] }
+  - { say: "Cancel that and book three for Hamlet on Friday", hear: ["stays as it is", "3 tickets for Hamlet"] }
+
+a cancellation names the order that it leaves out:
+  - { say: "two tickets for Hamlet on Friday" }
+  - { say: "yes" }
+  - { say: "cancel that and book three for the Tempest", hear: ["This leaves out The Tempest"] }

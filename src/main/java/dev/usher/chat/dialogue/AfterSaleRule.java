@@ -131,10 +131,16 @@ record AfterSaleRule(
                     .withPrefix(lead));
   }
 
-  /** An order for a production that the buyer has booked says that it replaces nothing. */
+  /** An order for a booked production, or beside "cancel that", says that it replaces nothing. */
   private Respond withEarlier(List<OwnBooking> all, Respond response) {
     var after = response.conversation();
     var earlier = myBookings.ofProductions(all, after.slots().eventIds(), input);
+    if (earlier.isEmpty() && before.isIdle() && hasCancelWords()) {
+      earlier =
+          myBookings.candidates(before, all, input).stream()
+              .filter(own -> own.event().isPresent())
+              .toList();
+    }
     boolean wasSaid =
         before.concernsBooking()
             && earlier.equals(myBookings.ofProductions(all, before.slots().eventIds(), input));
@@ -158,8 +164,11 @@ record AfterSaleRule(
 
   /** With nothing in progress to drop, the words that confirm a cancellation ask for one. */
   private boolean saysCancel() {
-    return read.message().is(IntentId.ABORT)
-        && formatter.language().consent().has(ConsentPhrases.Kind.CANCELLATION, words());
+    return read.message().is(IntentId.ABORT) && hasCancelWords();
+  }
+
+  private boolean hasCancelWords() {
+    return formatter.language().consent().has(ConsentPhrases.Kind.CANCELLATION, words());
   }
 
   /** A choice from a list of events, or an answer to "Would you like to book?", goes on there. */

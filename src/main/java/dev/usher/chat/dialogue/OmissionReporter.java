@@ -117,7 +117,7 @@ record OmissionReporter(
     for (var entity : named) {
       var event = input.catalog().event(entity.value()).orElse(null);
       if (event != null
-          && (after.concernsBooking() || named.size() > 1)
+          && (after.concernsBooking() || named.size() > 1 || input.nluResult().has(SlotId.QUANTITY))
           && Collections.disjoint(used, entity.values())
           && !reply.text().contains(formatter.translated(event.displayName()))) {
         var note = formatter.reply(ReplyId.EVENT_LEFT_OUT, event.displayName());

@@ -167,8 +167,12 @@ record VisitorQuestionHandler(
         all ->
             bookings
                 .meant(conversation, all, input)
-                .map(own -> MyBookingsHandler.atEventOf(own, all))
-                .map(own -> describe(conversation, own, bookings.describe(own), aisle))
+                .map(
+                    own -> {
+                      var shown = MyBookingsHandler.atEventOf(own, all);
+                      var next = conversation.afterShowing(own.key());
+                      return describe(next, shown, bookings.describe(shown), aisle);
+                    })
                 .orElseGet(() -> respondUnknown(conversation)));
   }
 

@@ -346,8 +346,9 @@ record IntentRules(RuleContext turn) {
         && conversation.concerns(IntentId.ASK_PRICE)
         && conversation.hasSubject()
         && !turn.says(turn.cues().price())) {
-      return (message.has(SlotId.QUANTITY) ? message : message.withQuantity(counted))
-          .withIntent(IntentId.BOOK_TICKETS);
+      // "One student for the 10th" counts tickets, and "I am a student" does not.
+      boolean counts = message.has(SlotId.DATE) && !message.has(SlotId.QUANTITY);
+      return (counts ? message.withQuantity(counted) : message).withIntent(IntentId.BOOK_TICKETS);
     }
     var before = conversation.slots();
     boolean ofEvent =
