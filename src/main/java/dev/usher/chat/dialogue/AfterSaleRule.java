@@ -131,14 +131,15 @@ record AfterSaleRule(
                     .withPrefix(lead));
   }
 
-  /** An order for a booked production, or beside "cancel that", says that it replaces nothing. */
+  /** An order for a booked production, or right after a booking, says that it replaces nothing. */
   private Respond withEarlier(List<OwnBooking> all, Respond response) {
     var after = response.conversation();
     var earlier = myBookings.ofProductions(all, after.slots().eventIds(), input);
-    if (earlier.isEmpty() && before.isIdle() && hasCancelWords()) {
+    if (earlier.isEmpty() && before.form() == null) {
       earlier =
-          myBookings.candidates(before, all, input).stream()
-              .filter(own -> own.event().isPresent())
+          all.stream()
+              .filter(own -> MyBookingsHandler.isActive(own) && own.event().isPresent())
+              .filter(own -> own.key().equals(before.task().recentBooking()))
               .toList();
     }
     boolean wasSaid =
@@ -164,11 +165,8 @@ record AfterSaleRule(
 
   /** With nothing in progress to drop, the words that confirm a cancellation ask for one. */
   private boolean saysCancel() {
-    return read.message().is(IntentId.ABORT) && hasCancelWords();
-  }
-
-  private boolean hasCancelWords() {
-    return formatter.language().consent().has(ConsentPhrases.Kind.CANCELLATION, words());
+    return read.message().is(IntentId.ABORT)
+        && formatter.language().consent().has(ConsentPhrases.Kind.CANCELLATION, words());
   }
 
   /** A choice from a list of events, or an answer to "Would you like to book?", goes on there. */
