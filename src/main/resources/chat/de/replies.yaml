@@ -369,8 +369,6 @@ replies:
 
 # Diese ersetzen eine Antwort auf den Seiten für Käufer, die Schaltflächen und eine Kasse haben.
 in_page:
-  # The page prints the notice about withdrawal above the button.
-  confirm_booking: "{tickets} für {event}, {date}, {venue}: {seats}, {prices}. Zusammen {total}, bezahlt mit {payment}. Ich halte die Plätze bis {until} Uhr für Sie frei. Soll ich das zahlungspflichtig bestellen?"
   waitlist: "Die Warteliste braucht nur Ihre E-Mail-Adresse: Dorthin bieten wir Ihnen frei werdende Plätze an."
   payment_methods: "Mit Kredit- und Debitkarte. Sie geben Ihre an der Kasse ein, oder ich nehme eine, die Sie gespeichert haben; die Summe sehen Sie immer vorher. Für kostenlose Karten brauchen Sie keine. Einen Geschenkgutschein lösen Sie an der Kasse unter „Sie haben einen Code oder Gutschein?“ ein."
   delivery: "Ihre Karten stehen auf der Seite der Buchung, unter „Meine Karten“. Zeigen Sie jeden Code am Einlass, auf dem Handy oder auf Papier."

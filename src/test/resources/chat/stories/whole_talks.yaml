@@ -41,7 +41,7 @@ a wish after the prices of a kind is an order:
   language: de
   steps:
     - { say: "was kostet hamlet für studenten", offers: [Karten buchen] }
-    - { say: "eine ermäßigte für den 10., die günstigere", hear: ["1 × Reduced", "1 Karte für Hamlet, Samstag, 10. Januar"], never: [Widerrufsrecht] }
+    - { say: "eine ermäßigte für den 10., die günstigere", hear: ["1 × Reduced", "1 Karte für Hamlet, Samstag, 10. Januar", Widerrufsrecht] }
     - { say: "Ja", press: 1, hear: [Erledigt] }
 
 the prices of a kind lead to an order, in English:
