@@ -16,6 +16,7 @@ import { exactMoney } from './amounts.js';
 import { seatText, ticketOf } from './booking-parts.js';
 import { b } from './booking-words.js';
 import { o } from './order-words.js';
+import { useSameAddress } from './same-address.js';
 import { subscriptionPath } from './subscription-rows.js';
 import { t as subscriptionWords } from './subscription-words.js';
 
@@ -184,10 +185,12 @@ export function WriteOffDialog({ booking, onDone, onClose }) {
 export function ResendDialog({ booking, buyer = {}, onDone, onClose }) {
   const once = useRequestId();
   const { values, field } = useValues({ email: buyer.email ?? '' });
+  const { choice, correctOthers } = useSameAddress(buyer, values.email);
   const action = async () => {
+    await correctOthers();
     const { email = '' } = await (values.email === buyer.email
       ? once({ name: booking.name }, (request) => api('mail.MailService', 'ResendTickets', request))
-      : once({ name: booking.name, ...values, correctGuest: true }, (request) =>
+      : once({ name: booking.name, ...values, correctGuest: true, correctOrder: true }, (request) =>
           api(BOOKINGS, 'RedirectBooking', request),
         ));
     onDone(b.resent(email));
@@ -196,6 +199,7 @@ export function ResendDialog({ booking, buyer = {}, onDone, onClose }) {
     <${Confirm} title=${b.resend} label=${b.resend} action=${action} onClose=${onClose} texts=${b.problems}>
       <${TextField} label=${b.email} hint=${buyer.guest ? b.correctHint : b.accountHint} inputmode="email" required
         readonly=${!buyer.guest} ...${field('email')} />
+      ${choice}
     <//>`;
 }
 

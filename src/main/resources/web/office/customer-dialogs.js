@@ -17,6 +17,7 @@ import {
 } from './customer-field.js';
 import { c } from './customer-words.js';
 import { SCAN } from './report-parts.js';
+import { useSameAddress } from './same-address.js';
 
 /** @import { CustomerFileJson, CustomerRecordJson as Customer, ErasureJson } from '@api/customer/v1/customer_service_pb.js' */
 
@@ -29,6 +30,7 @@ export function EditDialog({ customer, typed = '', onDone, onClose }) {
   const [stored, setStored] = useState(customer);
   const once = useRequestId();
   const { isNew, warning, label } = useDuplicateWarning(values, c.openKnown, onDone);
+  const { choice, correctOthers } = useSameAddress({ user: customer.name, email: customer.email }, values.email);
   const action = async () => {
     const { name, etag } = stored;
     if (!name && !(await isNew())) return;
@@ -37,6 +39,7 @@ export function EditDialog({ customer, typed = '', onDone, onClose }) {
     );
     setStored(saved);
     if (name && values.email !== (customer.email ?? '')) {
+      await correctOthers();
       await api('auth.AuthService', 'UpdateContact', {
         name: saved.name,
         email: values.email,
@@ -52,11 +55,15 @@ export function EditDialog({ customer, typed = '', onDone, onClose }) {
     <${Dialog} title=${customer.name ? c.edit : c.add} onClose=${onClose}>
       <${Form} label=${label} texts=${c.problems} action=${action} onCancel=${onClose}>
         <${CustomerDetails} field=${field} name=${{ required: !values.email || Boolean(stored.name && !stored.email) }} ...${{ email, stored }} />
+        ${choice}
         <${TextField} label=${c.note} hint=${c.noteHint} rows="3" maxlength=${500 + (customer.note?.length ?? 0)} ...${field('note')} />
         ${warning}
       <//>
     <//>`;
 }
+
+/** In place of anybody else the server makes a new customer, and both become its duplicates. @param {Customer} person */
+const canStay = ({ account, hasProfile, unprovedAddress }) => (account || hasProfile) && !unprovedAddress;
 
 /** @param {Props & { other?: Customer }} props without `other` it searches for one */
 export function MergeDialog({ customer, other: suggested, onDone, onClose }) {
@@ -68,19 +75,21 @@ export function MergeDialog({ customer, other: suggested, onDone, onClose }) {
   const rank = (/** @type {Customer} */ { account, email, hasProfile, unprovedAddress }) =>
     unprovedAddress ? -1 : (account ? 4 : 0) + (hasProfile ? 2 : 0) + (email ? 1 : 0);
   const [stays, joins] = other && rank(other) > rank(customer) !== isSwapped ? [other, customer] : [customer, other];
-  // A merge lends no address. The one that stays keeps its own if it has one, and an account's is its login.
-  const [giver, taker] = stays.email ? [stays, joins] : [joins, stays];
-  const offered = taker && !taker.account && giver?.email !== taker.email ? giver?.email : undefined;
+  const canSwap = joins && (canStay(joins) || !canStay(stays));
+  // A merge lends no address. Either can take the other's on purpose, except an account, whose address is its login.
+  const offers = (joins ? [[stays, joins], [joins, stays]] : []).flatMap(([{ email }, taker]) =>
+    email && email !== taker.email && !taker.account ? [{ email, taker }] : [],
+  );
   const [copied, setCopied] = useState('');
-  const isCopying = Boolean(offered) && copied === offered;
+  const copy = offers.find(({ email }) => email === copied);
   const action = async () => {
     const merged = await once({ name: stays.name, other: joins?.name }, (request) =>
       api(CUSTOMERS, 'MergeCustomer', request),
     );
-    if (isCopying) {
+    if (copy) {
       await api('auth.AuthService', 'UpdateContact', {
-        name: taker === stays ? merged.name : taker?.name,
-        email: offered,
+        name: copy.taker === stays ? merged.name : copy.taker.name,
+        email: copy.email,
       });
     }
     notify(c.isMerged);
@@ -90,8 +99,8 @@ export function MergeDialog({ customer, other: suggested, onDone, onClose }) {
   return html`
     <${Confirm} title=${c.merge} label=${c.merge} text=${c.mergeText} disabled=${!other} texts=${c.problems} ...${{ action, onClose }}>
       <${Facts} rows=${[[c.stays, summary(stays)], [c.joins, summary(joins)]]} />
-      ${offered && html`<${CheckField} label=${c.copyEmail(offered)} hint=${c.copyEmailHint} value=${isCopying} onChange=${(/** @type {boolean} */ isOn) => setCopied(isOn ? offered : '')} />`}
-      ${other && html`<div><button type="button" class="link" onClick=${() => setSwapped(!isSwapped)}>${c.swap}</button></div>`}
+      ${offers.map(({ email }, i) => html`<${CheckField} key=${email} label=${c.copyEmail(email)} hint=${i === offers.length - 1 && c.copyEmailHint} value=${email === copied} onChange=${(/** @type {boolean} */ isOn) => setCopied(isOn ? email : '')} />`)}
+      ${canSwap && html`<div><button type="button" class="link" onClick=${() => setSwapped(!isSwapped)}>${c.swap}</button></div>`}
       ${
         !other &&
         html`

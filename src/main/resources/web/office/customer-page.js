@@ -28,7 +28,7 @@ import {
   MergeDialog,
   UndoMergeDialog,
 } from './customer-dialogs.js';
-import { CUSTOMERS, CustomerBadges, CustomerSummary, customerPath, nameOfCustomer } from './customer-field.js';
+import { CUSTOMERS, CustomerBadges, CustomerSummary, customerPath, nameOfCustomer, OtherAddress } from './customer-field.js';
 import { c } from './customer-words.js';
 import { FoundOrders } from './order-parts.js';
 import { o } from './order-words.js';
@@ -123,9 +123,9 @@ function CustomerFile({ file, onDone, onErased }) {
       <${Contact} ...${file} />
       <${Figures} figures=${figures} />
       ${file.incomplete && html`<p class="hint">${c.incomplete}</p>`}
-      ${open.length > 0 && html`<${Bookings} title=${c.open} rows=${open} reload=${() => onDone(customer)} />`}
-      ${(others.length > 0 || open.length === 0) && html`<${Bookings} title=${b.bookings} rows=${others} />`}
-      ${orders && html`<${Card} title=${o.orders}><${FoundOrders} orders=${orders} /><//>`}
+      ${open.length > 0 && html`<${Bookings} title=${c.open} rows=${open} email=${customer.email} reload=${() => onDone(customer)} />`}
+      ${(others.length > 0 || open.length === 0) && html`<${Bookings} title=${b.bookings} rows=${others} email=${customer.email} />`}
+      ${orders && html`<${Card} title=${o.orders}><${FoundOrders} orders=${orders} email=${customer.email} /><//>`}
       ${vouchers.length > 0 && html`<${Vouchers} vouchers=${vouchers} />`}
       <${Duplicates} ...${file} onDone=${onDone}
         onMerge=${(/** @type {Customer=} */ other) => setDialog(html`<${MergeDialog} ...${props} other=${other} />`)} />
@@ -165,8 +165,8 @@ function Contact({ customer = {}, merged = [], subscriptions, waitingFor, newsle
   return html`<${Card} title=${c.contact}><${Facts} rows=${rows} /><//>`;
 }
 
-/** @param {{ title: string, rows: (CustomerBookingJson & { dateCount?: number })[], reload?: () => void }} props */
-function Bookings({ title, rows, reload = () => {} }) {
+/** @param {{ title: string, rows: (CustomerBookingJson & { dateCount?: number })[], email?: string, reload?: () => void }} props with the customer's address */
+function Bookings({ title, rows, email, reload = () => {} }) {
   const settle = useSettleColumn(reload);
   const { number, total } = bookingColumns();
   const subscriptionCell = useSubscriptionCell(rows);
@@ -197,6 +197,7 @@ function Bookings({ title, rows, reload = () => {} }) {
         ${booking.received ? html`<${Badge}>${c.received}<//>` : html`<${BookingBadge} booking=${booking} />`}
         ${balance?.toPay && html`<small>${c.unpaid}: ${exactMoney(balance.toPay)}</small>`}
         ${balance?.owed && html`<small>${c.owed}: ${exactMoney(balance.owed)}</small>`}
+        <${OtherAddress} email=${row.email} usual=${email} />
         ${buyerDisplayName && booking.receipts && html`<small>${booking.receipts[0].number} · <bdi>${c.invoiceTo(buyerDisplayName)}</bdi></small>`}`;
       },
     },

@@ -16,6 +16,7 @@ import { exactMoney } from './amounts.js';
 import { StandingBadge } from './balance-parts.js';
 import { PersonName } from './booking-parts.js';
 import { b } from './booking-words.js';
+import { OtherAddress } from './customer-field.js';
 import { c } from './customer-words.js';
 import { o } from './order-words.js';
 import { subscriptionPath } from './subscription-rows.js';
@@ -71,8 +72,8 @@ const extrasOf = ({ seriesDisplayNames = [], giftCount, donation }) =>
     .filter(Boolean)
     .join(' · ');
 
-/** @param {{ orders: FoundOrderJson[] }} props */
-export function FoundOrders({ orders }) {
+/** @param {{ orders: FoundOrderJson[], email?: string }} props with the customer's address */
+export function FoundOrders({ orders, email }) {
   /** @type {(Column<FoundOrderJson> | false)[]} */
   const columns = [
     {
@@ -86,7 +87,7 @@ export function FoundOrders({ orders }) {
     },
     { title: b.booked, isMinor: true, cell: ({ createTime }) => when(createTime, houseZone()) },
     { title: b.total, kind: 'number', isMinor: true, cell: ({ total }) => exactMoney(total) },
-    { title: b.state, cell: (order) => html`<${OrderBadge} ...${order} />` },
+    { title: b.state, cell: (order) => html`<${OrderBadge} ...${order} /><${OtherAddress} email=${order.email} usual=${email} />` },
   ];
   return html`<${Table} label=${o.orders} rows=${orders} columns=${columns} href=${(/** @type {FoundOrderJson} */ { name }) => inArea(name)} />`;
 }

@@ -7,6 +7,7 @@ import { announce, Note, Refusal } from '../shared/parts.js';
 import { html, useState } from '../shared/preact.js';
 import { CallError, call, serverNow } from '../shared/rpc.js';
 import { loadUser, user } from '../shared/session.js';
+import { tabStorage } from '../shared/storage.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { w } from '../shared/words.js';
 import { useHasMail } from './booking-parts.js';
@@ -24,6 +25,17 @@ const BOOKINGS = 'booking.BookingService';
 const MAIL_NEWS_MS = 3_600_000;
 
 const focus = (/** @type {HTMLElement | null} */ element) => element?.focus();
+
+/**
+ * Shows the address that the payer of a bill has typed in this tab. The payer has only a link, which the owner of a
+ * mistyped address has too, so the box office corrects it.
+ *
+ * @param {{ order?: string }} props
+ */
+function PayersAddress({ order }) {
+  const email = tabStorage.getItem(`usher.payer.${order}`);
+  return email && html`<p class="hint mail-facts">${t.mailedTo(email)} ${t.wrongAddress} ${t.askToCorrect}</p>`;
+}
 
 /** @param {{ booking: BookingJson, source: BookingSource, isLive: boolean }} props */
 export function MailFacts({ booking, source, isLive }) {
@@ -57,7 +69,7 @@ export function MailFacts({ booking, source, isLive }) {
   const where = isNews ? t.mailedTo : t.mailGoesTo;
   return html`
     <p class="hint mail-facts">${email && (isNews || correction) && where(email)} ${mailProblem && t.mailLate}</p>
-    ${correction}`;
+    ${correction || (isConfirmed && html`<${PayersAddress} order=${booking.order} />`)}`;
 }
 
 /** @typedef {Pick<BookingSource, 'name' | 'replaceLink'>} Mailed */
@@ -72,7 +84,7 @@ export function OrderMailFacts({ order: { name, user: buyer }, source }) {
   );
   const [corrected, setCorrected] = useState('');
   const email = isBuyer && (corrected || stored);
-  if (!email) return null;
+  if (!email) return html`<${PayersAddress} order=${name} />`;
   const words = t.orderMail;
   return html`
     <p class="hint mail-facts">${words.mailedTo(email)}</p>
@@ -95,7 +107,7 @@ function WrongAddress({ email, source, words = t, onDone }) {
     setWasOpen(true);
   };
   const send = useAction(async () => {
-    const booking = await call(BOOKINGS, 'RedirectBooking', { name: source.name, ...order, correctGuest: true });
+    const booking = await call(BOOKINGS, 'RedirectBooking', { name: source.name, ...order, correctGuest: true, correctOrder: true });
     const right = booking.email ?? '';
     await source.replaceLink(booking.link ?? '');
     onDone(right);

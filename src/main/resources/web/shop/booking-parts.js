@@ -9,7 +9,7 @@ import { html } from '../shared/preact.js';
 import { call, isScriptError } from '../shared/rpc.js';
 import { listSeries } from '../shared/series.js';
 import { askForLogin, sendsMail, user } from '../shared/session.js';
-import { useLoaded } from '../shared/store.js';
+import { useLoaded, useStore } from '../shared/store.js';
 import { clock, dateRange, isFree, language, money, shortDate, translated, w } from '../shared/words.js';
 import { keepPages } from './offline-pages.js';
 import { counterWords, describeMoney } from './payment-status.js';
@@ -31,6 +31,9 @@ export function Status({ booking: { received, balance } }) {
 /** @param {{ booking: BookingJson, zone?: string }} props */
 export function MoneyFacts({ booking, zone }) {
   const { received, total, number, order, series, soleOrder, balance } = booking;
+  // The link of a booking does not open its order. That takes the buyer's session, or the one that has opened this page.
+  const reader = useStore(user);
+  const opensOrder = reader && (reader.name === booking.user || !location.hash);
   const others = (balance?.members ?? []).filter(({ name }) => name !== booking.name && name?.startsWith('events/'));
   const owed = booking.orderRefunds?.find(({ state }) => state === 'STATE_FAILED' || state === 'STATE_AT_COUNTER');
   const sentences = received
@@ -45,7 +48,7 @@ export function MoneyFacts({ booking, zone }) {
     ${owed && html`<p class="no-print"><a href="/${owed.payer}">${refundWords.takeVoucher}</a></p>`}
     ${number && html`<p class="hint">${t.number} <b class="booking-number">${number}</b></p>`}
     ${series && !received && html`<${Subscription} name=${series} />`}
-    ${order && !received && (!soleOrder || soleOrder.giftCount || booking.orderUnpaid) && html`<p class="hint"><a href="/${order}">${t.openOrder}</a></p>`}`;
+    ${order && opensOrder && !received && (!soleOrder || soleOrder.giftCount || booking.orderUnpaid) && html`<p class="hint"><a href="/${order}">${t.openOrder}</a></p>`}`;
 }
 
 /** @param {SoleOrderJson} order */

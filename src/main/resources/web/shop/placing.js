@@ -62,6 +62,8 @@ export function usePlacing(refresh, billLink) {
         if (billLink) tabStorage.setItem(`usher.bill.${name}`, location.pathname + location.hash);
         // The bill does not give a link the way to a payment, so the tab that has begun it keeps that.
         if (billLink && link) tabStorage.setItem(`usher.payment.${name}`, link);
+        // No link reveals an address, so only this tab can show the payer a typo.
+        if (sent.request.email) tabStorage.setItem(`usher.payer.${name}`, sent.request.email);
         // An account's link would outlive its session in the history.
         if (isShown) navigate(((billLink || user.value?.guest) && link) || `/${name}`, { replace: true });
       } catch (failure) {

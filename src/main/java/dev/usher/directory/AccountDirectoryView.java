@@ -412,7 +412,12 @@ public interface AccountDirectoryView {
 
     /** Whether a booking of this user goes to an address that was given as a guest. */
     public boolean isGuestOf(String eventId, String bookingId) {
-      return guest() || BookingAddresses.own(this, bookingKey(eventId, bookingId)).isPresent();
+      return guest() || keepsAddressFor(eventId, bookingId);
+    }
+
+    /** Whether an address is stored for this very purchase. It may equal the user's. */
+    public boolean keepsAddressFor(String eventId, String bookingId) {
+      return BookingAddresses.own(this, bookingKey(eventId, bookingId)).isPresent();
     }
 
     /** The name of a booking in commands and in {@link BookingAddress}. */

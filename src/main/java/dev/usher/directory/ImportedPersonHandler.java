@@ -117,6 +117,7 @@ record ImportedPersonHandler(
         SetContact.newBuilder()
             .setUserId(user.userId())
             .setEmail(isNewEmail ? texts.getEmail() : "")
+            .setRemoveEmail(isNewEmail && texts.getEmail().isEmpty())
             .setLanguage(texts.getLanguage())
             .setByStaff(isNewEmail && user.hasEmail())
             .build());

@@ -111,8 +111,7 @@ class ReportsIT {
     office.button("Merge").click();
     page.locator("dialog dd").last().getByText("Address not confirmed").waitFor();
     page.getByLabel("Mail the tickets of both to " + EMAIL).check();
-    office.button("The other way round").click();
-    page.locator("dialog dd").first().getByText(EMAIL).waitFor();
+    assertThat(office.button("The other way round").count()).isZero();
     office.confirm("Merge");
     page.getByText(booking.getNumber()).waitFor();
     office.button("Undo").first().waitFor();

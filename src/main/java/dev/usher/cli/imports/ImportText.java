@@ -41,8 +41,9 @@ public final class ImportText {
     }
     if (sum(results, ImportTicketsResponse::getKnownCount) > 0) {
       text.add(
-          "Known tickets keep the buyers, kinds and bookings of their first import. To correct"
-              + " those, take that import back first.");
+          "Known tickets keep the kinds and bookings of their first import. To correct those, take"
+              + " that import back first. The address file decides the names and addresses of"
+              + " buyers with a customer number, and a corrected address file changes them.");
     }
     results.stream()
         .filter(each -> each.getImported() && each.getNewCount() > 0)

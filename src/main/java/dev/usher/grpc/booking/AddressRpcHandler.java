@@ -31,6 +31,7 @@ import dev.usher.seats.proto.SeatCommand;
 import dev.usher.ticket.BookingName;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -75,11 +76,41 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
                             && each.getAttemptEndValue() == 0)
             .filter(each -> call.has(Role.BOX_OFFICE) || each.getUserId().equals(call.userId()))
             .orElseThrow(() -> notFound(in.getName(), call));
-    setAddress(buyerOf(booking, call), booking, email, in.getCorrectGuest(), call);
+    var before = buyerOf(booking, call);
+    var order = orderToCorrect(before, booking, in.getCorrectOrder(), call);
+    var purchase = order.orElse(booking);
+    var fingerprint =
+        Bytes.wrap(RequestIds.sha256(User.bookingKey(name.eventId(), name.id()), email));
+    setAddress(before, purchase, email, in.getCorrectGuest(), fingerprint, call);
     var buyer = buyerOf(booking, call); // with the new address
-    renewParts(buyer, booking, call);
+    renewParts(buyer, purchase, call);
+    renewVouchers(buyer, purchase, call);
+    var mailed = mailAgain(buyer, purchase, call);
+    if (order.isEmpty()) {
+      return show(buyer, mailed, call);
+    }
     renewVouchers(buyer, booking, call);
-    return mailAgain(buyer, booking, call);
+    return show(buyer, call.readBooking(Exchanges.refOf(booking)).orElse(booking), call);
+  }
+
+  /**
+   * Returns the order that is corrected in place of its part. An order that keeps the wrong address
+   * would stay there when the part or the guest moves, and its mail would go on reaching a
+   * stranger.
+   */
+  private static Optional<BookingRecord> orderToCorrect(
+      User buyer, BookingRecord part, boolean isWanted, CallContext call) {
+    var order = Orders.ref(part.getOrderId());
+    boolean sharesAddress =
+        PurchaseAddress.of(buyer, part).equals(order)
+            || (isWanted
+                && buyer.keepsAddressFor(order.getEventId(), order.getBookingId())
+                && buyer.hasSameEmail(
+                    PurchaseAddress.keyOf(buyer, part),
+                    User.bookingKey(order.getEventId(), order.getBookingId())));
+    return sharesAddress && speaksForGuest(buyer, call)
+        ? call.readBooking(order).filter(found -> found.getOrder().getDelivered())
+        : Optional.empty();
   }
 
   private User buyerOf(BookingRecord booking, CallContext call) {
@@ -100,7 +131,12 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
 
   /** Mails the new links of all that loses its link, except of this booking and its parts. */
   private void setAddress(
-      User buyer, BookingRecord booking, String email, boolean correctsGuest, CallContext call) {
+      User buyer,
+      BookingRecord booking,
+      String email,
+      boolean correctsGuest,
+      Bytes fingerprint,
+      CallContext call) {
     var address = buyer.addressOf(booking.getEventId(), booking.getBookingId());
     var wrong = PurchaseAddress.emailOf(buyer, booking);
     boolean isNew = !wrong.equals(email);
@@ -159,7 +195,6 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
                   .map(part -> User.bookingKey(part.getEventId(), part.getBookingId()))
                   .toList());
     }
-    var fingerprint = Bytes.wrap(RequestIds.sha256(address.getBooking(), email));
     call.propose(call.requestKey(), fingerprint, change.build());
     var others = ended.stream().filter(isOther).toList();
     if (isNew && movesGuest) {
@@ -276,14 +311,16 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
             buyer.addressOf(booking.getEventId(), booking.getBookingId()).getLinkVersion());
   }
 
-  private Booking mailAgain(User buyer, BookingRecord booking, CallContext call) {
-    boolean isBuyer = buyer.userId().equals(call.userId());
+  private static BookingRecord mailAgain(User buyer, BookingRecord booking, CallContext call) {
     var command = renewal(buyer, Exchanges.refOf(booking), call);
-    var record =
-        call.propose(SeatCommand.newBuilder().setRedirectTickets(command).build()).getBooking();
+    return call.propose(SeatCommand.newBuilder().setRedirectTickets(command).build()).getBooking();
+  }
+
+  private Booking show(User buyer, BookingRecord record, CallContext call) {
+    boolean isBuyer = buyer.userId().equals(call.userId());
     var seen =
         HolderViews.of(record, call.userId(), !isBuyer).orElseThrow().toBuilder()
-            .setEmail(PurchaseAddress.emailOf(buyer, booking))
+            .setEmail(PurchaseAddress.emailOf(buyer, record))
             .build();
     return isBuyer ? BuyerRules.withLink(seen, buyer, record, buyers.signer(call)) : seen;
   }

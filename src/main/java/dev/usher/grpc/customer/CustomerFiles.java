@@ -2,6 +2,7 @@ package dev.usher.grpc.customer;
 
 import static dev.usher.environment.Waiting.await;
 
+import com.google.common.collect.Maps;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.customer.v1.CustomerBooking;
 import dev.usher.api.customer.v1.CustomerFile;
@@ -39,6 +40,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -95,7 +97,12 @@ record CustomerFiles(ReportSources sources, CustomerRpcHandler records) {
     file.getBookingsBuilderList()
         .forEach(row -> row.setBooking(subscriptions.addTo(row.getBooking())));
 
-    orders.forEach(order -> file.addOrders(OrderSearch.summary(order)));
+    var owners = Maps.uniqueIndex(contacts, KnownUser::userId);
+    for (var order : orders) {
+      var owner = Objects.requireNonNull(owners.get(order.record().getUserId())).user();
+      var mailedTo = contact.at(owner, BookingName.ORDERS, order.id()).email();
+      file.addOrders(OrderSearch.summary(order).setEmail(mailedTo));
+    }
     addSums(file, bought, orders, ids, call);
     addVouchers(file, contacts, orders, call);
     addSubscriptions(file, bought, call);

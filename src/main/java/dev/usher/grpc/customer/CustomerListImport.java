@@ -22,6 +22,7 @@ import dev.usher.grpc.Violations;
 import dev.usher.grpc.account.BuyerRpcHandler;
 import dev.usher.grpc.catalog.UploadCalls;
 import dev.usher.grpc.imports.ImportedPeople;
+import dev.usher.grpc.imports.ImportedPeople.EmailCell;
 import dev.usher.grpc.imports.ImportedUser;
 import dev.usher.grpc.imports.LineProblems;
 import dev.usher.grpc.ledger.ReceiptBuyers;
@@ -56,7 +57,7 @@ public final class CustomerListImport {
    *
    * @param ownId an id that follows from all that the line says
    */
-  record Line(int number, ContactDetails details, String mark, String ownId) {}
+  record Line(int number, ContactDetails details, EmailCell emailCell, String mark, String ownId) {}
 
   /** The person whom a line means, as the import leaves it. */
   record Placed(ContactDetails details, boolean isNew) {}
@@ -128,8 +129,11 @@ public final class CustomerListImport {
     if (!file.hasCustomers()) {
       return report.addAllQuestions(file.getQuestionsList()).setMapping(file.getMapping()).build();
     }
+    boolean hasEmails = file.containsColumns(PersonColumns.EMAIL.key());
     var lines =
-        file.getCustomers().getLinesList().stream().flatMap(line -> check(line).stream()).toList();
+        file.getCustomers().getLinesList().stream()
+            .flatMap(line -> check(line, hasEmails).stream())
+            .toList();
     var placement =
         isByNumber ? new ByNumber() : new SimilarityImport(isUnproved, problems, report, call);
     placement.place(lines);
@@ -190,6 +194,7 @@ public final class CustomerListImport {
                               new ImportedPeople.Line(
                                   line.number(),
                                   line.details(),
+                                  line.emailCell(),
                                   signer.pseudonym(file + line.number()),
                                   line.ownId()))
                       .toList())
@@ -239,7 +244,7 @@ public final class CustomerListImport {
   }
 
   /** Leaves out each value that SaveCustomer would refuse. Empty for a faulty line. */
-  private Optional<Line> check(OldCustomers.Line line) {
+  private Optional<Line> check(OldCustomers.Line line, boolean hasEmails) {
     ScanPool.requireWanted(call);
     int number = line.getNumber();
     var given = line.getContact();
@@ -307,7 +312,8 @@ public final class CustomerListImport {
             String.join(" ", traits.home()),
             String.join(" ", traits.telephones()));
     var newId = ResourceIds.recipientId("", "customers", signer.pseudonym(key));
-    return Optional.of(new Line(number, details, line.getMark(), newId));
+    var cell = !hasEmails ? EmailCell.ABSENT : email.isEmpty() ? EmailCell.EMPTY : EmailCell.FILLED;
+    return Optional.of(new Line(number, details, cell, line.getMark(), newId));
   }
 
   private String valid(int line, String text, BiFunction<String, Violations, String> reader) {

@@ -176,7 +176,8 @@ final class EventImport {
     var number = CustomerNumbers.key(line.customerNumber());
     var key = number.isEmpty() ? "" : signer.pseudonym(response.getImportName() + "\n" + number);
     var ownId = ResourceIds.recipientId(in.getParent(), call.requestId(), line.ticket().getKey());
-    return new ImportedPeople.Line(line.source().getLine(), details.build(), key, ownId);
+    return new ImportedPeople.Line(
+        line.source().getLine(), details.build(), ImportedPeople.EmailCell.ABSENT, key, ownId);
   }
 
   /** Keeps only the people who get a ticket or have theirs, and decides what is stored of them. */

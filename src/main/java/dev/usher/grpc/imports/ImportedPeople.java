@@ -49,12 +49,22 @@ public final class ImportedPeople {
   /** Bounds the work for a line if thousands share its email address. */
   private static final int MAX_PER_EMAIL = AccountDirectoryLimits.MAX_DUPLICATES;
 
+  /** What a line says about the email address. A later constant outweighs an earlier one. */
+  public enum EmailCell {
+    /** The file has no such column, or is no address file. */
+    ABSENT,
+    EMPTY,
+    /** The cell has a text, which may be no valid address. */
+    FILLED
+  }
+
   /**
    * @param details checked texts; {@code user} is the id from an export of Usher, or empty
    * @param key finds the person again if the same file is read with other columns; may be empty
    * @param ownId the id of a person who has neither a number nor an email address
    */
-  public record Line(int number, ContactDetails details, String key, String ownId) {
+  public record Line(
+      int number, ContactDetails details, EmailCell emailCell, String key, String ownId) {
     private String numberKey() {
       return CustomerNumbers.key(details.getCustomerNumber());
     }
@@ -64,7 +74,8 @@ public final class ImportedPeople {
     }
 
     private Line withoutNumber() {
-      return new Line(number, details.toBuilder().clearCustomerNumber().build(), key, ownId);
+      return new Line(
+          number, details.toBuilder().clearCustomerNumber().build(), emailCell, key, ownId);
     }
   }
 

@@ -9,6 +9,7 @@ import static dev.usher.api.table.v1.ContactDetails.TELEPHONE_FIELD_NUMBER;
 import static dev.usher.directory.AccountDirectoryLimits.MAX_NOTE_LENGTH;
 
 import com.google.common.base.CharMatcher;
+import com.google.common.collect.Comparators;
 import com.google.common.hash.Hashing;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import dev.usher.api.table.v1.ContactDetails;
@@ -18,6 +19,7 @@ import dev.usher.directory.proto.ImportMarks;
 import dev.usher.directory.proto.ImportedPerson;
 import dev.usher.directory.proto.SaveCustomer;
 import dev.usher.grpc.Contacts;
+import dev.usher.grpc.imports.ImportedPeople.EmailCell;
 import dev.usher.text.CustomerNumbers;
 import dev.usher.upload.table.LineFault;
 import dev.usher.upload.table.WordList;
@@ -64,6 +66,7 @@ public final class ImportedUser {
   int line;
 
   private String lineKey = "";
+  private EmailCell emailCell = EmailCell.ABSENT;
   private ContactDetails given = ContactDetails.getDefaultInstance();
   private ContactDetails after;
   private ImportMarks marks;
@@ -114,7 +117,9 @@ public final class ImportedUser {
   }
 
   boolean needsSaving() {
-    return isChanged() || marks.getInAddressFile() != storedMarks().getInAddressFile();
+    return isChanged()
+        || marks.getInAddressFile() != storedMarks().getInAddressFile()
+        || marks.getEmailFromAddressFile() != storedMarks().getEmailFromAddressFile();
   }
 
   boolean wasCustomer() {
@@ -161,6 +166,7 @@ public final class ImportedUser {
       line = next.number();
       lineKey = next.key();
     }
+    emailCell = Comparators.max(emailCell, next.emailCell());
     var all = next.details().toBuilder().clearUser().mergeFrom(given);
     for (var field : FIELDS) {
       var kept = (String) given.getField(field);
@@ -200,10 +206,26 @@ public final class ImportedUser {
         // A user needs a name or an email address.
         value = texts.getCustomerNumber();
       }
-      boolean isEmpty = now.isEmpty() || (i == 0 && now.equals(before.getCustomerNumber()));
+      boolean isEmail = field.getNumber() == EMAIL_FIELD_NUMBER;
+      boolean isEmpty =
+          (now.isEmpty() && !(isEmail && isEmailRemovedByFile()))
+              || (i == 0 && now.equals(before.getCustomerNumber()));
       boolean writes = !value.isEmpty() && isUnedited(i) && (corrects || isEmpty);
-      if (!value.isEmpty() && !isEmpty && !agrees(field, now, value)) {
-        warnings.add(writes ? LineFault.VALUE_REPLACED : LineFault.VALUE_DIFFERS, line, value, now);
+      if (isEmail && value.isEmpty() && !now.isEmpty() && emailCell != EmailCell.ABSENT) {
+        writes = isUnedited(i) && removesEmail(texts.getDisplayName());
+        var fault = writes ? LineFault.EMAIL_REMOVED : LineFault.EMAIL_KEPT;
+        warnings.add(fault, line, given.getDisplayName(), now);
+      } else if (!value.isEmpty() && !isEmpty && !agrees(field, now, value)) {
+        if (!writes) {
+          var fault = isUnedited(i) ? LineFault.ADDRESS_FILE_DECIDES : LineFault.VALUE_DIFFERS;
+          warnings.add(fault, line, value, now);
+        } else if (!now.isEmpty()) {
+          var fault = isEmail ? LineFault.EMAIL_REPLACED : LineFault.VALUE_REPLACED;
+          warnings.add(fault, line, value, now);
+        }
+      }
+      if (isEmail && writes) {
+        next.setEmailFromAddressFile(isAddressFile);
       }
       texts.setField(field, writes ? value : now);
       next.addTextHashes(writes ? hash(value) : writtenHash(i));
@@ -223,6 +245,28 @@ public final class ImportedUser {
             .build();
   }
 
+  /**
+   * Whether the lines take back the email address that an address file has written.
+   *
+   * @param name the name after the import; a user without an address needs a name of its own
+   */
+  private boolean removesEmail(String name) {
+    return emailCell == EmailCell.EMPTY
+        && stored != null
+        && storedMarks().getEmailFromAddressFile()
+        && (!stored.displayName().isEmpty() || !name.equals(before.getDisplayName()));
+  }
+
+  /**
+   * Only an address file writes an email address after that; older exports still have the wrong
+   * one.
+   */
+  private boolean isEmailRemovedByFile() {
+    return before.getEmail().isEmpty()
+        && storedMarks().getEmailFromAddressFile()
+        && writtenHash(1) == 0;
+  }
+
   /** Whether guests can be merged into this person now. Staff may have undone an earlier merge. */
   boolean takesDuplicates() {
     return isCustomer
@@ -236,7 +280,7 @@ public final class ImportedUser {
     var now = (String) before.getField(field);
     if (field.getNumber() == EMAIL_FIELD_NUMBER && stored != null) {
       boolean wasRemoved = now.isEmpty() && stored.account().getCorrectedTimeMillis() > 0;
-      if (wasRemoved || !stored.guest()) {
+      if ((wasRemoved && !isEmailRemovedByFile()) || !stored.guest()) {
         return false;
       }
     }

@@ -294,23 +294,24 @@ final class HolderMails {
             .count();
     return new Reach(
         (int) count,
-        passesCustomer(view, booking.getUserId(), booking.getEventId(), booking.getBookingId()));
+        passesCustomer(
+            view,
+            booking.getUserId(),
+            PurchaseAddress.contactOf(view, booking.getUserId(), booking).map(Contact::email)));
   }
 
   private static Reach reachOfOrder(AccountDirectoryView view, String buyerId, String orderId) {
     var email = view.contactOf(buyerId, BookingName.ORDERS, orderId).map(Contact::email);
     return new Reach(
         email.filter(JobMailer::isMailable).isPresent() ? 1 : 0,
-        passesCustomer(view, buyerId, BookingName.ORDERS, orderId));
+        passesCustomer(view, buyerId, email));
   }
 
   /** Whether the buyer is a duplicate, and the mail goes to another address than its customer's. */
   private static boolean passesCustomer(
-      AccountDirectoryView view, String buyerId, String eventId, String bookingId) {
+      AccountDirectoryView view, String buyerId, Optional<String> mailedTo) {
     return view.user(buyerId).filter(buyer -> !buyer.mergedInto().isEmpty()).isPresent()
-        && !view.contactOf(buyerId, eventId, bookingId)
-            .map(Contact::email)
-            .equals(view.contactOf(buyerId).map(Contact::email));
+        && !mailedTo.equals(view.contactOf(buyerId).map(Contact::email));
   }
 
   private static void propose(Replica<SeatGroupView> group, MailCommand command, CallContext call) {

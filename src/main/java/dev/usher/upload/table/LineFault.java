@@ -83,6 +83,18 @@ public enum LineFault {
       "this is no single telephone number, or a second email address, so it goes into the note"),
   VALUE_DIFFERS("the customer already has another value, which stays"),
   VALUE_REPLACED("an earlier import wrote another value, which this one replaces"),
+  ADDRESS_FILE_DECIDES(
+      "the address file decides this value, so it stays; import a corrected address file to change"
+          + " it"),
+  EMAIL_REPLACED(
+      "this replaces the email address of an earlier import; links in earlier mails end, and an"
+          + " import mails no new ones, so send the tickets again"),
+  EMAIL_REMOVED(
+      "the email cell is empty, so the address from an earlier address file is removed; links in"
+          + " earlier mails end, and this person gets no more mail"),
+  EMAIL_KEPT(
+      "the line has no email address, but the stored one stays and gets mail; if it is wrong, edit"
+          + " the customer"),
   NOTE_CUT("the note has more than " + MAX_NOTE_LENGTH + " characters, so this end is left out"),
   NAME_ONLY("the line has only a name; check that it is a person"),
   SAME_PERSON("an earlier line has the same person, so both make one customer"),

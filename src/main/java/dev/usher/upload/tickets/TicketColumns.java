@@ -57,7 +57,8 @@ final class TicketColumns {
               "price",
               "price paid, bezahlter preis",
               "total paid",
-              "price, ticket price, paid, preis, kartenpreis, ticketpreis, bezahlt")
+              "price, ticket price, paid, preis, kartenpreis, ticketpreis, bezahlt",
+              "abopreis, abo preis, abonnementpreis, abonnementspreis, subscription price")
           .usual();
 
   static final TableColumn CURRENCY = optional("currency", "currency, währung");

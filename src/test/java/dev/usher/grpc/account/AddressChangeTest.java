@@ -2,6 +2,8 @@ package dev.usher.grpc.account;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.api.customer.v1.CustomerFile;
+import dev.usher.api.mail.v1.MessageHoldersResponse;
 import dev.usher.api.order.v1.Order;
 import dev.usher.auth.Role;
 import dev.usher.grpc.CallAuthorizer;
@@ -61,6 +63,7 @@ class AddressChangeTest {
           customer | is edited | $next | $next | ended
           customer | has a booking corrected | $next | $next | ended
           customer | has a reservation corrected | $next | $next | ended
+          imported | is corrected by a file | $next | $next | ended
           customer | has all links ended | $email | $email | ended
           customer | is merged | $email | $next | open
           customer | is merged into one who is edited | $email | $next | open
@@ -123,7 +126,11 @@ class AddressChangeTest {
     }
     scene.put(
         "$buyer",
-        buyer.equals("account") ? scene.fill("$user# $confirmed") : save("email: '$email'"));
+        switch (buyer) {
+          case "account" -> scene.fill("$user# $confirmed");
+          case "imported" -> importAt("$email");
+          default -> save("email: '$email'");
+        });
     keep("$ticket", "clerk", "SellTickets", sale("$event", "$buyer", "first"));
     keep(
         "$gifted",
@@ -154,6 +161,7 @@ class AddressChangeTest {
               "clerk", "UpdateReservation", "name: '$kept' email: '$next' request_id: 'u$n'");
       case "corrects a booking" -> scene.call("owner", "RedirectBooking", correction);
       case "gives another address" -> scene.call("owner", "UpdateContact", toNext);
+      case "is corrected by a file" -> importAt("$next");
       case "gets a duplicate" -> merge("$buyer", save("email: '$next'"));
       case "is merged" -> merge(save("email: '$next'"), "$buyer");
       case "is merged into one who is edited" -> {
@@ -166,6 +174,18 @@ class AddressChangeTest {
       }
       default -> throw new AssertionError(change);
     }
+  }
+
+  @Test
+  void anAddressThatAFileRemovesLosesLinksAndMail() {
+    var things = buy("imported");
+    var before = mailedLinks("$email");
+
+    importAt("");
+
+    assertThat(things).noneMatch(thing -> opensAny(before, thing));
+    assertThat(recipientsOf("ORGANIZER", "CancelEvent", "name: '$event' reason: 'Storm'"))
+        .isEmpty();
   }
 
   @Test
@@ -276,22 +296,89 @@ class AddressChangeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"$paid", "$ticket"})
-  void aPayersMistypedAddressLosesLinkAndCode(String corrected) {
+  @CsvSource({
+    "$paid, correct_guest: true",
+    "$ticket, correct_guest: true correct_order: true",
+    "$ticket, ''"
+  })
+  void aPayersMistypedAddressLosesTheWholePurchase(String corrected, String flags) {
     payALetter();
     var before = mailedLinks("$next");
     var code = scene.field("clerk", "GetBooking tickets.code", "name: '$ticket'");
     assertThat(opensAny(before, "$ticket")).isTrue();
 
-    scene.call(
-        "clerk",
-        "RedirectBooking",
-        "name: '" + corrected + "' email: '$email' correct_guest: true");
+    var request = "name: '" + corrected + "' email: '$email' request_id: 'r$n' " + flags;
+    assertThat(scene.field("clerk", "RedirectBooking name", request))
+        .isEqualTo(scene.get(corrected));
+    assertThat(scene.field("clerk", "RedirectBooking email", request))
+        .isEqualTo(scene.get("$email"));
 
-    assertThat(opensAny(mailedLinks("$next"), "$ticket")).isFalse();
+    assertThat(recipientsOf("clerk", "ResendTickets", "name: '$paid'")).containsOnly("$email");
+    assertThat(addressesOnTheCustomersPage())
+        .containsExactlyInAnyOrder("", scene.get("$email"), scene.get("$email"));
+    assertThat(List.of("$ticket", "$paid"))
+        .noneMatch(thing -> opensAny(mailedLinks("$next"), thing));
     assertThat(opensAny(mailedLinks("$email"), "$ticket")).isTrue();
     assertThat(scene.reason("clerk", "RedeemTicket", "code: '" + code + "'"))
         .isEqualTo("TICKET_REPLACED");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"correct_order: true, $next", "'', $email"})
+  void anOrderAtAGuestsEarlierAddressFollowsItsBookingOnRequest(String flag, String address) {
+    scene.put("$token", scene.field("anonymous", "CreateGuestSession token", ""));
+    keep("$buyer", "owner", "UpdateContact", "name: 'users/me' email: '$email'");
+    keep(
+        "$paid",
+        "owner",
+        "CreateOrder",
+        "items { holds: '$hold' gifts { $euros } } request_id: 'o$n' " + VISA);
+    scene.put("$ticket", scene.field("owner", "GetOrder parts.booking", "name: '$paid'"));
+    change("gives another address");
+
+    scene.call(
+        "clerk", "RedirectBooking", "name: '$ticket' email: '$next' correct_guest: true " + flag);
+
+    assertThat(recipientsOf("clerk", "ResendTickets", "name: '$paid'")).containsOnly(address);
+  }
+
+  @Test
+  void aKeyThatIsLimitedToEventsCorrectsNoOrder() {
+    payALetter();
+    edge.accounts.addKey("limited", Set.of(Role.BOX_OFFICE), List.of(scene.get("$eventId")));
+
+    scene.call("limited", "RedirectBooking", "name: '$ticket' email: '$email' correct_order: true");
+
+    assertThat(scene.field("clerk", "GetCustomer orders.email", "name: '$buyer'"))
+        .isEqualTo(scene.get("$next"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false", "true"})
+  void staffAreNotAskedToTellThePayerOfALetter(boolean isMerged) {
+    payALetter();
+    if (isMerged) {
+      merge(save("email: '$next'"), "$buyer");
+    }
+
+    var audience =
+        scene.call(
+            MessageHoldersResponse.class,
+            "OPERATOR",
+            "MessageHolders",
+            "name: '$event' subject: 'Doors' text: 'Early.' validate_only: true");
+
+    assertThat(audience.getUnreachableBookingsList())
+        .map(each -> each.getName())
+        .containsExactly(scene.get("$kept"));
+  }
+
+  private List<String> addressesOnTheCustomersPage() {
+    var file = scene.call(CustomerFile.class, "clerk", "GetCustomer", "name: '$buyer'");
+    return Stream.concat(
+            file.getBookingsList().stream().map(each -> each.getEmail()),
+            file.getOrdersList().stream().map(each -> each.getEmail()))
+        .toList();
   }
 
   @Test
@@ -327,6 +414,14 @@ class AddressChangeTest {
   private String save(String email) {
     return scene.field(
         "clerk", "SaveCustomer name", "customer { display_name: 'Ann' " + email + " }");
+  }
+
+  private String importAt(String email) {
+    scene.call(
+        "clerk",
+        "ImportCustomerList",
+        "by_customer_number: true file: 'Customer number,Name,Email\\nK$n,Ann," + email + "'");
+    return scene.field("clerk", "SearchCustomers customers.name", "query: 'K$n'");
   }
 
   private String merge(String stays, String other) {

@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -319,10 +320,71 @@ class MovingInTest {
         "customer { name: '" + user + "' display_name: 'Eva Nord$n' postal_address: 'Tal 5' }");
 
     assertThat(addresses(headings + "eva$n@example.org,Weg 2,040 222"))
-        .isEqualTo("0/1/0 2:VALUE_REPLACED(eva@example.org) 2:VALUE_DIFFERS(Weg 2)");
+        .isEqualTo("0/1/0 2:EMAIL_REPLACED(eva@example.org) 2:VALUE_DIFFERS(Weg 2)");
     assertThat(tickets("Event,Seat,Price,Customer number,Email|$event,A-1,9,K$n,old$n@example.org"))
-        .isEqualTo("1+0 2:VALUE_DIFFERS(old@example.org)");
+        .isEqualTo("1+0 2:ADDRESS_FILE_DECIDES(old@example.org)");
     assertThat(people("Nord")).containsExactly("K;Eva Nord;eva@example.org;Tal 5;;1");
+  }
+
+  /** A step is a file or an edit, with its email cell. The warning is that of the last file. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # steps | warning | stored address
+          addresses a@, addresses | EMAIL_REMOVED |
+          addresses a@, addresses - | EMAIL_REMOVED |
+          tickets a@, addresses a@, addresses | EMAIL_REMOVED |
+          addresses a@, addresses, addresses | |
+          addresses a@, addresses, tickets a@ | ADDRESS_FILE_DECIDES |
+          addresses a@, addresses, addresses b@ | | b@
+          addresses a@, addresses b@ | EMAIL_REPLACED | b@
+          addresses a@, addresses none | EMAIL_INVALID EMAIL_KEPT | a@
+          addresses a@, names | | a@
+          addresses a@, tickets | | a@
+          addresses a@, edit b@, addresses | EMAIL_KEPT | b@
+          addresses a@, edit b@, tickets a@ | VALUE_DIFFERS | b@
+          tickets a@, addresses, addresses | EMAIL_KEPT | a@
+          addresses, tickets a@, addresses | EMAIL_KEPT | a@
+          """)
+  void anEmptyCellRemovesOnlyTheEmailAddressOfAnAddressFile(
+      String steps, String warning, String stored) {
+    var report = "";
+    for (var step : steps.split(", ")) {
+      var words = (step + " ").split(" ", 2);
+      var cell = words[1].strip().replace("@", "$n@example.org");
+      var person = "K$n,Ulf Rehn$n," + cell;
+      report =
+          switch (words[0]) {
+            case "addresses" -> addresses("Customer number,Name,Email|" + person);
+            case "names" -> addresses("Customer number,Name|K$n,Ulf Rehn$n");
+            case "tickets" ->
+                tickets("Event,Seat,Price,Customer number,Name,Email|$event,A-1,9," + person);
+            default ->
+                scene.field(
+                    "clerk",
+                    "UpdateContact email",
+                    "name: '%s' email: '%s'"
+                        .formatted(find("K$n").getFirst().getCustomer().getName(), cell));
+          };
+    }
+
+    assertThat(report.replaceAll("^\\S+|2:|\\(.*?\\)", "").strip())
+        .isEqualTo(Objects.toString(warning, ""));
+    assertThat(plain(find("K$n").getFirst().getCustomer().getEmail()))
+        .isEqualTo(stored == null ? "" : stored + "example.org");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"Abopreis", "Abo-Preis", "Abonnementpreis", "Subscription price"})
+  void aSubscriptionsPriceIsFoundByItsHeading(String heading) {
+    subscribers("Name;Seat;" + heading + "|Ada Preis$n;A-1;47,00");
+
+    assertThat(find("Preis$n").getFirst().getBookingsList())
+        .map(each -> each.getBooking().getTotal())
+        .map(total -> total.getUnits() * 100 + total.getNanos() / 10_000_000)
+        .containsExactly(2350L, 2350L);
   }
 
   @Test
@@ -331,7 +393,7 @@ class MovingInTest {
     tickets(file + "pai$n@example.org");
 
     assertThat(tickets(file + "pia$n@example.org"))
-        .isEqualTo("0+1 2:VALUE_REPLACED(pia@example.org)");
+        .isEqualTo("0+1 2:EMAIL_REPLACED(pia@example.org)");
     assertThat(people("Alm")).containsExactly("K;Pia Alm;pia@example.org;;;1");
   }
 
