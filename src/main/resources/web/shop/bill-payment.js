@@ -41,6 +41,7 @@ const t = ownWords({
     email: 'Email address (optional)',
     emailHint: 'We use it only for mails about these tickets.',
     mailedTo: (email = '') => `Your tickets were sent to ${email}.`,
+    typed: (email = '') => `You gave the address ${email}. If it is wrong, please tell the box office.`,
     atCounter: 'The box office has your tickets.',
     outcomes: {
       OUTCOME_PAID: 'Paid.',
@@ -67,6 +68,7 @@ const t = ownWords({
     email: 'E-Mail-Adresse (freiwillig)',
     emailHint: 'Wir nutzen sie nur für E-Mails zu diesen Karten.',
     mailedTo: (email = '') => `Ihre Karten gingen an ${email}.`,
+    typed: (email = '') => `Sie haben die Adresse ${email} angegeben. Ist sie falsch, sagen Sie es bitte der Theaterkasse.`,
     atCounter: 'Ihre Karten erhalten Sie von der Theaterkasse.',
     outcomes: {
       OUTCOME_PAID: 'Bezahlt.',
@@ -91,6 +93,14 @@ export function BillPage({ id, booking }) {
   const link = useLinkToken();
   return html`<div class="narrow"><${Bill} key=${link} name="${bookingName(id, booking)}/bill" link=${link} /></div>`;
 }
+
+/**
+ * Shows a payer the address that was typed in this tab. The payer has only a link, as has the owner of a mistyped
+ * address, so the box office corrects it.
+ *
+ * @param {{ email: string }} props
+ */
+export const PayersAddress = ({ email }) => html`<p class="hint mail-facts">${t.typed(email)}</p>`;
 
 /** @type {<Item>(items: Item[], keyOf: (item: Item) => unknown) => Item[][]} */
 const grouped = (items, keyOf) =>

@@ -3,6 +3,7 @@
 import { useAction } from '../shared/action.js';
 import { isValid } from '../shared/booking-status.js';
 import { newRequestId } from '../shared/ids.js';
+import { Lazy } from '../shared/page-loader.js';
 import { announce, Note, Refusal } from '../shared/parts.js';
 import { html, useState } from '../shared/preact.js';
 import { CallError, call, serverNow } from '../shared/rpc.js';
@@ -26,16 +27,11 @@ const MAIL_NEWS_MS = 3_600_000;
 
 const focus = (/** @type {HTMLElement | null} */ element) => element?.focus();
 
-/**
- * Shows the address that the payer of a bill has typed in this tab. The payer has only a link, which the owner of a
- * mistyped address has too, so the box office corrects it.
- *
- * @param {{ order?: string }} props
- */
-function PayersAddress({ order }) {
+/** @param {string} [order] */
+const payersAddress = (order) => {
   const email = tabStorage.getItem(`usher.payer.${order}`);
-  return email && html`<p class="hint mail-facts">${t.mailedTo(email)} ${t.wrongAddress} ${t.askToCorrect}</p>`;
-}
+  return email && html`<${Lazy} module="bill-payment.js" component="PayersAddress" props=${{ email }} />`;
+};
 
 /** @param {{ booking: BookingJson, source: BookingSource, isLive: boolean }} props */
 export function MailFacts({ booking, source, isLive }) {
@@ -69,7 +65,7 @@ export function MailFacts({ booking, source, isLive }) {
   const where = isNews ? t.mailedTo : t.mailGoesTo;
   return html`
     <p class="hint mail-facts">${email && (isNews || correction) && where(email)} ${mailProblem && t.mailLate}</p>
-    ${correction || (isConfirmed && html`<${PayersAddress} order=${booking.order} />`)}`;
+    ${correction || payersAddress(booking.order)}`;
 }
 
 /** @typedef {Pick<BookingSource, 'name' | 'replaceLink'>} Mailed */
@@ -84,7 +80,7 @@ export function OrderMailFacts({ order: { name, user: buyer }, source }) {
   );
   const [corrected, setCorrected] = useState('');
   const email = isBuyer && (corrected || stored);
-  if (!email) return html`<${PayersAddress} order=${name} />`;
+  if (!email) return payersAddress(name);
   const words = t.orderMail;
   return html`
     <p class="hint mail-facts">${words.mailedTo(email)}</p>

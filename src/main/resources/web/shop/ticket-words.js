@@ -18,7 +18,6 @@ export const t = ownWords({
     mailedTo: (/** @type {string} */ email) => `We also send the tickets to ${email}.`,
     mailGoesTo: (/** @type {string} */ email) => `Emails about this booking go to ${email}.`,
     wrongAddress: 'Wrong address?',
-    askToCorrect: 'The box office corrects it, and sends new tickets.',
     wrongAddressText:
       'We send the tickets again. With another address they get new codes, and the earlier email stops working. Your other purchases at the wrong address move too.',
     mailAgain: 'Send the tickets',
@@ -122,7 +121,6 @@ export const t = ownWords({
     mailedTo: (email) => `Wir senden die Karten auch an ${email}.`,
     mailGoesTo: (email) => `E-Mails zu dieser Buchung gehen an ${email}.`,
     wrongAddress: 'Falsche Adresse?',
-    askToCorrect: 'Die Theaterkasse korrigiert sie und sendet neue Karten.',
     wrongAddressText:
       'Wir senden die Karten noch einmal. Mit einer anderen Adresse bekommen sie neue Codes, und die frühere E-Mail gilt nicht mehr. Ihre anderen Käufe mit der falschen Adresse ziehen mit um.',
     mailAgain: 'Karten senden',

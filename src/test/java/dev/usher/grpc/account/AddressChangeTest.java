@@ -9,6 +9,7 @@ import dev.usher.auth.Role;
 import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.grpc.testing.GrpcTestClient;
 import dev.usher.mail.TestInbox;
 import dev.usher.mail.outbox.TestOutbox;
 import dev.usher.mail.transport.Mail;
@@ -345,9 +346,13 @@ class AddressChangeTest {
   @Test
   void aKeyThatIsLimitedToEventsCorrectsNoOrder() {
     payALetter();
-    edge.accounts.addKey("limited", Set.of(Role.BOX_OFFICE), List.of(scene.get("$eventId")));
+    var key =
+        edge.accounts.addKey("limited", Set.of(Role.BOX_OFFICE), List.of(scene.get("$eventId")));
 
-    scene.call("limited", "RedirectBooking", "name: '$ticket' email: '$email' correct_order: true");
+    scene.call(
+        GrpcTestClient.bearer(key),
+        "RedirectBooking",
+        "name: '$ticket' email: '$email' correct_order: true");
 
     assertThat(scene.field("clerk", "GetCustomer orders.email", "name: '$buyer'"))
         .isEqualTo(scene.get("$next"));
@@ -364,7 +369,7 @@ class AddressChangeTest {
     var audience =
         scene.call(
             MessageHoldersResponse.class,
-            "OPERATOR",
+            "clerk",
             "MessageHolders",
             "name: '$event' subject: 'Doors' text: 'Early.' validate_only: true");
 
