@@ -77,9 +77,14 @@ export function MergeDialog({ customer, other: suggested, onDone, onClose }) {
   const [stays, joins] = other && rank(other) > rank(customer) !== isSwapped ? [other, customer] : [customer, other];
   const canSwap = joins && (canStay(joins) || !canStay(stays));
   // A merge lends no address. Either can take the other's on purpose, except an account, whose address is its login.
-  const offers = (joins ? [[stays, joins], [joins, stays]] : []).flatMap(([{ email }, taker]) =>
-    email && email !== taker.email && !taker.account ? [{ email, taker }] : [],
-  );
+  const offers = (
+    joins
+      ? [
+          [stays, joins],
+          [joins, stays],
+        ]
+      : []
+  ).flatMap(([{ email }, taker]) => (email && email !== taker.email && !taker.account ? [{ email, taker }] : []));
   const [copied, setCopied] = useState('');
   const copy = offers.find(({ email }) => email === copied);
   const action = async () => {

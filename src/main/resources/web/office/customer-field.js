@@ -28,7 +28,8 @@ export const CustomerLink = ({ person: { user, erased } = {} }) =>
   user && !erased && html`<a href=${customerPath(user)}>${c.show}</a>`;
 
 /** Shows the address of a purchase unless it is the customer's. @param {{ email?: string, usual?: string }} props */
-export const OtherAddress = ({ email, usual }) => email && email !== usual && html`<small class="customer-lines"><bdi>${c.mailGoesTo(email)}</bdi></small>`;
+export const OtherAddress = ({ email, usual }) =>
+  email && email !== usual && html`<small class="customer-lines"><bdi>${c.mailGoesTo(email)}</bdi></small>`;
 
 /** @param {Customer} customer */
 export const nameOfCustomer = ({ displayName, email }) => displayName || email || '';

@@ -28,7 +28,14 @@ import {
   MergeDialog,
   UndoMergeDialog,
 } from './customer-dialogs.js';
-import { CUSTOMERS, CustomerBadges, CustomerSummary, customerPath, nameOfCustomer, OtherAddress } from './customer-field.js';
+import {
+  CUSTOMERS,
+  CustomerBadges,
+  CustomerSummary,
+  customerPath,
+  nameOfCustomer,
+  OtherAddress,
+} from './customer-field.js';
 import { c } from './customer-words.js';
 import { FoundOrders } from './order-parts.js';
 import { o } from './order-words.js';

@@ -29,7 +29,8 @@ export const c = ownWords({
     emailHint:
       'A new address ends the links in earlier mails, and gets new ones. An empty field ends them too. Both also count for merged duplicates with this address, except accounts.',
     sameAddress: (/** @type {string} */ email) => `Other records with ${email}`,
-    sameAddressHint: 'They keep this address and their links. Tick those that are the same person to change them too. Their tickets keep their codes.',
+    sameAddressHint:
+      'They keep this address and their links. Tick those that are the same person to change them too. Their tickets keep their codes.',
     sameAddressMore: 'There are more than are shown.',
     mailGoesTo: (/** @type {string} */ email) => `Mail goes to ${email}`,
     ownEmail:
@@ -156,7 +157,8 @@ export const c = ownWords({
     emailHint:
       'Eine neue Adresse beendet die Links in früheren E-Mails und erhält neue. Auch ein leeres Feld beendet sie. Beides gilt auch für zusammengeführte Dubletten mit dieser Adresse, außer für Konten.',
     sameAddress: (email) => `Weitere Einträge mit ${email}`,
-    sameAddressHint: 'Sie behalten diese Adresse und ihre Links. Kreuzen Sie an, wer dieselbe Person ist, um die Adresse auch dort zu ändern. Deren Karten behalten ihre Codes.',
+    sameAddressHint:
+      'Sie behalten diese Adresse und ihre Links. Kreuzen Sie an, wer dieselbe Person ist, um die Adresse auch dort zu ändern. Deren Karten behalten ihre Codes.',
     sameAddressMore: 'Es gibt mehr, als hier stehen.',
     mailGoesTo: (email) => `E-Mails gehen an ${email}`,
     ownEmail:

@@ -115,10 +115,14 @@ export const t = ownWords({
       TWO_ADDRESSES:
         'The columns seem to have two postal addresses, which are mixed. Choose the columns of one, or correct the line.',
       VALUE_REPLACED: 'An earlier import wrote another value, which this one replaces.',
-      ADDRESS_FILE_DECIDES: 'The address file decides this value, so it stays. Import a corrected address file to change it.',
-      EMAIL_REPLACED: 'This replaces the email address of an earlier import. Links in earlier mails end, and an import mails no new ones, so send the tickets again.',
-      EMAIL_REMOVED: 'The email cell is empty, so the address from an earlier address file is removed. Links in earlier mails end, and this person gets no more mail.',
-      EMAIL_KEPT: 'The line has no email address, but the stored one stays and gets mail. If it is wrong, edit the customer.',
+      ADDRESS_FILE_DECIDES:
+        'The address file decides this value, so it stays. Import a corrected address file to change it.',
+      EMAIL_REPLACED:
+        'This replaces the email address of an earlier import. Links in earlier mails end, and an import mails no new ones, so send the tickets again.',
+      EMAIL_REMOVED:
+        'The email cell is empty, so the address from an earlier address file is removed. Links in earlier mails end, and this person gets no more mail.',
+      EMAIL_KEPT:
+        'The line has no email address, but the stored one stays and gets mail. If it is wrong, edit the customer.',
     },
   },
   de: {
@@ -243,10 +247,14 @@ export const t = ownWords({
       TWO_ADDRESSES:
         'Die Spalten enthalten wohl zwei Anschriften, die vermischt werden. Wählen Sie die Spalten einer Anschrift oder korrigieren Sie die Zeile.',
       VALUE_REPLACED: 'Ein früherer Import hat einen anderen Wert gespeichert; dieser ersetzt ihn.',
-      ADDRESS_FILE_DECIDES: 'Diesen Wert bestimmt die Adressdatei; er bleibt. Um ihn zu ändern, importieren Sie eine korrigierte Adressdatei.',
-      EMAIL_REPLACED: 'Das ersetzt die E-Mail-Adresse eines früheren Imports. Links in früheren E-Mails enden, und ein Import versendet keine neuen. Senden Sie die Karten deshalb erneut.',
-      EMAIL_REMOVED: 'Die Zelle für die E-Mail ist leer; die Adresse aus einer früheren Adressdatei wird entfernt. Links in früheren E-Mails enden, und diese Person erhält keine E-Mails mehr.',
-      EMAIL_KEPT: 'Die Zeile hat keine E-Mail-Adresse, aber die gespeicherte bleibt und erhält E-Mails. Ist sie falsch, bearbeiten Sie die Person.',
+      ADDRESS_FILE_DECIDES:
+        'Diesen Wert bestimmt die Adressdatei; er bleibt. Um ihn zu ändern, importieren Sie eine korrigierte Adressdatei.',
+      EMAIL_REPLACED:
+        'Das ersetzt die E-Mail-Adresse eines früheren Imports. Links in früheren E-Mails enden, und ein Import versendet keine neuen. Senden Sie die Karten deshalb erneut.',
+      EMAIL_REMOVED:
+        'Die Zelle für die E-Mail ist leer; die Adresse aus einer früheren Adressdatei wird entfernt. Links in früheren E-Mails enden, und diese Person erhält keine E-Mails mehr.',
+      EMAIL_KEPT:
+        'Die Zeile hat keine E-Mail-Adresse, aber die gespeicherte bleibt und erhält E-Mails. Ist sie falsch, bearbeiten Sie die Person.',
     },
   },
 });

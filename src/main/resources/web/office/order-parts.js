@@ -87,7 +87,10 @@ export function FoundOrders({ orders, email }) {
     },
     { title: b.booked, isMinor: true, cell: ({ createTime }) => when(createTime, houseZone()) },
     { title: b.total, kind: 'number', isMinor: true, cell: ({ total }) => exactMoney(total) },
-    { title: b.state, cell: (order) => html`<${OrderBadge} ...${order} /><${OtherAddress} email=${order.email} usual=${email} />` },
+    {
+      title: b.state,
+      cell: (order) => html`<${OrderBadge} ...${order} /><${OtherAddress} email=${order.email} usual=${email} />`,
+    },
   ];
   return html`<${Table} label=${o.orders} rows=${orders} columns=${columns} href=${(/** @type {FoundOrderJson} */ { name }) => inArea(name)} />`;
 }

@@ -68,7 +68,8 @@ const t = ownWords({
     email: 'E-Mail-Adresse (freiwillig)',
     emailHint: 'Wir nutzen sie nur für E-Mails zu diesen Karten.',
     mailedTo: (email = '') => `Ihre Karten gingen an ${email}.`,
-    typed: (email = '') => `Sie haben die Adresse ${email} angegeben. Ist sie falsch, sagen Sie es bitte der Theaterkasse.`,
+    typed: (email = '') =>
+      `Sie haben die Adresse ${email} angegeben. Ist sie falsch, sagen Sie es bitte der Theaterkasse.`,
     atCounter: 'Ihre Karten erhalten Sie von der Theaterkasse.',
     outcomes: {
       OUTCOME_PAID: 'Bezahlt.',

@@ -103,7 +103,12 @@ function WrongAddress({ email, source, words = t, onDone }) {
     setWasOpen(true);
   };
   const send = useAction(async () => {
-    const booking = await call(BOOKINGS, 'RedirectBooking', { name: source.name, ...order, correctGuest: true, correctOrder: true });
+    const booking = await call(BOOKINGS, 'RedirectBooking', {
+      name: source.name,
+      ...order,
+      correctGuest: true,
+      correctOrder: true,
+    });
     const right = booking.email ?? '';
     await source.replaceLink(booking.link ?? '');
     onDone(right);
