@@ -93,6 +93,7 @@ function LiveSubscription({ name }) {
 function Subscription({ reload, ...shown }) {
   const { name, subscription, events, buyer } = shown;
   const { bookings = [], reserved, total, balance, purchases = [], state = '', unsure, tickets } = subscription;
+  const { renewalBooking } = subscription;
   const [first] = bookings;
   const mayChange = offers(subscription, 'ACTION_EXCHANGE');
   const mayDecline = offers(subscription, 'ACTION_TAKE_BACK');
@@ -127,6 +128,7 @@ function Subscription({ reload, ...shown }) {
     <div class="stack subscription-page">
       <${BalanceBar} balance=${balance} />
       ${payingOrder && html`<${Note} title=${counterWords.beingPaid}><a href=${inArea(payingOrder)}>${o.show}</a><//>`}
+      ${renewalBooking && html`<${Note} title=${subscription.renewalOpen ? t.invited : t.renewed}><a href=${subscriptionPath(renewalBooking)}>${t.showRenewal}</a><//>`}
       ${unsure && html`<${Note} title=${t.unsure}><p>${t.unsureText}</p><//>`}
       ${isReplaced && html`<${Card} title=${t.printNew} text=${t.printNewText}><${PrintButton} ...${print} /><//>`}
       <${Card}>
@@ -149,7 +151,7 @@ function Subscription({ reload, ...shown }) {
 
 /** @param {Held & { reload: () => void, onDone: (text: string) => void, onClose: () => void }} props */
 function DeclineDialog({ name, subscription, events, buyer, reload, onDone, onClose }) {
-  const { displayName, etag, reserved, tickets, total } = subscription;
+  const { displayName, etag, reserved, tickets, total, renewalOpen } = subscription;
   const [isRefused, setRefused] = useState(false);
   const action = async () => {
     await send('DeclineSubscription', { name, etag, allowEnded: true }).catch((error) => {
@@ -161,6 +163,6 @@ function DeclineDialog({ name, subscription, events, buyer, reload, onDone, onCl
   const ends = reserved ? t.endsReserved : t.endsSold;
   const head = html`<div><p><b><bdi>${nameOf(buyer)}</bdi></b> · <bdi>${displayName}</bdi>${total && ` · ${t.dates(events.length)}`}</p><${Tickets} tickets=${tickets} /></div>`;
   return html`
-    <${Confirm} isDanger title=${t.declineTitle} label=${t.decline} text="${total ? ends : t.endsOver} ${t.undo}"
+    <${Confirm} isDanger title=${t.declineTitle} label=${t.decline} text="${total ? ends : t.endsOver} ${renewalOpen ? t.endsInvitation : t.undo}"
       sums=${total && [[reserved ? t.dropped : t.refund, exactMoney(total)]]} ...${{ head, action }} onClose=${isRefused ? reload : onClose} texts=${problems()} />`;
 }

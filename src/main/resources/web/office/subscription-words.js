@@ -22,6 +22,10 @@ export const t = ownWords({
     agreedElsewhere: 'A seat belongs to another subscription',
     agreedElsewhereText: 'Nothing was changed. Choose another seat, or first change or decline that subscription.',
     showOther: 'Show that subscription',
+    invited: 'The subscriber is invited to renew',
+    renewed: 'The subscription is renewed',
+    showRenewal: 'Open the new subscription to change its seats',
+    endsInvitation: 'The invitation to renew is declined too.',
     endsOver: 'No date is left, so no money moves. No renewal will offer these seats to this subscriber.',
     onlyRenewal: 'No date is left, so no money moves. The next renewal offers the seats that you choose here.',
     reservesAgain: 'The dates to come are reserved again, and the subscriber is asked to pay.',
@@ -100,6 +104,10 @@ export const t = ownWords({
     agreedElsewhereText:
       'Nichts wurde geändert. Wählen Sie einen anderen Platz, oder ändern Sie zuerst jenes Abo oder bestellen Sie es ab.',
     showOther: 'Jenes Abo zeigen',
+    invited: 'Die Einladung zur Verlängerung ist offen',
+    renewed: 'Das Abo ist verlängert',
+    showRenewal: 'Das neue Abo öffnen, um seine Plätze zu ändern',
+    endsInvitation: 'Die Einladung zur Verlängerung wird ebenfalls abbestellt.',
     endsOver:
       'Es gibt keinen Termin mehr, also fließt kein Geld. Keine Verlängerung bietet dieser Person die Plätze an.',
     onlyRenewal:

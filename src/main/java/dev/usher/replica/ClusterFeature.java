@@ -159,6 +159,8 @@ public enum ClusterFeature {
   CUSTOMER_NUMBERS(ClusterVersion.V9),
   /** A change may leave money open, and one call settles the balance of a whole purchase. */
   SETTLING(ClusterVersion.V9),
+  /** An idle leader writes an entry when an event begins. */
+  STARTS_IN_THE_LOG(ClusterVersion.V9),
   /** A subscription is a row of the first seat group. */
   STORED_SUBSCRIPTIONS(ClusterVersion.V9),
   /** A subscriber whose night is cancelled can take another one at the same price. */

@@ -20,6 +20,7 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -246,7 +247,9 @@ record ReplyFormatter(Language language, ZoneId zone, boolean inPage, TurnFacts 
 
   /** "Stalls, row A, seats 3 and 4 (side by side)". */
   String bookedSeats(String eventId, List<String> seatIds) {
-    String names = seats(eventId, seatIds);
+    var byPlan =
+        Comparator.comparing(facts.plan(eventId)::position, Comparator.nullsLast(Integer::compare));
+    String names = seats(eventId, seatIds.stream().sorted(byPlan).toList());
     return areTogether(eventId, seatIds)
         .map(together -> text(together ? ReplyId.SEATS_TOGETHER : ReplyId.SEATS_APART, names))
         .orElse(names);

@@ -39,11 +39,15 @@ record SubscriptionMessages(HeldSubscription held, CallContext call) {
             .setUnsure(held.rows().stream().anyMatch(SubscriptionRow::getUnsure));
     var purchases = held.purchases(call);
     boolean isShown = allowEnded || !held.dates().isEmpty();
+    var next = NextSubscription.of(held, call);
+    next.ifPresent(found -> shown.setRenewalBooking(found.name()).setRenewalOpen(found.isOpen()));
+    // Without a date to change, only the renewal is left to decide, and it has been made.
+    boolean isPassedOn = next.isPresent() && held.changingDates().isEmpty();
     shown.addAllActions(
         OfferedActions.ofSubscription(
             held.bookings(),
-            isShown && held.canChange(),
-            isShown && held.canDecline(),
+            isShown && held.canChange() && !isPassedOn,
+            isShown && held.canDecline() && (!isPassedOn || shown.getRenewalOpen()),
             purchases,
             call));
     purchases.forEach(each -> shown.addPurchases(each.name()));

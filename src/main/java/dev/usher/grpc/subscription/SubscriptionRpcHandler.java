@@ -39,6 +39,7 @@ import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Reservations;
+import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
@@ -98,7 +99,7 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
       call.fields().required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
     }
     var held = HeldSubscription.read(in.getName(), call);
-    var id = ResourceIds.orderId(call.userId(), "subscription/" + in.getRequestId());
+    var id = orderId(in.getRequestId(), call);
     var saga = OrderReads.saga(call);
     var digest = RequestIds.sha256(HexFormat.of().formatHex(in.toByteArray()));
     var order = OpenOrder.newBuilder().setUserId(call.userId()).setTtlMillis(TTL.toMillis());
@@ -115,6 +116,9 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
       try {
         var change = plan(in, declines, held, call);
         prepare(in, id, change.bookings(), held, call).forEach(terms::addParts);
+        if (declines && in.getAllowEnded() && storesRows(call)) {
+          declineInvitation(held, id, call);
+        }
         if (storesRows(call)) {
           var write = terms.getSubscriptionWriteBuilder().setChanges(true).addRows(change.row());
           held.holder().remove(held.rows(), write);
@@ -139,6 +143,23 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
           refund(decided.terms().getPartsList(), call);
           return outcome(in, HeldSubscription.read(in.getName(), call), call);
         });
+  }
+
+  private static String orderId(String requestId, CallContext call) {
+    return ResourceIds.orderId(call.userId(), "subscription/" + requestId);
+  }
+
+  /** Somebody who leaves does not want next season's seats either. */
+  private void declineInvitation(HeldSubscription held, String requestId, CallContext call) {
+    NextSubscription.of(held, call)
+        .filter(NextSubscription::isOpen)
+        .map(next -> ChangeSubscriptionRequest.newBuilder().setName(next.name()))
+        .ifPresent(request -> change(request.setRequestId(requestId).build(), true, call));
+    // A call that broke off may have decided that decline, and not have reached all its dates.
+    var saga = OrderReads.saga(call);
+    await(saga.read(orderId(requestId, call)))
+        .filter(StoredOrder::isKept)
+        .ifPresent(order -> await(saga.finish(order)));
   }
 
   /** The parts of the order with their payments; none if nothing changes. */

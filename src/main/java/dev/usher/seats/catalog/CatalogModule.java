@@ -21,6 +21,7 @@ public record CatalogModule(
       PromoCodeTable codes,
       BlockHandler blocks) {
     var events = core.events();
+    on.deadline(events::nextStartMs);
     var venues = new VenueTable(core.plans(), core.tables());
     var updates = new EventUpdateHandler(events, core.ledger(), core.version());
     var pictures = new PictureTable(core.tables(), events, updates);

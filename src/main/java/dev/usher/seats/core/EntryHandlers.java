@@ -74,6 +74,11 @@ public final class EntryHandlers {
    */
   public void step(Stage stage, Step step, LongFunction<OptionalLong> nextMs) {
     step(stage, step);
+    deadline(nextMs);
+  }
+
+  /** Declares a time that the log must reach even if no step has work then. */
+  public void deadline(LongFunction<OptionalLong> nextMs) {
     deadlines.add(nextMs);
   }
 

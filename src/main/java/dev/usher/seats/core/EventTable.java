@@ -1,5 +1,7 @@
 package dev.usher.seats.core;
 
+import com.google.common.collect.BoundType;
+import com.google.common.collect.TreeMultiset;
 import com.google.protobuf.ByteString;
 import dev.usher.error.ErrorReason;
 import dev.usher.replica.ClusterFeature;
@@ -36,6 +38,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -54,6 +57,7 @@ public final class EventTable {
   private final PriceListTable priceLists;
   private final SeatWatches watches;
   private final TimedQueue<String> archiveQueue = new TimedQueue<>();
+  private final TreeMultiset<Long> starts = TreeMultiset.create();
 
   // While a snapshot is restored: the event of the next seats, and how many it has already.
   private String restoredEventId = "";
@@ -125,7 +129,19 @@ public final class EventTable {
             () -> version.has(ClusterFeature.CATALOG_CHANGES));
     events.put(id, event);
     archiveQueue.add(event.archiveMs, id);
+    starts.add(row.getStartTimeMillis());
     return event;
+  }
+
+  /**
+   * Returns when the next event begins. An idle leader writes an entry then, so that log time tells
+   * every reader which events have begun.
+   */
+  public OptionalLong nextStartMs(long timeMs) {
+    var next = starts.tailMultiset(timeMs, BoundType.OPEN).firstEntry();
+    return next == null || !version.has(ClusterFeature.STARTS_IN_THE_LOG)
+        ? OptionalLong.empty()
+        : OptionalLong.of(next.getElement());
   }
 
   /** The next event whose bookings can be archived at log time {@code timeMs}. */
@@ -153,6 +169,8 @@ public final class EventTable {
   public void put(long index, EventRecord row) {
     var event = get(row.getEventId());
     long usualBeforeMs = event.usualArchiveMs();
+    starts.remove(event.row.getStartTimeMillis());
+    starts.add(row.getStartTimeMillis());
     event.row = row.toBuilder().setRevision(index).build();
     if (event.usualArchiveMs() != usualBeforeMs) {
       postponeArchive(event, event.usualArchiveMs());
@@ -176,6 +194,7 @@ public final class EventTable {
   public void remove(long index, LiveEvent event) {
     priceLists.removeAll(event);
     events.remove(event.id());
+    starts.remove(event.row.getStartTimeMillis());
     if (!event.isArchived) {
       archiveQueue.remove(event.archiveMs, event.id());
     }
@@ -374,6 +393,7 @@ public final class EventTable {
   public void clear() {
     events.clear();
     archiveQueue.clear();
+    starts.clear();
     restoredPlans.clear();
   }
 

@@ -4,6 +4,7 @@ import static dev.usher.grpc.subscription.SubscriptionOffice.euros;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.TextFormat;
+import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.order.v1.ListSeriesResponse;
 import dev.usher.api.order.v1.Subscriber.Renewal;
 import dev.usher.api.order.v1.Subscription;
@@ -14,6 +15,7 @@ import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.Interruption;
 import dev.usher.mail.outbox.TestOutbox;
 import dev.usher.seats.proto.SubscriptionRow;
+import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
@@ -227,6 +229,65 @@ class StoredSubscriptionTest {
     assertThat(newMails("A")).singleElement().asString().contains("160.00");
     office.play("pay A");
     assertThat(office.renewals().getFirst().getRenewal()).isEqualTo(Renewal.RENEWAL_RENEWED);
+  }
+
+  @Test
+  void whoLeavesAfterTheInvitationDeclinesThatToo() {
+    Interruption.atEachStep(
+        step -> {
+          office = new SubscriptionOffice(edge).play("sell A a-1; sell B a-2; begin 1");
+          office.renew();
+          var invitation = office.subscription("A").getRenewalBooking();
+          assertThat(office.subscription("A").getRenewalOpen()).isTrue();
+          var request =
+              "name: '%s' allow_ended: true".formatted(office.booking("A")) + office.requestId();
+
+          step.breakOffAndRepeat(
+              edge.groups(), () -> office.scene.reason("clerk", "DeclineSubscription", request));
+
+          assertThat(
+                  office
+                      .scene
+                      .call(
+                          Subscription.class,
+                          "clerk",
+                          "GetSubscription",
+                          "name: '%s' allow_ended: true".formatted(invitation))
+                      .getState())
+              .isEqualTo(Subscription.State.STATE_DECLINED);
+          assertThat(balance("A")).isEqualTo(-90);
+          assertThat(office.renew()).isEqualTo("B a-2");
+        });
+  }
+
+  @Test
+  void aRenewedSubscriptionThatIsOverLeadsToTheNewOne() {
+    office.play("sell A a-1;" + SEASON).renew();
+    assertThat(office.subscription("A").getActionsList())
+        .contains(Booking.Action.ACTION_TAKE_BACK)
+        .doesNotContain(Booking.Action.ACTION_EXCHANGE);
+
+    office.play("pay A");
+
+    assertThat(office.subscription("A").getRenewalBooking()).isNotEmpty();
+    assertThat(office.subscription("A").getActionsList())
+        .doesNotContain(Booking.Action.ACTION_TAKE_BACK, Booking.Action.ACTION_EXCHANGE);
+  }
+
+  @Test
+  void aDateThatBeginsInAQuietHouseIsNotRefunded() {
+    try (var quiet = new EdgeFixture()) {
+      SubscriptionOffice.prepare(quiet);
+      var house = new SubscriptionOffice(quiet).play("sell A a-1");
+      // The first step passes every other deadline, and the second only the first date's start.
+      quiet.groups().forEach(group -> group.advanceTime(Duration.ofDays(36)));
+      quiet.groups().forEach(group -> group.advanceTime(Duration.ofHours(25)));
+      quiet.accounts.logInAgain();
+
+      assertThat(house.dates("A")).hasSize(3);
+      house.play("decline A");
+      assertThat(house.subscription("A").getBalance().getToSettle().getUnits()).isEqualTo(-90);
+    }
   }
 
   @Test

@@ -136,7 +136,7 @@ class BlockHandlerTest {
 
     assertThat(freed).containsExactly(100, 100, 50);
     assertThat(group.free()).isEqualTo(260);
-    assertThat(group.model.nextDeadlineMs()).isEmpty();
+    assertThat(group.model.nextDeadlineMs()).hasValue(SeatGroupStateFixture.EVENT_START_MS);
   }
 
   @Test

@@ -38,7 +38,6 @@ import org.junit.jupiter.api.Test;
 class CounterHandlerTest {
   private static final long PRICE = 2350;
   private static final Page ALL = new Page("", "", 100);
-  private static final long EVENT_START_MS = START_MS + Duration.ofDays(30).toMillis();
 
   private final SeatGroupStateFixture group =
       new SeatGroupStateFixture(
@@ -139,13 +138,13 @@ class CounterHandlerTest {
     group.refused(ErrorReason.NOT_RESERVED, pay("b1", "r2", 1));
     group.done(SeatGroupStateFixture.redeem("b1", "a-1", "r1"));
     assertThat(group.state("a-3")).isEqualTo(SeatState.FREE);
-    assertThat(group.model.nextDeadlineMs()).isEmpty();
+    assertThat(group.model.nextDeadlineMs()).hasValue(SeatGroupStateFixture.EVENT_START_MS);
   }
 
   @Test
   void aReservationLapsesAtItsDeadlineWithoutARecord() {
     group.done(reserve("b1", 0, "a-1"));
-    long deadlineMs = EVENT_START_MS - Duration.ofMinutes(30).toMillis();
+    long deadlineMs = SeatGroupStateFixture.EVENT_START_MS - Duration.ofMinutes(30).toMillis();
     assertThat(group.model.nextDeadlineMs()).hasValue(deadlineMs);
 
     group.advanceTime(Duration.ofMillis(deadlineMs - group.timeMs() - 1));
@@ -165,13 +164,15 @@ class CounterHandlerTest {
     long weekMs = Duration.ofDays(7).toMillis();
     long before = payByMs(group.done(reserve("b1", 0, "a-1")).getBooking());
     group.done(reserve("b2", START_MS + weekMs, "a-2"));
-    group.refused(ErrorReason.FIELD_INVALID, reserve("b3", EVENT_START_MS + weekMs, "a-3"));
+    group.refused(
+        ErrorReason.FIELD_INVALID,
+        reserve("b3", SeatGroupStateFixture.EVENT_START_MS + weekMs, "a-3"));
     var move = SeatCommand.newBuilder();
     move.getUpdateEventBuilder()
         .setEventId(EVENT)
         .addFields("start_time")
         .getValuesBuilder()
-        .setStartTimeMillis(EVENT_START_MS + weekMs);
+        .setStartTimeMillis(SeatGroupStateFixture.EVENT_START_MS + weekMs);
 
     group.done(move);
 

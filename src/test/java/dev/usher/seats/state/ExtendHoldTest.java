@@ -83,7 +83,7 @@ class ExtendHoldTest {
     group.refused(ErrorReason.HOLD_EXPIRED, extendHold("h2", "ann", TEN));
 
     assertThat(group.state("a-1")).isEqualTo(FREE);
-    assertThat(group.model.nextDeadlineMs()).isEmpty();
+    assertThat(group.model.nextDeadlineMs()).hasValue(SeatGroupStateFixture.EVENT_START_MS);
   }
 
   @Test
@@ -148,6 +148,6 @@ class ExtendHoldTest {
 
     assertThat(group.done(commitHold("b1", "ann", 2500, "h1")).getBooking().getSeatIdsList())
         .containsExactly("a-1");
-    assertThat(group.model.nextDeadlineMs()).isEmpty();
+    assertThat(group.model.nextDeadlineMs()).hasValue(SeatGroupStateFixture.EVENT_START_MS);
   }
 }

@@ -214,7 +214,7 @@ class HoldHandlerTest {
 
   @Test
   void theModelSaysWhenTheNextHoldEnds() {
-    assertThat(group.model.nextDeadlineMs()).isEmpty();
+    assertThat(group.model.nextDeadlineMs()).hasValue(SeatGroupStateFixture.EVENT_START_MS);
     group.done(hold("h1", "ann", Duration.ofMinutes(9), "a-1"));
     group.done(hold("h2", "bob", Duration.ofMinutes(4), "a-2"));
 
@@ -245,7 +245,7 @@ class HoldHandlerTest {
     group.done(deleteHold("h1", "ann"));
 
     assertThat(group.state("a-1")).isEqualTo(FREE);
-    assertThat(group.model.nextDeadlineMs()).isEmpty();
+    assertThat(group.model.nextDeadlineMs()).hasValue(SeatGroupStateFixture.EVENT_START_MS);
   }
 
   @Test

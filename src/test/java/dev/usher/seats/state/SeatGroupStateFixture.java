@@ -49,6 +49,7 @@ public final class SeatGroupStateFixture {
   static final long STALLS_PRICE = 2500;
   static final long BALCONY_PRICE = 1000;
   static final long START_MS = 1_767_225_600_000L;
+  static final long EVENT_START_MS = START_MS + Duration.ofDays(30).toMillis();
 
   final SeatGroupState model;
   private final int clusterVersion;

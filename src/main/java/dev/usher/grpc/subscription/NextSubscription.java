@@ -1,0 +1,57 @@
+package dev.usher.grpc.subscription;
+
+import static dev.usher.environment.Waiting.await;
+
+import dev.usher.grpc.CallContext;
+import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Reservations;
+import dev.usher.seats.booking.Subscriptions;
+import dev.usher.seats.proto.SubscriptionRow;
+import dev.usher.ticket.BookingName;
+import java.util.Optional;
+
+/**
+ * The subscription of a later series that renews one. Once it exists, it has the seats of the next
+ * season.
+ *
+ * @param name the booking of one of its dates
+ * @param isOpen whether it is an invitation that is neither paid nor invoiced
+ */
+record NextSubscription(String name, boolean isOpen) {
+  /** Finds the one that is reserved or sold; a lapsed or declined one does not count. */
+  static Optional<NextSubscription> of(HeldSubscription held, CallContext call) {
+    if (Subscriptions.isUnsold(held.named())) {
+      return Optional.empty();
+    }
+    var userId = held.holder().userId();
+    var rows =
+        call.read(
+            BookingName.ORDERS,
+            view ->
+                view.orders().allSeries().stream()
+                    .filter(next -> next.getRenewedSeriesId().equals(held.series().getSeriesId()))
+                    .flatMap(
+                        next -> view.orders().subscriptions().ofSeries(next.getSeriesId()).stream())
+                    .filter(row -> renews(row, userId))
+                    .toList());
+    for (var row : rows) {
+      var holder = await(HeldSubscription.reader(call).holder(row.getSeriesId(), row.getUserId()));
+      var date = holder.bookingsOf(row).stream().filter(BookingStatus::hasSeats).findFirst();
+      if (date.isPresent() && holder.counts(row)) {
+        var counter = date.get().getCounter();
+        return Optional.of(
+            new NextSubscription(
+                Exchanges.name(Exchanges.refOf(date.get())),
+                Reservations.isOpen(date.get()) && counter.getKeeping().getRenewal()));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static boolean renews(SubscriptionRow row, String userId) {
+    return row.getRenewedUserIdsCount() == 0
+        ? row.getUserId().equals(userId)
+        : row.getRenewedUserIdsList().contains(userId);
+  }
+}
