@@ -24,7 +24,7 @@ import { ChoiceFields, ChoiceTotal } from './choice-fields.js';
 import { ChoiceMap } from './choice-map.js';
 import { onOffer } from './events-page.js';
 import { UnlessUnanswered } from './frame.js';
-import { useSurcharge, useWayFocus } from './money-form.js';
+import { refundRows, useSurcharge, useWayFocus } from './money-form.js';
 import { nameOfSeat, ReasonField } from './parts.js';
 import { oneMore, restOfParty } from './party.js';
 import { PrintButton } from './print.js';
@@ -191,10 +191,9 @@ function Exchange({ old, others, moved, events, parent }) {
   if (result) return html`<${Exchanged} ...${result} ...${{ add, others }} />`;
   const event = events.find(({ name }) => name === parent);
   const makeUp = offers(old, 'ACTION_MAKE_UP');
-  const options = onOffer(events).filter(({ run }) => !makeUp || run === event?.run).map((each) => [
-    each.name,
-    `${each.displayName} · ${when(each.startTime, each.timeZone)}`,
-  ]);
+  const options = onOffer(events)
+    .filter(({ run }) => !makeUp || run === event?.run)
+    .map((each) => [each.name, `${each.displayName} · ${when(each.startTime, each.timeZone)}`]);
   const besideMoved = newEvent === movedTo ? moved?.seats : undefined;
   const beside = add ? [old, ...others].flatMap((each) => each.seats ?? []) : besideMoved;
   const order = {
@@ -272,12 +271,15 @@ const RefundWarning = ({ sums }) =>
   html`<${Note} title=${subscriptionWords.noReturn}><p>${subscriptionWords.noReturnText}</p><//>`;
 
 /** @type {(sums: ExchangeSumsJson, waives: boolean, add?: boolean) => FactRows} */
-function rowsOf({ oldValue, newTotal, payment, refund, offInvoice, freeChange }, waives, add) {
-  if (add) return [[x.price, exactMoney(newTotal)]];
+function rowsOf(sums, waives, add) {
+  const { oldValue, newTotal, payment, refund, offInvoice, freeChange } = sums;
+  const covered = waives ? undefined : refundRows(sums);
+  if (add) return [[x.price, exactMoney(newTotal)], ...(covered ?? [])];
   return [
     [x.oldValue, exactMoney(oldValue)],
     [x.newTotal, exactMoney(newTotal)],
-    !isFree(payment) && [waives ? (freeChange ? x.freeChange : x.waived) : x.toPay, exactMoney(payment)],
+    ...(covered ?? []),
+    !covered && !isFree(payment) && [waives ? (freeChange ? x.freeChange : x.waived) : x.toPay, exactMoney(payment)],
     !isFree(refund) && [x.refund, exactMoney(refund)],
     offInvoice && [x.offInvoice, exactMoney(offInvoice)],
     isFree(payment) && isFree(refund) && !offInvoice && [freeChange ? x.freeChange : x.even, exactMoney(payment)],
@@ -299,6 +301,7 @@ function ExchangeDialog({ order, event, isExchangeOnly, isOpen, sums, choice, on
   const paying = useSurcharge(sums.payment, {
     ways: order.add ? undefined : ['cash', 'terminal', 'later', 'waive'],
     usual: sums.freeChange ? 'waive' : isOpen && 'later',
+    covered: sums,
   });
   const box = useWayFocus(paying.entry);
   const waives = paying.entry.way === 'waive';

@@ -16,8 +16,10 @@ import { t } from './words.js';
 
 /** @import { SettleResponseJson } from '@api/order/v1/counter_order_service_pb.js' */
 /** @import { Money } from '../shared/words.js' */
+/** @import { FactRows } from '../staff/layout.js' */
 
 /** @typedef {keyof typeof t.ways} Way */
+/** @typedef {{ paidByRefund?: Money, leftToPay?: Money }} Covered what a preview says of a refund that was not paid out yet */
 
 /** Returns the ways in which this user may move money. @returns {Way[]} */
 export const waysOfRoles = () =>
@@ -127,23 +129,39 @@ export function useWayFocus({ way, shift, isReady }, isShown = true) {
 }
 
 /**
- * How a change's higher price is paid: now at the till, later, or in one of the other ways.
+ * How a change's higher price is paid: now at the till, later, or in one of the other ways. If a waiting refund pays,
+ * the till takes nothing, since it would take the whole price.
  *
  * @param {Money | undefined} payment
- * @param {{ ways?: Way[], usual?: Way | false }} options
+ * @param {{ ways?: Way[], usual?: Way | false, covered?: Covered }} options
  */
-export function useSurcharge(payment, { ways = ['cash', 'terminal', 'later'], usual }) {
+export function useSurcharge(payment, { ways = ['cash', 'terminal', 'later'], usual, covered = {} }) {
   const isDue = nanos(payment) > 0;
-  const entry = useEntry(isDue ? ways : ['later'], usual);
+  /** @type {Way[]} */
+  const offered = covered.paidByRefund ? ['refund', ...ways.filter((way) => way === 'waive')] : ways;
+  const entry = useEntry(isDue ? offered : ['later'], usual);
+  const hint =
+    entry.way === 'refund'
+      ? isFree(covered.leftToPay)
+        ? t.refundPaysAll
+        : t.refundPaysPart
+      : entry.way === 'later' && t.laterText;
+  const hasChoice = !covered.paidByRefund || offered.length > 1;
   const money = useMoney(entry, payment);
   return {
     ...money,
     entry,
     request: { payLater: true, tender: money.request.tender },
-    fields:
-      isDue && html`${money.choice}${money.fields}${entry.way === 'later' && html`<p class="hint">${t.laterText}</p>`}`,
+    fields: isDue && html`${hasChoice && money.choice}${money.fields}${hint && html`<p class="hint">${hint}</p>`}`,
   };
 }
+
+/** Returns the rows that say what a waiting refund pays, or nothing if it pays nothing. @type {(sums: Covered) => FactRows | undefined} */
+export const refundRows = ({ paidByRefund, leftToPay }) =>
+  paidByRefund && [
+    [t.paidByRefund, exactMoney(paidByRefund)],
+    [t.leftToPay, exactMoney(leftToPay)],
+  ];
 
 /** Adds the change that the clerk gives to a notice. @type {(text: string, change?: Money) => string} */
 export const withChange = (text, change) => (change ? `${text} ${t.change}: ${exactMoney(change)}` : text);

@@ -81,7 +81,9 @@ function LateSale({ all, reload, onClose }) {
     setPicked(picked.map((each, at) => (series ? together(at) : at === i ? next : each)));
   };
   const { settledAlready } = reservationWords;
-  const tooLate = all.every(({ booking }) => booking.series) ? reservationWords.subscriptionTooLate : reservationWords.tooLate;
+  const tooLate = all.every(({ booking }) => booking.series)
+    ? reservationWords.subscriptionTooLate
+    : reservationWords.tooLate;
   const texts = {
     ...t.problems,
     SEAT_UNAVAILABLE: tooLate,

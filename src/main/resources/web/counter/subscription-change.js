@@ -24,7 +24,7 @@ import { Confirm, Dialog } from '../staff/dialog.js';
 import { Empty, Facts, Loaded, PageHeader } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
 import { UnlessUnanswered } from './frame.js';
-import { useSurcharge, useWayFocus, withChange } from './money-form.js';
+import { refundRows, useSurcharge, useWayFocus, withChange } from './money-form.js';
 import { Hall } from './series-page.js';
 import { send } from './till.js';
 
@@ -137,12 +137,14 @@ function ChangeDialog(props) {
 /** @param {Asked & { sums: SubscriptionChangeJson, change: (tender?: object) => Promise<unknown> }} props */
 function Confirmation({ name, subscription, events, dates, choice, seats, sums, change, onClose }) {
   const { newTotal, payment, refund } = sums;
-  const paying = useSurcharge(payment, { usual: Boolean(subscription.balance?.toSettle) && 'later' });
+  const paying = useSurcharge(payment, { usual: Boolean(subscription.balance?.toSettle) && 'later', covered: sums });
+  const isConfirmed = sums.keepsTickets && events.length > 0;
+  const covered = refundRows(sums);
   const box = useWayFocus(paying.entry);
   const action = async () => {
     await change(paying.request.tender);
-    notify(withChange(t.changed, paying.change));
-    navigate(`${subscriptionPath(name)}#changed`, { replace: true });
+    notify(withChange(isConfirmed ? t.confirmed : t.changed, paying.change));
+    navigate(`${subscriptionPath(name)}${isConfirmed ? '' : '#changed'}`, { replace: true });
   };
   const kinds = dates.flatMap(({ ticketKinds = [] }) => ticketKinds);
   const next = choice.kindIds?.map((id, i) => ({
@@ -157,11 +159,12 @@ function Confirmation({ name, subscription, events, dates, choice, seats, sums, 
     subscription.total && [t.oldSum, exactMoney(subscription.total)],
     events.length > 0 && [t.newSum, exactMoney(newTotal)],
     !isFree(refund) && [t.refund, exactMoney(refund)],
-    !isFree(payment) && [t.surcharge, exactMoney(payment)],
+    ...(covered ?? []),
+    !covered && !isFree(payment) && [t.surcharge, exactMoney(payment)],
   ];
-  const text = `${effectOf({ subscription, events })} ${isFree(refund) ? '' : t.refundWay}`;
+  const text = `${isConfirmed ? t.keepsTickets : effectOf({ subscription, events })} ${isFree(refund) ? '' : t.refundWay}`;
   return html`
-    <${Confirm} title=${t.changeTitle} label=${t.change} sums=${rows} ...${{ head, text, action, onClose }} texts=${problems()} disabled=${paying.isWrong}>
+    <${Confirm} title=${t.changeTitle} label=${isConfirmed ? t.confirm : t.change} sums=${rows} ...${{ head, text, action, onClose }} texts=${problems()} disabled=${paying.isWrong}>
       <div class="stack way-fields" ref=${box}>${paying.fields}</div>
     <//>
     ${paying.opening}`;

@@ -84,7 +84,8 @@ function Booking({ shown, reload }) {
   const isReserved = offers(booking, 'ACTION_CHANGE_RESERVATION');
   const change = isReserved
     ? `/counter/${booking.name}/change`
-    : (offers(booking, 'ACTION_EXCHANGE_PAY_LATER') || offers(booking, 'ACTION_MAKE_UP')) && `/counter/${booking.name}/exchange`;
+    : (offers(booking, 'ACTION_EXCHANGE_PAY_LATER') || offers(booking, 'ACTION_MAKE_UP')) &&
+      `/counter/${booking.name}/exchange`;
   const pdf = useAction(async () => savePdf(await loadPdf(booking.name)));
   const invoice = useAction(async () => printPdf(await loadPdfOfAll([booking.name], 'CONTENT_RECEIPTS')));
   // The dialog also corrects a guest's address, which needs no valid ticket.

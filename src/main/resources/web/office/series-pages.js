@@ -3,7 +3,7 @@ import { lastPart } from '../shared/ids.js';
 import { Note } from '../shared/parts.js';
 import { html, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
-import { CallError } from '../shared/rpc.js';
+import { CallError, serverNow } from '../shared/rpc.js';
 import { dateCount, listSeries, loadDates, obstacleOf, SERIES } from '../shared/series.js';
 import { useLoaded } from '../shared/store.js';
 import { t as shopWords } from '../shop/series-words.js';
@@ -75,6 +75,10 @@ function Series({ all, series, dates }) {
   const remove = () => api(SERIES, 'DeleteSeries', { name: series.name }).then(() => navigate('/office/series'));
   const others = all.filter((each) => each !== series && each.sameSeat);
   const isFixed = series.sameSeat && dateCount(series) === dates.length;
+  // The shares of late joiners rest on the dates that are over, so the advice is only for dates to come.
+  const toCome = dates.filter(({ startTime }) => !startTime || Date.parse(startTime) > serverNow());
+  const needsDates =
+    toCome.length >= dateCount(series) && toCome.filter((date) => !obstacleOf(date)).length < dateCount(series);
   /** @type {Column<EventJson>[]} */
   const columns = [
     { title: t.labels.displayName, cell: ({ name, displayName }) => html`<bdi>${displayName ?? lastPart(name)}</bdi>` },
@@ -86,7 +90,7 @@ function Series({ all, series, dates }) {
       ${hasRole('OPERATOR') && isFixed && html`<a class="button quiet" href="${pathOf(series)}/import">${t.import}</a>`}
       ${hasRole('ORGANIZER') && html`<button class="quiet" onClick=${() => setDeleting(true)}>${s.delete}</button><a class="button quiet" href="${pathOf(series)}/edit">${s.edit}</a>`}
     <//>
-    ${series.published && dates.filter((date) => !obstacleOf(date)).length < dateCount(series) && html`<${Note} title=${t.tooFew}><p>${t.tooFewText}</p><//>`}
+    ${series.published && needsDates && html`<${Note} title=${t.tooFew}><p>${t.tooFewText}</p><//>`}
     <div class="columns">
       <${Card} title=${t.labels.events}>
         <${Table} label=${t.labels.events} rows=${dates} columns=${columns} href=${(/** @type {EventJson} */ date) => date.state && pathOf(date)} />

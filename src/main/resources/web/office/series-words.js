@@ -35,7 +35,7 @@ export const t = ownWords({
     counterOnly: 'Counter only',
     tooFew: 'Buyers cannot order this series',
     tooFewText:
-      'Too few of its dates are on sale. Replace or remove these dates, and check the prices. Subscriptions that are sold stay as they are.',
+      'Too few of its dates to come are on sale. Replace or remove those that are not, and check the prices. Subscriptions that are sold stay as they are.',
     deleteText: 'Its tickets stay valid, but its subscribers can no longer be listed or renewed.',
     subscribers: 'Subscribers',
     noSubscribers: 'Nobody has this subscription yet.',
@@ -123,7 +123,7 @@ export const t = ownWords({
     counterOnly: 'Nur an der Kasse',
     tooFew: 'Diese Reihe lässt sich nicht bestellen',
     tooFewText:
-      'Zu wenige ihrer Termine sind im Verkauf. Ersetzen oder entfernen Sie diese Termine und prüfen Sie die Preise. Verkaufte Abos bleiben, wie sie sind.',
+      'Zu wenige ihrer kommenden Termine sind im Verkauf. Ersetzen oder entfernen Sie die betroffenen Termine und prüfen Sie die Preise. Verkaufte Abos bleiben, wie sie sind.',
     deleteText: 'Die Karten bleiben gültig, aber die Abos lassen sich nicht mehr auflisten oder verlängern.',
     subscribers: 'Abonnenten',
     noSubscribers: 'Noch hat niemand dieses Abo.',

@@ -3,7 +3,7 @@ import { loadPdfOfAll, printPdf } from '../counter/print.js';
 import { useAction } from '../shared/action.js';
 import { lastPart, newRequestId } from '../shared/ids.js';
 import { Note } from '../shared/parts.js';
-import { html, useRef, useState } from '../shared/preact.js';
+import { html, useMemo, useRef, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { serverNow } from '../shared/rpc.js';
 import { listSeries, SERIES } from '../shared/series.js';
@@ -51,11 +51,17 @@ export const matching =
   ({ displayName, email, seatIds }) =>
     [displayName, email, seatIds].join(' ').toLowerCase().includes(query.trim().toLowerCase());
 
-/** Seats are shown by their ids while the plan is unknown. @param {SeriesJson} series */
+/** Names seats in the plan's order. They are shown by their ids while the plan is unknown. @param {SeriesJson} series */
 export function useSeatNames({ events = [] }) {
   const { places } = useLoaded(() => loadHall(events.at(-1) ?? ''), []).value ?? {};
+  const positions = useMemo(() => new Map([...(places?.keys() ?? [])].map((id, i) => [id, i])), [places]);
+  /** @type {(a: string, b: string) => number} */
+  const byPlace = (a, b) => (positions.get(a) ?? 0) - (positions.get(b) ?? 0);
   return (/** @type {string[]} */ ids = []) =>
-    [...describeSeats(ids.flatMap((id) => places?.get(id) ?? [])), ...ids.filter((id) => !places?.has(id))].join('; ');
+    [
+      ...describeSeats([...ids].sort(byPlace).flatMap((id) => places?.get(id) ?? [])),
+      ...ids.filter((id) => !places?.has(id)),
+    ].join('; ');
 }
 
 /** @param {{ series: SeriesJson, renewed?: string }} props with `renewed`, how far that series' subscribers have got with this one */
@@ -78,31 +84,28 @@ export function Subscribers({ series, renewed }) {
     ...(unsure.length > 0
       ? [{ title: t.check, cell: (/** @type {SubscriberJson} */ each) => each.unsure && t.unsure }]
       : []),
-    ...(renewed
-      ? [
-          {
-            title: t.renewal,
-            cell: (/** @type {SubscriberJson} */ each) => Reflect.get(t.stages, stageOf(each)),
-          },
-        ]
-      : []),
   ];
+  /** @param {SubscriberJson} subscriber */
+  const stageText = (subscriber) => Reflect.get(t.stages, stageOf(subscriber));
   const countOf = (stage = '') => all?.filter((each) => stageOf(each) === stage).length ?? 0;
   const stages = Object.entries(t.stages)
     .filter(([each]) => countOf(each) > 0)
     .map(([each, text]) => [each, `${text}: ${countOf(each)}`]);
   const title = renewed ? t.renewers : t.subscribers;
-  const download = () => savePeople(`subscribers-${lastPart(series.name)}.csv`, columns, all ?? []);
+  const download = () =>
+    savePeople(
+      `subscribers-${lastPart(series.name)}.csv`,
+      renewed ? [...columns, { title: t.renewal, cell: stageText }] : columns,
+      all ?? [],
+    );
   /** @type {Column<SubscriberJson>} */
   const telephone = { title: contactWords.telephone, isMinor: true, cell: ({ contact }) => contact?.telephone };
   const found = all?.filter(matching(query)).filter((each) => !stage || stageOf(each) === stage);
   /** @type {Column<SubscriberJson>} */
-  const actions = {
+  const renewal = {
     title: t.renewal,
-    kind: 'actions',
     cell: (subscriber) =>
-      subscriber.canReserveAgain &&
-      html`<${ReserveAgain} key=${subscriber.user} ...${{ series, renewed, subscriber }} />`,
+      html`<div class="cluster"><span>${stageText(subscriber)}</span>${subscriber.canReserveAgain && html`<${ReserveAgain} key=${subscriber.user} ...${{ series, renewed, subscriber }} />`}</div>`,
   };
   return html`
     <${Card} title="${title}${all ? `: ${all.length}` : ''}" text=${stages.map(([, text]) => text).join(' · ')} actions=${all?.[0] && html`<button class="quiet" onClick=${download}><${Icon} name="download" />CSV</button>`}>
@@ -110,7 +113,7 @@ export function Subscribers({ series, renewed }) {
       ${stages.length > 1 && html`<${SelectField} label=${t.renewal} options=${[['', t.allStages], ...stages]} value=${stage} onChange=${setStage} />`}
       ${unsure[0] && html`<div class="note"><strong>${t.unsure}: ${unsure.length}</strong><p>${t.unsureText}</p><div class="cluster">${unsure.map((each) => html`<a href="/office/${each.booking}/subscription"><bdi>${nameOf(each)}</bdi></a>`)}</div></div>`}
       <${Letters} subscribers=${all ?? []} />
-      <${Table} label=${title} rows=${found?.slice(0, count)} columns=${[...columns, telephone, Boolean(renewed) && actions]} ...${{ error, reload }} empty=${query ? undefined : t.noSubscribers}
+      <${Table} label=${title} rows=${found?.slice(0, count)} columns=${[...columns, Boolean(renewed) && renewal, telephone]} ...${{ error, reload }} empty=${query ? undefined : t.noSubscribers}
         href=${(/** @type {SubscriberJson} */ { booking, renewalBooking }) => `/office/${renewalBooking ?? booking}/subscription`} more=${found?.[count] && (() => setCount(2 * count))} />
     <//>`;
 }

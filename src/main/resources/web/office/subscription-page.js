@@ -50,7 +50,8 @@ export async function loadSubscription(name, hops = 0) {
     api(SERIES, 'GetSubscription', { name, allowEnded: true }),
     api(REPORTS, 'GetBookingHistory', { name }),
   ]);
-  const successor = booking?.counter?.successor ?? (subscription.state === 'STATE_ENDED' && booking?.counter?.takenAgainBy);
+  const successor =
+    booking?.counter?.successor ?? (subscription.state === 'STATE_ENDED' && booking?.counter?.takenAgainBy);
   if (!subscription.bookings && successor && hops < MAX_SUCCESSORS) return loadSubscription(successor, hops + 1);
   const names = new Set(subscription.bookings?.map(eventOf) ?? subscription.reinstatedEvents);
   return { name, subscription, events: await Promise.all([...names].map(loadEvent)), buyer };
@@ -98,7 +99,8 @@ function Subscription({ reload, ...shown }) {
   const mayDecline = offers(subscription, 'ACTION_TAKE_BACK');
   const [lapsed, ...lapsedWith] = subscription.lapsedBookings ?? [];
   const late = lapsed && { name: lapsed, status: 'STATUS_LAPSED', counter: { lapsedWith } };
-  const booking = late || first || { name, state: balance?.standing === 'STANDING_RESERVED' ? 'STATE_RESERVED' : undefined };
+  const booking = late ||
+    first || { name, state: balance?.standing === 'STANDING_RESERVED' ? 'STATE_RESERVED' : undefined };
   const { arrival, open, dialog } = useDialogs({ ...shown, booking, purchases, isSubscription: !late }, reload, {
     '#decline': mayDecline && DeclineDialog,
   });
@@ -119,7 +121,7 @@ function Subscription({ reload, ...shown }) {
   const customer = html`<bdi>${nameOf(buyer)}</bdi>`;
   const orders = purchases.filter(isOrder).map((order) => html`<p><a href=${inArea(order)}>${o.show}</a></p>`);
   return html`
-    <${PageHeader} title=${t.title(subscription.displayName)} badge=${html`${!first && html`<${Badge}>${Reflect.get(t.states, state)}<//>`}<${StandingBadge} balance=${balance} />`}
+    <${PageHeader} title=${t.title(subscription.displayName)} badge=${html`${!first && html`<${Badge}>${Reflect.get(t.states, state)}<//>`}<${StandingBadge} balance=${state === 'STATE_LAPSED' && !balance?.toSettle ? undefined : balance} />`}
       back=${isAtCounter() && { href: '/counter/bookings', text: counterWords.bookings }}>
       <${Verbs} of=${subscription} open=${open} change=${mayChange && `${subscriptionPath(name)}/change`} giveBack=${mayDecline && open(DeclineDialog)} giveBackLabel=${t.decline}
         print=${offers(subscription, 'ACTION_PRINT') && !isReplaced && html`<${PrintButton} ...${print} />`} />
@@ -141,7 +143,7 @@ function Subscription({ reload, ...shown }) {
         ]} />
       <//>
       <${Card} title=${t.toCome}>
-        <${Table} label=${t.toCome} rows=${bookings.map((booking) => ({ booking }))} columns=${dateColumns} href=${bookingPath} empty=${`${Reflect.get(t.noDates, state) ?? ''} ${mayChange && state !== 'STATE_SOLD' ? t.canReturn : ''}`} />
+        <${Table} label=${t.toCome} rows=${bookings.map((booking) => ({ booking }))} columns=${dateColumns} href=${bookingPath} empty=${`${Reflect.get(t.noDates, state) ?? ''} ${late ? t.canSettle : mayChange && state !== 'STATE_SOLD' ? t.canReturn : ''}`} />
       <//>
     </div>
     ${dialog}`;

@@ -16,6 +16,7 @@ export const t = ownWords({
       STATE_ENDED: 'The subscription has ended, so no renewal offers its seats.',
     },
     canReturn: 'Change brings it back, if the seats are free.',
+    canSettle: 'If the money has arrived late, press Settle. To reserve seats again, press Change.',
     unsure: 'Please check the seats',
     unsureText:
       'This subscription is from an older version of Usher, and its tickets differ between the dates. Confirm or correct the seats with Change.',
@@ -25,7 +26,7 @@ export const t = ownWords({
     endsOver: 'No date is left, so no money moves. No renewal will offer these seats to this subscriber.',
     onlyRenewal: 'No date is left, so no money moves. The next renewal offers the seats that you choose here.',
     reservesAgain: 'The dates to come are reserved again, and the subscriber is asked to pay.',
-    sellsAgain: 'The dates to come get new tickets at their shares. A refund that was not paid out yet pays for them.',
+    sellsAgain: 'The dates to come get new tickets at their shares.',
     actions: 'Actions',
     change: 'Change',
     decline: 'Decline',
@@ -47,6 +48,9 @@ export const t = ownWords({
     staysReserved: 'All dates to come change. They stay reserved, with their deadline.',
     replaces: 'All dates to come change. All their tickets are replaced, and the old ones no longer admit.',
     refundWay: 'The refund goes back the way it was paid, or lowers an open invoice.',
+    keepsTickets: 'These seats are confirmed, also for the renewal. All tickets and reservations stay as they are.',
+    confirm: 'Confirm the seats',
+    confirmed: 'The seats are confirmed. The tickets stay as they are.',
     changed: 'The subscription is changed.',
     printNew: 'Print the new tickets',
     printNewText: 'The tickets that were replaced no longer admit.',
@@ -93,6 +97,7 @@ export const t = ownWords({
       STATE_ENDED: 'Das Abo ist beendet. Keine Verlängerung bietet seine Plätze an.',
     },
     canReturn: 'Mit „Ändern“ lebt es wieder auf, wenn die Plätze frei sind.',
+    canSettle: 'Ist das Geld verspätet eingegangen, wählen Sie „Abrechnen“. Mit „Ändern“ reservieren Sie erneut.',
     unsure: 'Bitte prüfen Sie die Plätze',
     unsureText:
       'Dieses Abo stammt aus einer älteren Version von Usher, und seine Karten unterscheiden sich zwischen den Terminen. Bestätigen oder berichtigen Sie die Plätze mit „Ändern“.',
@@ -105,8 +110,7 @@ export const t = ownWords({
     onlyRenewal:
       'Es gibt keinen Termin mehr, also fließt kein Geld. Die nächste Verlängerung bietet die hier gewählten Plätze an.',
     reservesAgain: 'Die kommenden Termine werden wieder reserviert, und es geht eine Zahlungsaufforderung hinaus.',
-    sellsAgain:
-      'Die kommenden Termine erhalten neue Karten zu ihren Anteilen. Eine noch nicht ausgezahlte Erstattung wird damit verrechnet.',
+    sellsAgain: 'Die kommenden Termine erhalten neue Karten zu ihren Anteilen.',
     actions: 'Aktionen',
     change: 'Ändern',
     decline: 'Abbestellen',
@@ -129,6 +133,10 @@ export const t = ownWords({
     staysReserved: 'Alle kommenden Termine ändern sich. Sie bleiben mit ihrer Frist reserviert.',
     replaces: 'Alle kommenden Termine ändern sich. Alle ihre Karten werden ersetzt, die alten gelten nicht mehr.',
     refundWay: 'Die Erstattung geht auf dem Weg der Zahlung zurück oder mindert eine offene Rechnung.',
+    keepsTickets:
+      'Diese Plätze werden bestätigt, auch für die Verlängerung. Alle Karten und Reservierungen bleiben, wie sie sind.',
+    confirm: 'Plätze bestätigen',
+    confirmed: 'Die Plätze sind bestätigt. Die Karten bleiben, wie sie sind.',
     changed: 'Das Abo ist geändert.',
     printNew: 'Neue Karten drucken',
     printNewText: 'Die ersetzten Karten gelten nicht mehr.',

@@ -26,8 +26,7 @@ export const t = ownWords({
     placesLeft: (/** @type {number} */ n) => (n === 0 ? 'sold out' : `${count(n, 'place', 'places')} left`),
     onePlaceLess: (/** @type {string} */ area) => `One place less: ${area}`,
     onePlaceMore: (/** @type {string} */ area) => `One place more: ${area}`,
-    reserveTickets: (/** @type {number} */ n, /** @type {string} */ price) =>
-      `Reserve ${count(n, 'ticket', 'tickets')} · ${price}`,
+    reserveTickets: (/** @type {number} */ n) => `Reserve ${count(n, 'ticket', 'tickets')}`,
   },
   de: {
     prices: 'Preise',
@@ -49,6 +48,6 @@ export const t = ownWords({
     placesLeft: (n) => (n === 0 ? 'ausverkauft' : `noch ${count(n, 'Platz', 'Plätze')}`),
     onePlaceLess: (area) => `Ein Platz weniger: ${area}`,
     onePlaceMore: (area) => `Ein Platz mehr: ${area}`,
-    reserveTickets: (n, price) => `${count(n, 'Karte', 'Karten')} reservieren · ${price}`,
+    reserveTickets: (n) => `${count(n, 'Karte', 'Karten')} reservieren`,
   },
 });

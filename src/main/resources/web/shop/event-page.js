@@ -34,7 +34,7 @@ const words = ownWords({
     map: 'Map',
     list: 'List',
     onlyAccessible: 'Only wheelchair and companion seats',
-    reserve: (n, price) => `Reserve ${w.seatCount(n)} · ${price}`,
+    reserve: (n) => `Reserve ${w.seatCount(n)}`,
     payLater: 'We keep them for you while you pay.',
     replacesReservation: 'These seats replace your reservation.',
     joinsReservation: (n) => `New seats join the ${n === 1 ? 'one' : n} that you have reserved.`,
@@ -51,7 +51,7 @@ const words = ownWords({
     map: 'Plan',
     list: 'Liste',
     onlyAccessible: 'Nur Rollstuhl- und Begleitplätze',
-    reserve: (n, price) => `${w.seatCount(n)} reservieren · ${price}`,
+    reserve: (n) => `${w.seatCount(n)} reservieren`,
     payLater: 'Wir halten sie frei, während Sie bezahlen.',
     replacesReservation: 'Diese Plätze ersetzen Ihre Reservierung.',
     joinsReservation: (n) => `Neue Plätze kommen zu ${n === 1 ? 'Ihrem reservierten Platz' : `Ihren ${n} reservierten`} hinzu.`,
@@ -303,6 +303,8 @@ function Choice({ sale, chosen, standing, count, old, joins, follows, promo, isR
       .map((area) => ({ seats: area.seats.slice(0, standing[area.areaId]), remove: () => onRemoveArea(area) })),
   ];
   const totalOf = (seats) => sum(seats.map((seat) => priceWith(sale, seat, promo.offer)));
+  // Seats that replace others keep their kinds of ticket, so only the checkout knows their prices.
+  const hasPrices = joins || !(old || follows);
   const total = totalOf(lines.flatMap(({ seats }) => seats));
   return html`
     <div class="choice">
@@ -314,14 +316,14 @@ function Choice({ sale, chosen, standing, count, old, joins, follows, promo, isR
           return html`
           <li key=${seats[0]}>
             <span>${name}${access > 0 && html` <small>${w.access[access]}</small>`}</span>
-            <span>${price(totalOf(seats))}</span>
+            <span>${hasPrices && price(totalOf(seats))}</span>
             <button class="remove" aria-label=${w.remove(name)} onClick=${remove}>×</button>
           </li>`;
         })}
       </ul>
       ${error && html`<${Refusal} error=${error} />`}
       <button class="primary" disabled=${isBusy} onClick=${submit}>
-        ${(count > chosen.length ? t.reserveTickets : words.reserve)(count, price(total))}
+        ${(count > chosen.length ? t.reserveTickets : words.reserve)(count)}${hasPrices && ` · ${price(total)}`}
       </button>
       <p class=${old ? 'hint replaces' : 'hint'}>${joins ? words.joinsReservation(old.seats.length) : old ? words.replacesReservation : !isFree(total) && words.payLater}</p>
     </div>`;

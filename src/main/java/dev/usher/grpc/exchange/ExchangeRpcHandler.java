@@ -56,6 +56,7 @@ import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.SellTickets;
 import dev.usher.seats.proto.TicketLine;
 import dev.usher.seats.purchase.Balance;
+import dev.usher.seats.purchase.PurchaseReader;
 import dev.usher.ticket.BookingName;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -182,7 +183,8 @@ public record ExchangeRpcHandler(
     var response = ExchangeTicketsResponse.newBuilder();
     if (in.getValidateOnly()) {
       require(ExchangeSale.checkAddition(old));
-      return response.setSums(sums(quote(command, call), eventId, old, 0)).build();
+      var price = quote(command, call);
+      return response.setSums(withRefund(sums(price, eventId, old, 0), price, old, call)).build();
     }
     passAddress(order, call);
     NewInvoice.passBuyerOn(order.oldBooking(), order.newBooking(), call);
@@ -295,6 +297,9 @@ public record ExchangeRpcHandler(
     var eventId = order.newBooking().getEventId();
     var price = quote(command, call);
     var sums = sums(price, eventId, old, laterPayout(old, price));
+    if (order.lock().getLock().getPayLater()) {
+      sums = withRefund(sums, price, old, call);
+    }
     var given = command.getExchange().getLinesList();
     boolean isFree =
         !order.lock().getLock().getMakeUp()
@@ -303,6 +308,24 @@ public record ExchangeRpcHandler(
     return ExchangeTicketsResponse.newBuilder()
         .setSums(sums.toBuilder().setFreeChange(isFree))
         .build();
+  }
+
+  /** Adds how much of the payment a waiting refund of the purchase pays. */
+  private static ExchangeSums withRefund(
+      ExchangeSums sums, ExchangePrice price, BookingRecord old, CallContext call) {
+    long payment = price.paymentMinor();
+    if (payment == 0) {
+      return sums;
+    }
+    var purchase = await(PurchaseReader.read(old, call.seats(), call.timeout()));
+    long paid = purchase.balance().paidByRefund(payment);
+    var inScope = call.eventsInScope();
+    return paid == 0 || !purchase.isVisible(member -> inScope.test(member.getEventId()))
+        ? sums
+        : sums.toBuilder()
+            .setPaidByRefund(MoneyCodec.toProto(paid, old.getCurrency()))
+            .setLeftToPay(MoneyCodec.toProto(payment - paid, old.getCurrency()))
+            .build();
   }
 
   private ExchangePrice quote(SellTickets command, CallContext call) {

@@ -45,6 +45,7 @@ import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.SeatShare;
 import dev.usher.seats.proto.TicketLine;
 import dev.usher.seats.purchase.PurchaseReader;
+import dev.usher.seats.subscription.OtherNights;
 import dev.usher.ticket.BookingName;
 import java.util.Comparator;
 import java.util.List;
@@ -145,14 +146,7 @@ record NightChanges(BuyerRules buyers, OrderReads reads, OrderRpcHandler orders)
       return ListNightsResponse.getDefaultInstance();
     }
     var others =
-        call.readAllStale(
-            view ->
-                view.events().stream()
-                    .filter(event -> event.row().getRun().equals(old.run()))
-                    .filter(event -> !event.eventId().equals(old.booking().getEventId()))
-                    .filter(event -> event.published() && !event.row().hasCancellation())
-                    .filter(event -> event.startTimeMs() > nowMs(view))
-                    .toList());
+        call.readAllStale(view -> OtherNights.of(old.booking(), old.run(), nowMs(view), view));
     var agreed =
         others.isEmpty() || Subscriptions.seriesOf(old.booking()).isEmpty()
             ? old.party().with(List.of())

@@ -20,6 +20,7 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.SubscriptionRow;
 import dev.usher.seats.purchase.Purchase;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -87,7 +88,13 @@ record SubscriptionMessages(HeldSubscription held, CallContext call) {
     var event = view.event(held.homeEventId()).orElseThrow();
     var plan = view.planOfEvent(event.eventId()).orElseThrow().history();
     var tickets = new ArrayList<Subscription.Ticket>();
-    for (var seat : held.seats()) {
+    var byPlace =
+        Comparator.comparingInt(
+            (AgreedSeat seat) ->
+                view.seat(event.eventId(), seat.getSeatId())
+                    .map(SeatGroupView.Seat::position)
+                    .orElse(Integer.MAX_VALUE));
+    for (var seat : held.seats().stream().sorted(byPlace).toList()) {
       var ticket =
           Subscription.Ticket.newBuilder()
               .setCategory(

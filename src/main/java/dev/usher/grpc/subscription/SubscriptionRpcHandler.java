@@ -40,7 +40,6 @@ import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
-import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.CreateHold;
@@ -108,7 +107,10 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
     if (in.getValidateOnly()) {
       var changes = plan(in, declines, held, call).bookings();
       parts(in, id, changes, call);
-      return sums(held, changes);
+      var preview = new ChangePreview(held, changes);
+      return NewInvoice.allowsLater(in.getPayLater(), call)
+          ? preview.withRefund(call)
+          : preview.sums();
     }
     // A repeated call sends only its digest, and goes on with the order of the first.
     if (await(saga.read(id)).isEmpty()) {
@@ -149,7 +151,8 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
       HeldSubscription held,
       CallContext call) {
     var parts = parts(in, orderId, changes, call);
-    requireExpected(in.getExpectedTotal(), sums(held, changes).getNewTotal(), call);
+    requireExpected(
+        in.getExpectedTotal(), new ChangePreview(held, changes).sums().getNewTotal(), call);
     if (!parts.isEmpty()) {
       pay(in, changes, parts, call);
       parts.getLast().getRebookingBuilder().setMails(true);
@@ -289,26 +292,6 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
     if (found.hasRefusal()) {
       throw SubscriptionPlan.refusal(eventId, found.getRefusal());
     }
-  }
-
-  private static SubscriptionChange sums(
-      HeldSubscription held, Map<BookingRecord, List<TicketLine>> changes) {
-    long total = held.totalMinor();
-    long payment = 0;
-    long refund = 0;
-    for (var change : changes.entrySet()) {
-      var old = change.getKey();
-      long more = TicketLines.left(change.getValue()) - TicketLines.left(Reservations.lines(old));
-      total += more;
-      payment += Subscriptions.surcharge(old, change.getValue());
-      refund += Reservations.isOpen(old) ? 0 : Math.max(0, -more);
-    }
-    var currency = held.currency();
-    return SubscriptionChange.newBuilder()
-        .setNewTotal(MoneyCodec.toProto(total, currency))
-        .setPayment(MoneyCodec.toProto(payment, currency))
-        .setRefund(MoneyCodec.toProto(refund, currency))
-        .build();
   }
 
   private static void requireExpected(Money expected, Money total, CallContext call) {

@@ -59,6 +59,13 @@ final class BookingLetters {
    */
   record Accounts(RefundParagraphs refunds, BalanceWording balance, List<InvoicePapers> invoices) {}
 
+  /** Where a subscriber can take another night for a cancelled one. */
+  enum MakeUp {
+    NONE,
+    AT_COUNTER,
+    ALSO_ONLINE
+  }
+
   /**
    * @param picture the event's; may be empty
    */
@@ -85,14 +92,16 @@ final class BookingLetters {
    * @param notice that of the job, while it exists
    * @param otherParty the address at the other end of a transfer; may be empty
    */
-  Optional<Letter> write(MailJob job, Optional<MailNotice> notice, String otherParty) {
+  Optional<Letter> write(
+      MailJob job, Optional<MailNotice> notice, String otherParty, MakeUp makeUp) {
     return switch (job.getKind()) {
       case KIND_TICKETS -> Optional.of(sold());
       case KIND_REFUND ->
           creditOf(record -> record.getRevision() == job.getRevision()).map(this::refund);
       case KIND_CORRECTION -> corrected(job.getRevision());
       case KIND_MOVED -> moved(job.getPreviousStartTimeMillis());
-      case KIND_CANCELLED -> papers.stored().isReceived() ? cancelledForFriend() : cancelled();
+      case KIND_CANCELLED ->
+          papers.stored().isReceived() ? cancelledForFriend() : cancelled(makeUp);
       case KIND_MESSAGE -> notice.map(this::message);
       case KIND_RESERVATION ->
           status() == Status.STATUS_RESERVED ? Optional.of(reservation()) : Optional.empty();
@@ -416,7 +425,7 @@ final class BookingLetters {
   }
 
   /** Empty if an exchange that was under way has taken all tickets. */
-  private Optional<Letter> cancelled() {
+  private Optional<Letter> cancelled(MakeUp makeUp) {
     var letter =
         begin("cancelled")
             .paragraph(words.say("cancelled.text", words.dayAndTime(papers.start())))
@@ -433,6 +442,12 @@ final class BookingLetters {
                   ? "cancelled.reserved"
                   : "cancelled.unpaid"));
     }
+    letter.paragraph(
+        switch (makeUp) {
+          case NONE -> "";
+          case AT_COUNTER -> words.say("cancelled.make-up");
+          case ALSO_ONLINE -> words.say("cancelled.make-up.online");
+        });
     return Optional.of(letter.facts(List.of(number())).button(words.say("booking.button"), link));
   }
 

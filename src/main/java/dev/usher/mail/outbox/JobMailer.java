@@ -15,6 +15,7 @@ import dev.usher.document.pdf.PdfPrinter;
 import dev.usher.document.receipt.ReceiptParties;
 import dev.usher.environment.Environment;
 import dev.usher.mail.letter.Letter;
+import dev.usher.mail.outbox.BookingLetters.MakeUp;
 import dev.usher.mail.transport.Mail;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.Replica;
@@ -27,13 +28,16 @@ import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.TicketHolders;
+import dev.usher.seats.event.EventRows;
 import dev.usher.seats.outbox.MailRules;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.HoldLock;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.MailJob;
 import dev.usher.seats.proto.WishRecord;
+import dev.usher.seats.subscription.OtherNights;
 import dev.usher.text.EmailAddresses;
+import dev.usher.ticket.BookingName;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -192,10 +196,34 @@ public record JobMailer(
     var booking = complete(stored.get(), to);
     var letters = letters(group, booking, to, orders.accounts(booking, to));
     var other = otherParty(job, booking.booking());
+    var makeUp =
+        job.getKind() == MailJob.Kind.KIND_CANCELLED ? makeUp(seats, booking) : MakeUp.NONE;
     return () ->
         letters
-            .write(job, notice, other)
+            .write(job, notice, other, makeUp)
             .map(letter -> letter.to(to.address(), id(job, stored.get().series())));
+  }
+
+  private MakeUp makeUp(SeatGroups seats, BookingPapers cancelled) {
+    var date = cancelled.booking();
+    var run = cancelled.event().getRun();
+    var first = seats.groupOf(BookingName.ORDERS);
+    if (run.isEmpty()
+        || !OtherNights.hasRight(date)
+        || !await(first.read(view -> OtherNights.isAgreed(date, view), TIMEOUT))) {
+      return MakeUp.NONE;
+    }
+    long nowMs = environment.millis();
+    var nights =
+        await(
+            seats.readAll(
+                view -> OtherNights.of(date, run, Math.max(nowMs, view.timeMs()), view),
+                Comparator.comparingLong(SeatGroupView.Event::startTimeMs),
+                TIMEOUT));
+    if (nights.stream().anyMatch(night -> night.saleState(nowMs) == EventRows.SaleState.OPEN)) {
+      return MakeUp.ALSO_ONLINE;
+    }
+    return nights.isEmpty() ? MakeUp.NONE : MakeUp.AT_COUNTER;
   }
 
   /**

@@ -260,6 +260,11 @@ public final class Balance {
     return unpaid() - get(Line.PAYABLE);
   }
 
+  /** Returns how much of a further price is paid by what staff have yet to pay out. */
+  public long paidByRefund(long priceMinor) {
+    return Math.clamp(-toSettle(), 0, priceMinor);
+  }
+
   /** Whether settling has anything to do. It may be only a set-off, or a free reservation. */
   public boolean isOpen() {
     return isReserved || unpaid() > 0 || get(Line.PAYABLE) > 0;

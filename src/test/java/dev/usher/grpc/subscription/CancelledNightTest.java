@@ -4,6 +4,8 @@ import static dev.usher.grpc.subscription.SubscriptionOffice.euros;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.exchange.v1.ExchangeSums;
+import dev.usher.api.exchange.v1.ExchangeTicketsResponse;
 import dev.usher.api.order.v1.ListNightsResponse;
 import dev.usher.api.order.v1.Night;
 import dev.usher.booking.tender.SeatSteps;
@@ -123,6 +125,56 @@ class CancelledNightTest {
     assertThat(office.dates("Owner")).hasSize(4).containsOnly("a-1=30 a-2=10");
     assertThat(office.subscription("Owner").getPurchasesList()).hasSize(1);
     assertThat(office.toSettle("Owner")).isEqualTo(toSettle);
+  }
+
+  private ExchangeSums preview(String request) {
+    return office
+        .scene
+        .call(
+            ExchangeTicketsResponse.class,
+            "clerk",
+            "ExchangeTickets",
+            request + " validate_only: true")
+        .getSums();
+  }
+
+  @Test
+  void thePreviewSaysWhatTheWaitingRefundPays() {
+    var old = sellAndCancel();
+    var matinee = office.event("m");
+
+    var same = preview(makeUp(old, matinee));
+    assertThat(same.getPayment().getUnits()).isEqualTo(40);
+    assertThat(same.getPaidByRefund().getUnits()).isEqualTo(40);
+    assertThat(same.getLeftToPay().getUnits()).isZero();
+    var more = preview(exchange(old, matinee, "make_up: true", "a-1", "a-2:child", "a-3"));
+    assertThat(more.getPaidByRefund().getUnits()).isEqualTo(40);
+    assertThat(more.getLeftToPay().getUnits()).isEqualTo(20);
+    var first = office.event("1");
+    var added = preview(exchange(office.ticketsOf("Owner", first), first, "add: true", "b-1"));
+    assertThat(added.getPaidByRefund().getUnits()).isEqualTo(30);
+
+    payOut(old);
+    assertThat(preview(makeUp(old, matinee)).hasPaidByRefund()).isFalse();
+  }
+
+  @Test
+  void theMailOffersAnotherNightIfTheRunHasOne() {
+    office.withAccount().play("sell Owner a-1");
+    newMails("Owner");
+
+    cancel("2");
+    assertThat(newMails("Owner"))
+        .singleElement()
+        .asString()
+        .containsIgnoringWhitespaces("another night of this production", "page of this booking");
+
+    cancel("3");
+    assertThat(newMails("Owner"))
+        .singleElement()
+        .asString()
+        .contains("is cancelled")
+        .doesNotContain("subscriber");
   }
 
   @Test

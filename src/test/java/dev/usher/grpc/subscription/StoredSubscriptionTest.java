@@ -7,6 +7,7 @@ import com.google.protobuf.TextFormat;
 import dev.usher.api.order.v1.ListSeriesResponse;
 import dev.usher.api.order.v1.Subscriber.Renewal;
 import dev.usher.api.order.v1.Subscription;
+import dev.usher.api.order.v1.SubscriptionChange;
 import dev.usher.booking.recovery.SetOffRecovery;
 import dev.usher.booking.recovery.SubscriptionErasure;
 import dev.usher.directory.AccountDirectoryClient;
@@ -139,6 +140,52 @@ class StoredSubscriptionTest {
           assertThat(office.subscribers())
               .isEqualTo(reasons.procedure().isEmpty() ? "A a-2" : "A a-3");
         });
+  }
+
+  private SubscriptionChange preview(String who, String... seats) {
+    var request = office.change(who, List.of(seats)) + " validate_only: true";
+    return office.scene.call(SubscriptionChange.class, "clerk", "ChangeSubscription", request);
+  }
+
+  @Test
+  void confirmingTheSeatsKeepsTheTickets() {
+    office.play("sell A a-2 a-1; return A 2 a-2");
+    var before = office.subscription("A").getBookingsList();
+
+    assertThat(preview("A", "a-1", "a-2").getKeepsTickets()).isTrue();
+    assertThat(preview("A", "a-1", "a-3").getKeepsTickets()).isFalse();
+    office.play("change A a-1 a-2");
+
+    assertThat(office.subscription("A").getBookingsList()).isEqualTo(before);
+  }
+
+  @Test
+  void theSeatsAreListedInTheOrderOfThePlan() {
+    office.play("sell A a-3; change A a-3 a-2 a-1");
+
+    assertThat(office.subscription("A").getTicketsList())
+        .extracting(ticket -> ticket.getSeat().getNumber())
+        .containsExactly("1", "2", "3");
+  }
+
+  @Test
+  void thePreviewSaysWhatTheWaitingRefundPays() {
+    office.play("sell A a-1 a-2; begin 1; begin 2");
+    assertThat(preview("A", "a-1", "a-2", "a-3").hasPaidByRefund()).isFalse();
+    office.play("decline A");
+
+    var same = preview("A", "a-1", "a-2");
+    assertThat(same.getPayment().getUnits()).isEqualTo(120);
+    assertThat(same.getPaidByRefund().getUnits()).isEqualTo(120);
+    assertThat(same.getLeftToPay().getUnits()).isZero();
+    assertThat(same.getKeepsTickets()).isFalse();
+    assertThat(preview("A", "a-1").getPaidByRefund().getUnits()).isEqualTo(60);
+    var more = preview("A", "a-1", "a-2", "b-1");
+    assertThat(more.getPaidByRefund().getUnits()).isEqualTo(120);
+    assertThat(more.getLeftToPay().getUnits()).isEqualTo(40);
+
+    office.play("change A a-1 a-2 b-1");
+    assertThat(balance("A")).isEqualTo(40);
   }
 
   @Test

@@ -367,6 +367,8 @@ final class Clerks {
                 answer.getSums().toBuilder()
                     .clearPayout()
                     .clearFreeChange()
+                    .clearPaidByRefund()
+                    .clearLeftToPay()
                     .setRefund(euros(lowering(answer.getSums())))
                     .clearOffInvoice()
                     .build(),
