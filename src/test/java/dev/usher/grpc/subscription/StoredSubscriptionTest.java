@@ -99,7 +99,7 @@ class StoredSubscriptionTest {
     assertThat(changed.getState()).isEqualTo(Subscription.State.STATE_SOLD);
     assertThat(changed.getTicketsList())
         .map(Subscription.Ticket::getKindDisplayName)
-        .containsExactly("", "Child");
+        .containsExactly("Child", "");
     assertThat(BitSet.valueOf(changed.getMap().getBooked().toByteArray()).cardinality())
         .as("the seat of B")
         .isOne();

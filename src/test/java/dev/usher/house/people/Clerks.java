@@ -432,7 +432,9 @@ final class Clerks {
     old.mayShareDebt();
     var done =
         Preview.<ExchangeTicketsResponse>of(clerk, request)
-            .act(ExchangeTicketsResponse::getSums, purchase::hadOneTariff);
+            .act(
+                answer -> answer.getSums().toBuilder().clearPaidByRefund().clearLeftToPay().build(),
+                purchase::hadOneTariff);
     var added = house.sold(purchase, done.getNewBooking());
     Expect.equal(
         cents(done.getSums().getPayment()), added.total(), "the price of %s", added.name());
