@@ -351,7 +351,7 @@ class MovingInTest {
   void anEmptyCellRemovesOnlyTheEmailAddressOfAnAddressFile(
       String steps, String warning, String stored) {
     var report = "";
-    for (var step : steps.split(", ")) {
+    for (var step : steps.split(", ", -1)) {
       var words = (step + " ").split(" ", 2);
       var cell = words[1].strip().replace("@", "$n@example.org");
       var person = "K$n,Ulf Rehn$n," + cell;
