@@ -17,20 +17,22 @@ import {
 } from './customer-field.js';
 import { c } from './customer-words.js';
 import { SCAN } from './report-parts.js';
+import { usePayersAddress } from './payers-address.js';
 import { useSameAddress } from './same-address.js';
 
 /** @import { CustomerFileJson, CustomerRecordJson as Customer, ErasureJson } from '@api/customer/v1/customer_service_pb.js' */
 
 /** @typedef {{ customer: Customer, onDone: (customer: Customer) => void, onClose: () => void }} Props */
 
-/** @param {Props & { typed?: string }} props a customer without `name` is new */
-export function EditDialog({ customer, typed = '', onDone, onClose }) {
+/** @param {Props & { file?: CustomerFileJson, typed?: string }} props a customer without `name` is new */
+export function EditDialog({ customer, file, typed = '', onDone, onClose }) {
   const { values, field } = useValues(() => ({ ...draftOf(typed), note: '', language: language.value, ...customer }));
   // After a refused email address, the next try edits what the first has saved.
   const [stored, setStored] = useState(customer);
   const once = useRequestId();
   const { isNew, warning, label } = useDuplicateWarning(values, c.openKnown, onDone);
   const { choice, correctOthers } = useSameAddress({ user: customer.name, email: customer.email }, values.email);
+  const payer = usePayersAddress(file, values.email, field('email').onChange);
   const action = async () => {
     const { name, etag } = stored;
     if (!name && !(await isNew())) return;
@@ -40,6 +42,7 @@ export function EditDialog({ customer, typed = '', onDone, onClose }) {
     setStored(saved);
     if (name && values.email !== (customer.email ?? '')) {
       await correctOthers();
+      await payer.correctOrders();
       await api('auth.AuthService', 'UpdateContact', {
         name: saved.name,
         email: values.email,
@@ -55,7 +58,7 @@ export function EditDialog({ customer, typed = '', onDone, onClose }) {
     <${Dialog} title=${customer.name ? c.edit : c.add} onClose=${onClose}>
       <${Form} label=${label} texts=${c.problems} action=${action} onCancel=${onClose}>
         <${CustomerDetails} field=${field} name=${{ required: !values.email || Boolean(stored.name && !stored.email) }} ...${{ email, stored }} />
-        ${choice}
+        ${choice}${payer.fields}
         <${TextField} label=${c.note} hint=${c.noteHint} rows="3" maxlength=${500 + (customer.note?.length ?? 0)} ...${field('note')} />
         ${warning}
       <//>

@@ -120,7 +120,7 @@ function CustomerFile({ file, onDone, onErased }) {
       badge=${html`<${CustomerBadges} ...${customer} />`}>
       ${hasBill && html`<button class="primary" name="settle" onClick=${settle}>${t.settle}</button>`}
       ${hasRole('BOX_OFFICE') && customer.hasProfile && html`<button class="quiet" onClick=${() => beginSale(customer)}>${t.newSale}</button>`}
-      ${hasRole('BOX_OFFICE') && html`<button class="quiet" onClick=${() => setDialog(html`<${EditDialog} ...${props} />`)}>${c.edit}</button>`}
+      ${hasRole('BOX_OFFICE') && html`<button class="quiet" onClick=${() => setDialog(html`<${EditDialog} ...${props} file=${file} />`)}>${c.edit}</button>`}
       ${hasRole('BOX_OFFICE') && html`<button class="quiet" name="endLinks" onClick=${() => setDialog(html`<${EndLinksDialog} ...${props} />`)}>${c.endLinks}</button>`}
       ${hasRole('OPERATOR') && account && html`<button class="quiet" name="giveBack" onClick=${() => setDialog(html`<${GiveBackDialog} ...${props} customer=${account} onDone=${() => onDone(customer)} />`)}>${c.giveBack}</button>`}
       <button class="quiet" onClick=${download}>${c.export}</button>

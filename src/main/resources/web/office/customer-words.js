@@ -32,6 +32,10 @@ export const c = ownWords({
     sameAddressHint:
       'They keep this address and their links. Tick those that are the same person to change them too. Their tickets keep their codes.',
     sameAddressMore: 'There are more than are shown.',
+    takePayersAddress: (/** @type {string} */ email) => `Use ${email}, which was given when paying`,
+    moveOrder: (/** @type {string} */ number) => `Send order ${number} to this address too`,
+    moveOrderHint: (/** @type {string} */ email) =>
+      `It went to ${email}. The links in that mail end, and the tickets get new codes.`,
     mailGoesTo: (/** @type {string} */ email) => `Mail goes to ${email}`,
     ownEmail:
       'This address is the login of an account. Its owner changes it in the shop. An operator can give a stolen account back.',
@@ -160,6 +164,9 @@ export const c = ownWords({
     sameAddressHint:
       'Sie behalten diese Adresse und ihre Links. Kreuzen Sie an, wer dieselbe Person ist, um die Adresse auch dort zu ändern. Deren Karten behalten ihre Codes.',
     sameAddressMore: 'Es gibt mehr, als hier stehen.',
+    takePayersAddress: (email) => `${email} übernehmen (beim Bezahlen angegeben)`,
+    moveOrder: (number) => `Auch die Bestellung ${number} an diese Adresse senden`,
+    moveOrderHint: (email) => `Sie ging an ${email}. Die Links in jener E-Mail enden, und die Karten erhalten neue Codes.`,
     mailGoesTo: (email) => `E-Mails gehen an ${email}`,
     ownEmail:
       'Mit dieser Adresse meldet sich ein Konto an. Wem es gehört, ändert sie im Shop. Ein gestohlenes Konto kann die Administration zurückgeben.',
