@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.IntStream;
 
 /** A series that gets one subscriber in each phase of a rolling upgrade. */
@@ -21,10 +22,18 @@ final class UpgradedSubscribers {
   private static final Duration LIMIT = Duration.ofMinutes(3);
 
   private final TextClient staff;
+  private final TextClient clerk;
   private int count;
 
   UpgradedSubscribers(UsherClient operator) {
     staff = new TextClient(operator);
+    var login = "email: 'subscriptions@example.org'";
+    var password = UUID.randomUUID();
+    staff.call(
+        "CreateUser", "user { %s roles: [ROLE_BOX_OFFICE] } password: '%s'", login, password);
+    var session = staff.call("CreateSession", "%s password: '%s'", login, password);
+    clerk = new TextClient(operator.withToken(session.required("token").asText()));
+
     staff.call(
         "CreateVenue",
         "venue_id: 'box' venue { display_name: 'Box' } seating_plan: 'section,row,seat,category%s'",
@@ -69,7 +78,7 @@ final class UpgradedSubscribers {
   }
 
   private void assertAllHaveTheirSeats() {
-    var listed = staff.call("ListSubscribers", "name: 'series/box'").path("subscribers");
+    var listed = clerk.call("ListSubscribers", "name: 'series/box'").path("subscribers");
     assertThat(listed)
         .map(each -> each.path("seatIds").toString())
         .containsExactlyInAnyOrderElementsOf(

@@ -36,7 +36,7 @@ public final class ModelPurchase {
   final String user;
   final String address;
   final long begunAt;
-  final long begunMs;
+  public final long begunMs;
   final LongSupplier clock;
   private final int firstTariff;
   private List<Tariff> tariffs = List.of();
