@@ -16,8 +16,8 @@ import {
   useDuplicateWarning,
 } from './customer-field.js';
 import { c } from './customer-words.js';
-import { SCAN } from './report-parts.js';
 import { usePayersAddress } from './payers-address.js';
+import { SCAN } from './report-parts.js';
 import { useSameAddress } from './same-address.js';
 
 /** @import { CustomerFileJson, CustomerRecordJson as Customer, ErasureJson } from '@api/customer/v1/customer_service_pb.js' */

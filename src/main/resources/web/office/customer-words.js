@@ -166,7 +166,8 @@ export const c = ownWords({
     sameAddressMore: 'Es gibt mehr, als hier stehen.',
     takePayersAddress: (email) => `${email} übernehmen (beim Bezahlen angegeben)`,
     moveOrder: (number) => `Auch die Bestellung ${number} an diese Adresse senden`,
-    moveOrderHint: (email) => `Sie ging an ${email}. Die Links in jener E-Mail enden, und die Karten erhalten neue Codes.`,
+    moveOrderHint: (email) =>
+      `Sie ging an ${email}. Die Links in jener E-Mail enden, und die Karten erhalten neue Codes.`,
     mailGoesTo: (email) => `E-Mails gehen an ${email}`,
     ownEmail:
       'Mit dieser Adresse meldet sich ein Konto an. Wem es gehört, ändert sie im Shop. Ein gestohlenes Konto kann die Administration zurückgeben.',
