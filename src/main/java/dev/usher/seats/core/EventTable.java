@@ -129,8 +129,13 @@ public final class EventTable {
             () -> version.has(ClusterFeature.CATALOG_CHANGES));
     events.put(id, event);
     archiveQueue.add(event.archiveMs, id);
-    starts.add(row.getStartTimeMillis());
+    starts.add(comingMs(row));
     return event;
+  }
+
+  /** A cancelled event never begins, so it counts as long past. */
+  private static long comingMs(EventRecord row) {
+    return row.hasCancellation() ? 0 : row.getStartTimeMillis();
   }
 
   /**
@@ -169,8 +174,8 @@ public final class EventTable {
   public void put(long index, EventRecord row) {
     var event = get(row.getEventId());
     long usualBeforeMs = event.usualArchiveMs();
-    starts.remove(event.row.getStartTimeMillis());
-    starts.add(row.getStartTimeMillis());
+    starts.remove(comingMs(event.row));
+    starts.add(comingMs(row));
     event.row = row.toBuilder().setRevision(index).build();
     if (event.usualArchiveMs() != usualBeforeMs) {
       postponeArchive(event, event.usualArchiveMs());
@@ -194,7 +199,7 @@ public final class EventTable {
   public void remove(long index, LiveEvent event) {
     priceLists.removeAll(event);
     events.remove(event.id());
-    starts.remove(event.row.getStartTimeMillis());
+    starts.remove(comingMs(event.row));
     if (!event.isArchived) {
       archiveQueue.remove(event.archiveMs, event.id());
     }

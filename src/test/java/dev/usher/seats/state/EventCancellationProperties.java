@@ -11,6 +11,7 @@ import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.PlanSeat;
 import dev.usher.seats.storage.ScratchFile;
 import java.util.List;
+import java.util.stream.LongStream;
 import net.jqwik.api.Arbitrary;
 import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
@@ -66,9 +67,13 @@ class EventCancellationProperties {
     int blocked = view.blocks(EVENT).stream().mapToInt(block -> block.blocked()).sum();
     assertThat(event.freeSeatCount() + blocked).isEqualTo(event.seatCount());
     var releases = view.blocks(EVENT).stream().mapToLong(block -> block.releaseMs());
+    var starts =
+        view.events().stream()
+            .filter(other -> !other.row().hasCancellation() && other.startTimeMs() > view.timeMs())
+            .mapToLong(other -> other.startTimeMs());
     assertThat(restarting.model.nextDeadlineMs())
-        .as("only blocks are left to wait for")
-        .isEqualTo(releases.filter(releaseMs -> releaseMs > 0).min());
+        .as("only blocks and other events are left to wait for")
+        .isEqualTo(LongStream.concat(releases.filter(releaseMs -> releaseMs > 0), starts).min());
     assertThat(RandomChoices.bookings(view))
         .noneMatch(BookingStatus::hasSeats)
         .allMatch(booking -> BookingMoney.value(booking) == 0)

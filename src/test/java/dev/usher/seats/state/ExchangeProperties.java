@@ -328,7 +328,13 @@ class ExchangeProperties {
     private boolean isUnsettled() {
       return network.size() > 0
           || has(booking -> BookingMoney.due(booking) > 0)
-          || states.stream().anyMatch(state -> state.nextDeadlineMs().isPresent());
+          || states.stream().anyMatch(this::waitsForMoreThanAStart);
+    }
+
+    private boolean waitsForMoreThanAStart(SeatGroupState state) {
+      return state.nextDeadlineMs().stream()
+          .anyMatch(
+              ms -> state.view().events().stream().noneMatch(event -> event.startTimeMs() == ms));
     }
 
     private static long gross(List<LedgerRecord> records) {

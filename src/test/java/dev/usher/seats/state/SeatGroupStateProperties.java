@@ -154,6 +154,10 @@ class SeatGroupStateProperties {
                       .filter(booking -> booking.getState() == State.STATE_RESERVED)
                       .filter(booking -> !booking.hasLock())
                       .mapToLong(booking -> booking.getCounter().getPayByMillis()),
+                  group.view().events().stream()
+                      .filter(event -> !event.row().hasCancellation())
+                      .mapToLong(SeatGroupView.Event::startTimeMs)
+                      .filter(ms -> ms > group.timeMs()),
                   group.view().blocks(EVENT).stream()
                       .mapToLong(SeatBlock::releaseMs)
                       .filter(ms -> ms > 0))

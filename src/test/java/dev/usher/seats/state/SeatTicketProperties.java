@@ -204,6 +204,7 @@ class SeatTicketProperties {
    */
   private static void assertIsKept(BookingRecord booking) {
     assertThat(booking.getState()).isEqualTo(State.STATE_CONFIRMED);
+    long atProvider = BookingMoney.sum(booking, ReversalRecord.State.STATE_REFUND_SUCCEEDED);
     // A buyer who has paid too much may take it as credit, which then is on its way to a voucher.
     long handedBack = 0;
     if (Invoices.has(booking)
@@ -215,13 +216,13 @@ class SeatTicketProperties {
                   + Invoices.open(booking)
                   - CounterMoney.payoutDue(booking)
                   - handedBack)
-          .as("only what was too much goes back")
-          .isEqualTo(booking.getTotalMinor());
+          .as("only what was too much goes back, or what was refunded at the provider")
+          .isBetween(booking.getTotalMinor() - atProvider, booking.getTotalMinor());
     } else {
       assertThat(booking.getCapturedMinor()).isEqualTo(booking.getTotalMinor());
       assertThat(booking.getRefundedMinor())
           .as("refunded only at the provider")
-          .isEqualTo(BookingMoney.sum(booking, ReversalRecord.State.STATE_REFUND_SUCCEEDED));
+          .isEqualTo(atProvider);
     }
     assertThat(BookingPayments.hasPendingSettlement(booking)).isEqualTo(handedBack > 0);
   }
