@@ -1,5 +1,6 @@
 package dev.usher.node;
 
+import com.sun.management.ThreadMXBean;
 import dev.usher.raft.GroupId;
 import dev.usher.replica.NodeStatus;
 import dev.usher.replica.Replica;
@@ -21,6 +22,7 @@ import io.micrometer.core.instrument.binder.system.DiskSpaceMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -53,6 +55,8 @@ public final class Metrics implements AutoCloseable {
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(1);
   private static final Duration SCRAPER_IDLE = Duration.ofSeconds(10);
   private static final int MAX_WAITING_SCRAPES = 8;
+  private static final ThreadMXBean THREADS =
+      ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
   private static final Duration[] DISK_FORCE_BUCKETS =
       LongStream.of(100, 200, 500, 1_000, 2_000, 5_000, 10_000, 20_000, 50_000, 100_000, 1_000_000)
           .mapToObj(micros -> Duration.ofNanos(micros * 1_000))
@@ -81,6 +85,11 @@ public final class Metrics implements AutoCloseable {
     new JvmMemoryMetrics().bindTo(registry);
     new JvmThreadMetrics().bindTo(registry);
     new ProcessorMetrics().bindTo(registry);
+    FunctionCounter.builder(
+            "usher.heap.allocated", THREADS, ThreadMXBean::getTotalThreadAllocatedBytes)
+        .description("Bytes allocated on the heap.")
+        .baseUnit("bytes")
+        .register(registry);
   }
 
   /** For metrics of other components. */
@@ -138,6 +147,10 @@ public final class Metrics implements AutoCloseable {
     Gauge.builder("usher.uptime", this, m -> m.uptimeSeconds.getAsLong())
         .description("Time since this process started.")
         .baseUnit("seconds")
+        .register(registry);
+    FunctionCounter.builder(
+            "usher.peer.messages", replication, groups -> groups.node().sentMessages())
+        .description("Messages that the Raft groups have sent to other nodes.")
         .register(registry);
     sampler = () -> sample(replication, wallClock.getAsLong());
   }

@@ -47,7 +47,8 @@ class MetricsTest {
   @Test
   void theJvmIsObserved() {
     assertThat(metrics.scrape())
-        .contains("jvm_memory_used_bytes{", "jvm_threads_live_threads ", "process_cpu_usage ");
+        .contains("jvm_memory_used_bytes{", "jvm_threads_live_threads ", "process_cpu_usage ")
+        .containsPattern("\nusher_heap_allocated_bytes_total [1-9]");
   }
 
   private String scrape(Map<SettlementKind, SettlementBacklog> backlog) {

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -331,9 +332,20 @@ public final class LocalCluster implements AutoCloseable {
         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Duration::plus));
   }
 
-  /** Sum of a metric over all nodes. */
-  public long nodesMetric(String name) {
-    return layout.nodes().stream().mapToLong(node -> ProcessProbe.metric(node, name)).sum();
+  /** Context switches of all nodes' live threads; 0 if unknown. */
+  public long nodesContextSwitches() {
+    return layout.nodes().stream()
+        .flatMap(node -> running(node).stream())
+        .mapToLong(process -> ProcessProbe.ResourceUsage.contextSwitches(process.pid()))
+        .sum();
+  }
+
+  /** Sum of a metric over all nodes; empty if one of them does not give it in time. */
+  public OptionalLong nodesMetric(String name) {
+    var values = layout.nodes().stream().map(node -> ProcessProbe.metric(node, name)).toList();
+    return values.contains(OptionalLong.empty())
+        ? OptionalLong.empty()
+        : OptionalLong.of(values.stream().mapToLong(OptionalLong::getAsLong).sum());
   }
 
   /** Resident memory of all nodes; 0 if unknown. */

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import javax.net.ssl.HttpsURLConnection;
 
 /** Reads the health, metrics and resource usage of a local process. */
@@ -40,8 +41,8 @@ final class ProcessProbe {
     return process.isSandbox() ? askSandbox(process) : get(process, level);
   }
 
-  /** Value of a metric without labels; 0 if unavailable. */
-  static long metric(ProcessSpec node, String name) {
+  /** Value of a metric without labels; empty if the node does not give it in time. */
+  static OptionalLong metric(ProcessSpec node, String name) {
     try {
       var connection = open(node, "/metrics");
       try (var body = connection.getInputStream()) {
@@ -49,10 +50,10 @@ final class ProcessProbe {
             .lines()
             .filter(line -> line.startsWith(name + " "))
             .mapToLong(line -> (long) Double.parseDouble(line.substring(name.length())))
-            .sum();
+            .findFirst();
       }
     } catch (IOException e) {
-      return 0;
+      return OptionalLong.empty();
     }
   }
 
@@ -112,7 +113,7 @@ final class ProcessProbe {
 
   /** Memory, CPU and disk usage. Unknown values are 0. */
   static final class ResourceUsage {
-    private static final String RESIDENT = "VmRSS:";
+
     private static final long KIBI = 1024;
 
     /** Linux reports CPU times in hundredths of a second (USER_HZ). */
@@ -121,13 +122,27 @@ final class ProcessProbe {
     private ResourceUsage() {}
 
     static long residentBytes(long pid) {
-      try (var lines = Files.lines(Path.of("/proc", Long.toString(pid), "status"))) {
+      return sumOfStatus(Path.of("/proc", Long.toString(pid)), "VmRSS:") * KIBI;
+    }
+
+    /** How often the live threads of a process have left a processor, by waiting or by force. */
+    static long contextSwitches(long pid) {
+      try (var threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {
+        return threads.mapToLong(thread -> sumOfStatus(thread, "voluntary_ctxt_switches:")).sum();
+      } catch (IOException | UncheckedIOException unknown) {
+        return 0;
+      }
+    }
+
+    /** Adds the numbers in the lines of {@code status} whose name ends as given. */
+    private static long sumOfStatus(Path task, String nameEnd) {
+      try (var lines = Files.lines(task.resolve("status"))) {
         return lines
-            .filter(line -> line.startsWith(RESIDENT))
-            .map(line -> line.substring(RESIDENT.length()).strip().split(" ", -1)[0])
-            .mapToLong(kibibytes -> Long.parseLong(kibibytes) * KIBI)
+            .map(line -> line.split("\\s+", -1))
+            .filter(words -> words[0].endsWith(nameEnd))
+            .mapToLong(words -> Long.parseLong(words[1]))
             .sum();
-      } catch (IOException unknown) {
+      } catch (IOException | UncheckedIOException unknown) {
         return 0;
       }
     }

@@ -323,6 +323,11 @@ public final class ReplicaNode implements ClusterControl {
     return replicas.transport().isConnected(peer);
   }
 
+  /** How many messages the groups have sent to other nodes. */
+  public long sentMessages() {
+    return replicas.transport().sentMessages();
+  }
+
   /** How often a link to another node has ended. */
   public long lostLinks() {
     return replicas.transport().lostLinks();

@@ -12,6 +12,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -36,6 +37,7 @@ public final class GrpcPeerTransport implements PeerTransport, PeerLinkActor.Lis
 
   private final AtomicLong lostLinks = new AtomicLong();
 
+  private final LongAdder sentMessages = new LongAdder();
   private final KnownNodes nodes;
   private final PeerIdentity identity;
   private final PeerEventLoop eventLoop;
@@ -103,6 +105,11 @@ public final class GrpcPeerTransport implements PeerTransport, PeerLinkActor.Lis
     return lostLinks.get();
   }
 
+  @Override
+  public long sentMessages() {
+    return sentMessages.sum();
+  }
+
   /** Sets the listener for lost links. */
   public void setReceiver(Receiver target) {
     receiver = target;
@@ -129,6 +136,7 @@ public final class GrpcPeerTransport implements PeerTransport, PeerLinkActor.Lis
   public void send(NodeId to, Frame frame) {
     PeerStream stream = activeStream(to);
     if (stream != null) {
+      sentMessages.increment();
       stream.send(frame.group(), PeerCodec.encode(frame));
     }
   }

@@ -21,6 +21,11 @@ public interface PeerTransport {
     return 0;
   }
 
+  /** How many messages with frames were sent to other nodes; 0 for a transport without links. */
+  default long sentMessages() {
+    return 0;
+  }
+
   /**
    * Newest {@link dev.usher.replica.ClusterVersion} that a node supports, this one included; 0
    * while it is not connected.

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -35,8 +34,9 @@ import picocli.CommandLine.Option;
           + " fixed times and latency counts from these times, which avoids coordinated omission"
           + " (open loop).",
       "",
-      "Starts a temporary cluster. With --nodes, uses a running cluster instead, without CPU times;"
-          + " log in with the role organizer first."
+      "Starts a temporary cluster, and prints what a booking costs its nodes: CPU time, allocated"
+          + " bytes, context switches and messages between them. With --nodes, uses a running"
+          + " cluster instead, without these costs; log in with the role organizer first."
     },
     footer = {
       "",
@@ -188,8 +188,7 @@ public final class BenchCommand implements Callable<Integer> {
         var operator =
             Buyer.logInOnceCreated(
                 client(channels), layout.operatorEmail(), layout.operatorPassword());
-        var report =
-            measure(settings, channels, operator, Optional.of(() -> cpu(cluster)), progress);
+        var report = measure(settings, channels, operator, Optional.of(cluster), progress);
         temporary.markSucceeded();
         return report;
       }
@@ -219,7 +218,7 @@ public final class BenchCommand implements Callable<Integer> {
       BookingBench.BenchSettings settings,
       NodeChannels channels,
       UsherClient organizer,
-      Optional<Supplier<BenchReport.CpuTime>> nodesCpu,
+      Optional<LocalCluster> cluster,
       ProgressDisplay progress) {
     progress.begin("Creating " + settings.accounts() + " accounts and events");
     try (var bench =
@@ -228,7 +227,7 @@ public final class BenchCommand implements Callable<Integer> {
             client(channels),
             channels.nodes(),
             new OrganizerClient(organizer),
-            nodesCpu)) {
+            cluster)) {
       progress.done("Created " + settings.accounts() + " accounts and events");
       return bench.run(startedNanos + timeLimit().toNanos(), progress);
     }
@@ -237,9 +236,5 @@ public final class BenchCommand implements Callable<Integer> {
   /** Without retries at other nodes, so that slow answers are measured. */
   private static UsherClient client(NodeChannels channels) {
     return UsherClient.of(channels, CALL_TIMEOUT).withAttemptTimeout(CALL_TIMEOUT);
-  }
-
-  private static BenchReport.CpuTime cpu(LocalCluster cluster) {
-    return BenchReport.CpuTime.of(cluster.nodesCpu(), cluster.nodesThreadCpu());
   }
 }

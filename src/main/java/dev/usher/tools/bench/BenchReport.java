@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
  * @param refused bookings rejected by the cluster
  * @param failures number of errors by reason
  * @param cpu CPU time of all nodes; empty for remote nodes
+ * @param counts for one booking; empty for remote nodes
  * @param seatWaits how often a client waited for free seats; above 0, the throughput is too low
  * @param seatMaps empty without watchers
  */
@@ -36,6 +37,7 @@ record BenchReport(
     double p999,
     double max,
     Optional<CpuTime.PerBooking> cpu,
+    Optional<WorkCounts> counts,
     int seatWaits,
     Optional<SeatMaps> seatMaps) {
   /** Categories of the nodes' CPU time, derived from thread names. */
@@ -78,7 +80,6 @@ record BenchReport(
 
   /** CPU time of all nodes. */
   record CpuTime(Map<CpuPart, Duration> parts) {
-    static final CpuTime NONE = new CpuTime(Map.of());
 
     /**
      * @param all of the processes
@@ -210,6 +211,7 @@ record BenchReport(
     String text =
         table.render()
             + cpu.map(CpuTime.PerBooking::text).orElse("")
+            + counts.map(WorkCounts::text).orElse("")
             + seatMaps.map(SeatMaps::text).orElse("");
     if (!failures.isEmpty()) {
       text +=
@@ -225,7 +227,7 @@ record BenchReport(
     return text;
   }
 
-  private static String number(double value, int decimals) {
+  static String number(double value, int decimals) {
     return String.format(Locale.ROOT, "%." + decimals + "f", value);
   }
 
@@ -235,6 +237,7 @@ record BenchReport(
     root.put("bookedPerSecond", bookedPerSecond()).put("refusedPerSecond", refusedPerSecond());
     root.putObject("latencyMs").put("p50", p50).put("p99", p99).put("p99.9", p999).put("max", max);
     cpu.ifPresent(each -> each.json(root.putObject("cpuMsPerBooking")));
+    counts.ifPresent(each -> each.json(root.putObject("countsPerBooking")));
     root.put("failed", failed());
     var failed = root.putObject("failures");
     failures.forEach(failed::put);

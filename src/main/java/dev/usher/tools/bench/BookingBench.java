@@ -4,6 +4,7 @@ import com.google.type.Money;
 import dev.usher.cli.client.NodeAddress;
 import dev.usher.cli.client.TestCard;
 import dev.usher.cli.client.UsherClient;
+import dev.usher.cli.local.LocalCluster;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ProgressDisplay;
 import dev.usher.tools.scenario.Buyer;
@@ -15,7 +16,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
 /** Measures bookings of one cluster. Every booking takes another seat. */
 final class BookingBench implements AutoCloseable {
@@ -98,7 +98,7 @@ final class BookingBench implements AutoCloseable {
   private final BenchSettings settings;
   private final List<Buyer> buyers;
   private final SeatSupply seats;
-  private final Optional<Supplier<BenchReport.CpuTime>> nodesCpu;
+  private final Optional<LocalCluster> cluster;
   private final LoadGenerator.LatencyRecorder latencies;
   private final Optional<SeatMapLoadGenerator> seatMaps;
 
@@ -106,13 +106,13 @@ final class BookingBench implements AutoCloseable {
       BenchSettings settings,
       List<Buyer> buyers,
       SeatSupply seats,
-      Optional<Supplier<BenchReport.CpuTime>> nodesCpu,
+      Optional<LocalCluster> cluster,
       LoadGenerator.LatencyRecorder latencies,
       Optional<SeatMapLoadGenerator> seatMaps) {
     this.settings = settings;
     this.buyers = buyers;
     this.seats = seats;
-    this.nodesCpu = nodesCpu;
+    this.cluster = cluster;
     this.latencies = latencies;
     this.seatMaps = seatMaps;
   }
@@ -122,14 +122,14 @@ final class BookingBench implements AutoCloseable {
    *
    * @param anonymous calls without a session
    * @param nodes addresses for the watchers, which have connections of their own
-   * @param nodesCpu total CPU time of all nodes so far; empty if they run on other machines
+   * @param cluster whose work is measured; empty if the nodes run on other machines
    */
   static BookingBench open(
       BenchSettings settings,
       UsherClient anonymous,
       List<NodeAddress> nodes,
       OrganizerClient organizer,
-      Optional<Supplier<BenchReport.CpuTime>> nodesCpu) {
+      Optional<LocalCluster> cluster) {
     int freeSeats = Math.max(MIN_FREE_SEATS, settings.ratePerSecond().orElse(0) * 4);
     var buyers =
         Buyer.createAll(
@@ -142,7 +142,7 @@ final class BookingBench implements AutoCloseable {
             : Optional.of(
                 SeatMapLoadGenerator.start(
                     settings.watchers(), nodes, anonymous, seats, latencies::failed));
-    return new BookingBench(settings, buyers, seats, nodesCpu, latencies, seatMaps);
+    return new BookingBench(settings, buyers, seats, cluster, latencies, seatMaps);
   }
 
   /**
@@ -160,8 +160,11 @@ final class BookingBench implements AutoCloseable {
     var measured = atMost(settings.measured(), loadEndNanos - SETTLE_TIME.toNanos());
     progress.begin(
         "Measuring for %d s after %d bookings".formatted(measured.toSeconds(), seats.soldCount()));
-    var cpu = generateLoad(SETTLE_TIME, measured);
-    var report = report(cpu, measured);
+    var window = windowAfter(SETTLE_TIME, measured);
+    var before = usageAt(window.fromNanos());
+    var after = usageAt(window.toNanos());
+    generateLoad(window);
+    var report = report(before.join(), after.join(), measured);
     progress.done(
         "Measured %d bookings, %.0f/s%s"
             .formatted(
@@ -175,14 +178,14 @@ final class BookingBench implements AutoCloseable {
   }
 
   private void warmUp(long endNanos) {
-    generateLoad(atMost(settings.warmUp(), endNanos), Duration.ZERO);
+    generateLoad(windowAfter(atMost(settings.warmUp(), endNanos), Duration.ZERO));
     // Stops if sales have stalled; the measurement then reports the errors.
     for (long before = -1;
         seats.soldCount() < settings.warmUpBookings()
             && seats.soldCount() > before
             && endNanos - System.nanoTime() > WARM_UP_SLICE.toNanos(); ) {
       before = seats.soldCount();
-      generateLoad(WARM_UP_SLICE, Duration.ZERO);
+      generateLoad(windowAfter(WARM_UP_SLICE, Duration.ZERO));
     }
   }
 
@@ -192,14 +195,13 @@ final class BookingBench implements AutoCloseable {
     return duration.toNanos() <= left ? duration : Duration.ofNanos(left);
   }
 
-  /**
-   * Books for both durations and records only the second one. Returns the nodes' CPU time at its
-   * start and end.
-   */
-  private CpuWindow generateLoad(Duration unrecorded, Duration recorded) {
-    long begin = System.nanoTime();
-    long from = begin + unrecorded.toNanos();
-    var window = new LoadGenerator.Window(from, from + recorded.toNanos());
+  private static LoadGenerator.Window windowAfter(Duration unrecorded, Duration recorded) {
+    long from = System.nanoTime() + unrecorded.toNanos();
+    return new LoadGenerator.Window(from, from + recorded.toNanos());
+  }
+
+  /** Books from now until the window's end, and records only what lies in the window. */
+  private void generateLoad(LoadGenerator.Window window) {
     seatMaps.ifPresent(maps -> maps.measure(window));
     var load =
         new LoadGenerator(
@@ -209,28 +211,33 @@ final class BookingBench implements AutoCloseable {
             latencies,
             window,
             target -> seatMaps.ifPresent(maps -> maps.booked(target)));
-    CompletableFuture<BenchReport.CpuTime> cpuBefore = cpuAt(window.fromNanos());
-    CompletableFuture<BenchReport.CpuTime> cpuAfter = cpuAt(window.toNanos());
     if (settings.ratePerSecond().isPresent()) {
-      load.runOpenLoop(settings.ratePerSecond().getAsInt(), begin);
+      load.runOpenLoop(settings.ratePerSecond().getAsInt(), System.nanoTime());
     } else {
       load.runClosedLoop(settings.clients());
     }
-    return new CpuWindow(cpuBefore.join(), cpuAfter.join());
   }
 
-  private CompletableFuture<BenchReport.CpuTime> cpuAt(long nanos) {
+  private CompletableFuture<Optional<Usage>> usageAt(long nanos) {
     return CompletableFuture.supplyAsync(
-        () -> nodesCpu.map(Supplier::get).orElse(BenchReport.CpuTime.NONE),
+        () -> cluster.map(Usage::of),
         CompletableFuture.delayedExecutor(
             Math.max(0, nanos - System.nanoTime()), TimeUnit.NANOSECONDS));
   }
 
-  private record CpuWindow(BenchReport.CpuTime begin, BenchReport.CpuTime end) {}
+  /** What the nodes have used since their start. */
+  private record Usage(BenchReport.CpuTime cpu, Optional<WorkCounts> counts) {
+    static Usage of(LocalCluster cluster) {
+      return new Usage(
+          BenchReport.CpuTime.of(cluster.nodesCpu(), cluster.nodesThreadCpu()),
+          WorkCounts.of(cluster));
+    }
+  }
 
-  private BenchReport report(CpuWindow cpu, Duration measured) {
+  private BenchReport report(Optional<Usage> before, Optional<Usage> after, Duration measured) {
     long booked = latencies.bookedCount();
     double seconds = measured.toNanos() / 1e9;
+    var begin = before.filter(usage -> booked > 0);
     return new BenchReport(
         settings.mode(),
         seconds,
@@ -241,9 +248,10 @@ final class BookingBench implements AutoCloseable {
         latencies.percentileMs(99),
         latencies.percentileMs(99.9),
         latencies.maxMs(),
-        nodesCpu.isPresent() && booked > 0
-            ? Optional.of(cpu.end().perBooking(cpu.begin(), booked))
-            : Optional.empty(),
+        begin.flatMap(from -> after.map(to -> to.cpu().perBooking(from.cpu(), booked))),
+        begin
+            .flatMap(Usage::counts)
+            .flatMap(from -> after.flatMap(Usage::counts).map(to -> to.perBooking(from, booked))),
         seats.waits(),
         seatMaps.map(maps -> maps.report(seconds)));
   }

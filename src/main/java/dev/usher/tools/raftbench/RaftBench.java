@@ -100,8 +100,8 @@ final class RaftBench {
     client.run(level, command, until(warmUp), nanos -> {});
     var histogram = new Histogram(DIGITS);
     Duration cpu = cluster.nodesCpu();
-    long bytes = cluster.nodesMetric(BYTES);
-    long forces = cluster.nodesMetric(FORCES);
+    long bytes = cluster.nodesMetric(BYTES).orElse(0);
+    long forces = cluster.nodesMetric(FORCES).orElse(0);
     long begin = System.nanoTime();
     client.run(level, command, until(measured), histogram::recordValue);
     double seconds = (System.nanoTime() - begin) / 1e9;
@@ -112,8 +112,8 @@ final class RaftBench {
         histogram.getValueAtPercentile(50),
         histogram.getValueAtPercentile(99),
         cluster.nodesCpu().minus(cpu).toNanos() / 1e3 / count,
-        (cluster.nodesMetric(BYTES) - bytes) / count,
-        (cluster.nodesMetric(FORCES) - forces) / count);
+        (cluster.nodesMetric(BYTES).orElse(0) - bytes) / count,
+        (cluster.nodesMetric(FORCES).orElse(0) - forces) / count);
   }
 
   private static BooleanSupplier until(Duration time) {

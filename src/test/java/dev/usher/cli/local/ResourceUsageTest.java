@@ -20,11 +20,21 @@ class ResourceUsageTest {
   }
 
   @Test
+  @EnabledOnOs(OS.LINUX)
+  void measuresTheMemoryAndTheSwitchesOfThisProcess() {
+    long pid = ProcessHandle.current().pid();
+
+    assertThat(ProcessProbe.ResourceUsage.residentBytes(pid)).isGreaterThan(1 << 20);
+    assertThat(ProcessProbe.ResourceUsage.contextSwitches(pid)).isPositive();
+  }
+
+  @Test
   void knowsNothingOfAMissingProcess() {
     long none = Long.MAX_VALUE;
     assertThat(Files.exists(Path.of("/proc", Long.toString(none)))).isFalse();
 
     assertThat(ProcessProbe.ResourceUsage.threadCpu(none)).isEmpty();
     assertThat(ProcessProbe.ResourceUsage.residentBytes(none)).isZero();
+    assertThat(ProcessProbe.ResourceUsage.contextSwitches(none)).isZero();
   }
 }

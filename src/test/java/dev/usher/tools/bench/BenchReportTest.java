@@ -17,10 +17,26 @@ class BenchReportTest {
   private static final Optional<BenchReport.SeatMaps> SEAT_MAPS =
       Optional.of(new BenchReport.SeatMaps(1000, 500_000, 0, 4.5, 100, 1.25, 9.75, 1_290));
 
+  private static final Optional<WorkCounts> COUNTS =
+      Optional.of(
+          new WorkCounts(5 << 20, 1_300, 70).perBooking(new WorkCounts(1 << 20, 1_000, 20), 8));
+
   private static BenchReport report(
       Map<String, Long> failures, Optional<BenchReport.CpuTime.PerBooking> cpu) {
     return new BenchReport(
-        "closed, 64 clients", 20, 10_000, 400, failures, 12.5, 40, 80.25, 99, cpu, 0, SEAT_MAPS);
+        "closed, 64 clients",
+        20,
+        10_000,
+        400,
+        failures,
+        12.5,
+        40,
+        80.25,
+        99,
+        cpu,
+        COUNTS,
+        0,
+        SEAT_MAPS);
   }
 
   @Test
@@ -45,6 +61,16 @@ class BenchReportTest {
     assertThat(json.at("/failed").asLong()).isEqualTo(2);
     assertThat(json.at("/seatMaps/delayMs/p99").asDouble()).isEqualTo(4.5);
     assertThat(json.at("/seatMaps/mapBytes").asLong()).isEqualTo(1_290);
+  }
+
+  @Test
+  void countsTheWorkOfOneBooking() throws IOException {
+    var report = report(Map.of(), Optional.empty());
+
+    assertThat(report.text()).containsSubsequence("ALLOCATED KIB/BOOKING", "512", "37.5", "6.25");
+    assertThat(new ObjectMapper().readTree(report.json()).get("countsPerBooking"))
+        .hasToString(
+            "{\"allocatedBytes\":524288.0,\"contextSwitches\":37.5,\"peerMessages\":6.25}");
   }
 
   @Test
