@@ -82,6 +82,11 @@ final class Replicator {
         && state.takesEntries(follower.peer)) {
       long from = follower.next();
       long to = log.endOfBatch(from, settings.maxAppendEntries(), settings.maxAppendBytes());
+      if (to == log.lastIndex() && !follower.isIdle()) {
+        // The last entries wait for the response, and then share a request with those that came
+        // meanwhile.
+        return;
+      }
       send(follower, log.slice(from, to));
       follower.onSent(to, log.bytes(from, to));
     }

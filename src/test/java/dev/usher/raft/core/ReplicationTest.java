@@ -91,10 +91,11 @@ class ReplicationTest {
   }
 
   @Test
-  void requestsFollowEachOtherWithoutWaitingUpToTheWindow() {
+  void fullRequestsFollowEachOtherWithoutWaitingUpToTheWindow() {
     TestNode leader = TestNode.ofThree().leadInStep();
+    var moreThanHalf = "x".repeat(leader.settings.maxAppendBytes() / 2 + 1);
     for (int i = 0; i < 20; i++) {
-      leader.propose(i, "x");
+      leader.propose(i, moreThanHalf);
     }
     assertThat(sentTo(leader, 2)).hasSize(leader.settings.maxInFlightAppends());
   }
@@ -108,7 +109,7 @@ class ReplicationTest {
     leader.outbox.clear();
     leader.ack(2, 2);
     assertThat(sentTo(leader, 2)).hasSize(1);
-    assertThat(sentTo(leader, 2).getFirst().entries()).hasSize(40 - 16);
+    assertThat(sentTo(leader, 2).getFirst().entries()).hasSize(39);
   }
 
   /** The follower rejects the next heartbeat, whose previous entry it lacks. */
@@ -129,6 +130,7 @@ class ReplicationTest {
     TestNode leader = TestNode.ofThree().leadInStep();
     leader.propose(1, "a");
     assertThat(messages(leader.ack(2, 2), Message.AppendRequest.class)).isEmpty();
+    assertThat(messages(leader.ack(3, 2), Message.AppendRequest.class)).isEmpty();
     assertThat(messages(leader.propose(2, "b"), Message.AppendRequest.class))
         .hasSize(2)
         .allMatch(request -> request.leaderCommit() == 2);
