@@ -442,11 +442,9 @@ public final class CallContext {
      * The remaining time minus a margin for the response (a tenth, at most 100 ms); at least 1 ms.
      */
     Duration stepTimeout() {
-      var remaining = remaining();
-      var tenth = remaining.dividedBy(10);
-      var margin = tenth.compareTo(MAX_RESPONSE_MARGIN) < 0 ? tenth : MAX_RESPONSE_MARGIN;
-      var timeout = remaining.minus(margin);
-      return timeout.compareTo(Duration.ofMillis(1)) < 0 ? Duration.ofMillis(1) : timeout;
+      long remainingMs = remaining().toMillis();
+      long marginMs = Math.min(remainingMs / 10, MAX_RESPONSE_MARGIN.toMillis());
+      return Duration.ofMillis(Math.max(1, remainingMs - marginMs));
     }
 
     boolean isExpired() {

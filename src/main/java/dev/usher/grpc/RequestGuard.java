@@ -241,7 +241,7 @@ public record RequestGuard(
       }
       hold(part.size());
       boolean wasSmall = body.length() <= MAX_ANONYMOUS_BYTES;
-      body.putBytes(part.toArrayUnsafe());
+      body.append(part);
       return wasSmall && body.length() > MAX_ANONYMOUS_BYTES && method.isPresent()
           ? checkCaller(method.get())
           : CompletableFuture.completedFuture(part);

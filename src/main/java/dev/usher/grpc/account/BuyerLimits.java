@@ -66,7 +66,7 @@ public record BuyerLimits(GuestLimiter guests, LinkMailer links, Environment env
    * three quarters of the call's time.
    */
   public void checkCards(CallContext call, String orderId) {
-    long pauses = call.timeout().dividedBy(CARD_PAUSE) * 3 / 4;
+    long pauses = call.timeout().toMillis() / CARD_PAUSE.toMillis() * 3 / 4;
     while (bind(call)) {
       require(guests.checkCards(call.client(), orderId), "guestDeclines");
       var busy = guests.sendCard(call.client(), orderId);

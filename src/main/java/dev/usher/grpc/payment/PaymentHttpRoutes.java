@@ -48,7 +48,7 @@ public final class PaymentHttpRoutes {
             body ->
                 !signature.isEmpty()
                     && body.size() <= MAX_BODY_BYTES
-                    && webhook.receive(signature, body.toArray()))
+                    && webhook.receive(signature, body.toArrayUnsafe()))
         .handle(
             (valid, failure) ->
                 failure == null && valid

@@ -14,7 +14,7 @@ import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuil
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.Header;
-import org.apache.hc.core5.http.io.entity.EntityUtils;
+import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.io.entity.StringEntity;
 import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.util.Timeout;
@@ -65,11 +65,15 @@ public final class HttpStripeTransport implements StripeTransport {
     var entity = response.getEntity();
     return new Response(
         response.getCode(),
-        entity == null
-            ? ""
-            : new String(EntityUtils.toByteArray(entity, MAX_RESPONSE_BYTES), UTF_8),
+        entity == null ? "" : text(entity),
         header(response, "Request-Id"),
         header(response, "Idempotent-Replayed").equals("true"));
+  }
+
+  private static String text(HttpEntity entity) throws IOException {
+    long length = entity.getContentLength();
+    int limit = length < 0 ? MAX_RESPONSE_BYTES : (int) Math.min(length, MAX_RESPONSE_BYTES);
+    return new String(entity.getContent().readNBytes(limit), UTF_8);
   }
 
   private static String header(ClassicHttpResponse response, String name) {

@@ -1,6 +1,8 @@
 package dev.usher.payment.stripe;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.base.CharMatcher;
@@ -24,10 +26,10 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,7 +41,11 @@ import org.slf4j.LoggerFactory;
  */
 final class StripeHttpClient implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(StripeHttpClient.class);
-  private static final ObjectMapper MAPPER = new ObjectMapper();
+
+  /** Jackson keeps its buffers for each thread by default, and each request has a new thread. */
+  private static final ObjectMapper MAPPER =
+      new ObjectMapper(
+          JsonFactory.builder().recyclerPool(JsonRecyclerPools.newBoundedPool(16)).build());
 
   /** The version that this client understands; otherwise the account's default applies. */
   static final String API_VERSION = "2026-07-29.dahlia";
@@ -51,6 +57,7 @@ final class StripeHttpClient implements AutoCloseable {
           .or(CharMatcher.inRange('0', '9'))
           .or(CharMatcher.anyOf("-_."))
           .precomputed();
+  private static final CharMatcher NAME = UNRESERVED.or(CharMatcher.anyOf("[]")).precomputed();
   private static final int TOO_MANY_REQUESTS = 429;
 
   private static final Duration[] LATENCY_BUCKETS =
@@ -345,9 +352,14 @@ final class StripeHttpClient implements AutoCloseable {
   }
 
   private static String encode(Map<String, String> params) {
-    return params.entrySet().stream()
-        .map(param -> encode(param.getKey()) + "=" + encode(param.getValue()))
-        .collect(Collectors.joining("&"));
+    var form = new StringJoiner("&");
+    params.forEach((name, value) -> form.add(encodeName(name) + "=" + encode(value)));
+    return form.toString();
+  }
+
+  /** Most names are like {@code metadata[user]}, and need nothing but their brackets encoded. */
+  private static String encodeName(String name) {
+    return NAME.matchesAllOf(name) ? name.replace("[", "%5B").replace("]", "%5D") : encode(name);
   }
 
   static String encode(String text) {

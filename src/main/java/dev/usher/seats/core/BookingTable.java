@@ -84,7 +84,8 @@ public final class BookingTable {
 
     BookingRecord booking() {
       try {
-        return BookingRecord.parseFrom(encoded.unsafeArray()).toBuilder()
+        return BookingRecord.newBuilder()
+            .mergeFrom(encoded.unsafeArray())
             .setEventId(key.eventId())
             .setBookingId(key.id())
             .build();
