@@ -64,8 +64,8 @@ class DocumentsTest {
       moving-in   | keeps {ImportedTicketTable.MAX_TICKETS} imported tickets
       restore     | jump by {RestoreGrpcService.MIN_SKIPPED_VOUCHER_NUMBERS} or more
       restore     | takes {RestoreView.MAX_LOST_PAYMENTS} payments
-      upgrade     | more than {CounterItems.EARLIER_MAX_RESERVATIONS} reservations
-      upgrade     | or {AccountDirectoryLimits.EARLIER_MAX_RECEIPT_BUYERS} receipts
+      old-releases | more than {CounterItems.EARLIER_MAX_RESERVATIONS} reservations
+      old-releases | or {AccountDirectoryLimits.EARLIER_MAX_RECEIPT_BUYERS} receipts
       ways-to-pay | {HouseWays.REFUND_MARGIN} before Stripe's limit
       """;
 
@@ -111,16 +111,24 @@ class DocumentsTest {
   void theUpgradePageAndTheChangelogKnowEveryReleaseAndTheNewestClusterVersion() {
     var upgrade = operatingPage("upgrade");
     var changelog = unwrapped(Path.of("CHANGELOG.md"));
+    var old = operatingPage("old-releases");
+    var releases = List.of(read(Path.of("src/build/releases.txt")).strip().split("\\s+", -1));
 
-    assertThat(changelog).contains("the cluster version rises to " + ClusterVersion.NEWEST + ",");
-    assertThat(upgrade).contains("| this release | " + ClusterVersion.NEWEST + " |");
+    assertThat(changelog)
+        .contains(
+            "the cluster version rises to " + ClusterVersion.NEWEST + ",",
+            "## From " + releases.getLast());
+    assertThat(upgrade)
+        .contains(
+            "| this release | " + ClusterVersion.NEWEST + " |",
+            "Below version " + ClusterVersion.NEWEST + ",",
+            "`" + releases.getLast() + "`");
     // The oldest release that can run beside this one has version 4.
-    for (int version = ClusterVersion.V5; version <= ClusterVersion.NEWEST; version++) {
-      assertThat(upgrade).contains("### Below version " + version + " ");
+    for (int version = ClusterVersion.V5; version < ClusterVersion.NEWEST; version++) {
+      assertThat(old).contains("### Below version " + version + " ");
     }
-    for (var release : read(Path.of("src/build/releases.txt")).strip().split("\\s+", -1)) {
-      assertThat(changelog).contains("## From " + release);
-      assertThat(upgrade).contains("`" + release + "`");
+    for (var release : releases.subList(0, releases.size() - 1)) {
+      assertThat(old).contains("## From " + release, "`" + release + "`");
     }
   }
 
