@@ -1,5 +1,6 @@
 package dev.usher.node;
 
+import dev.usher.environment.TimedWait;
 import dev.usher.raft.GroupId;
 import dev.usher.replica.NodeStatus;
 import dev.usher.replica.Replica;
@@ -310,7 +311,7 @@ public final class Metrics implements AutoCloseable {
   }
 
   private static <T> T await(CompletionStage<T> stage, String what) {
-    return Node.await(stage, READ_TIMEOUT, what);
+    return TimedWait.await(stage, READ_TIMEOUT, what);
   }
 
   @Override

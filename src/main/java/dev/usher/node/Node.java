@@ -1,5 +1,7 @@
 package dev.usher.node;
 
+import static dev.usher.environment.TimedWait.await;
+
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import dev.usher.auth.AuthActorMessages.Secret;
@@ -38,10 +40,7 @@ import java.util.Deque;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -424,32 +423,5 @@ public final class Node {
   private static void terminate(ActorSystem<?> system) {
     system.terminate();
     await(system.getWhenTerminated(), STOP_STEP_TIMEOUT, "the actor system to end");
-  }
-
-  /**
-   * Blocks until the stage completes; not for actor threads.
-   *
-   * @throws IllegalStateException with {@code what} when it fails or takes too long
-   */
-  public static <T> T await(CompletionStage<T> stage, Duration timeout, String what) {
-    try {
-      return stage.toCompletableFuture().get(timeout.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (ExecutionException e) {
-      throw new IllegalStateException(what + ": " + reason(e), e);
-    } catch (TimeoutException e) {
-      throw new IllegalStateException(
-          "timed out after " + timeout.toMillis() + " ms waiting for " + what, e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException("interrupted while waiting for " + what, e);
-    }
-  }
-
-  private static String reason(Throwable failure) {
-    var root = failure;
-    while (root.getCause() != null) {
-      root = root.getCause();
-    }
-    return String.valueOf(root.getMessage());
   }
 }

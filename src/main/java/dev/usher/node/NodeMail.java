@@ -7,6 +7,7 @@ import dev.usher.document.Letterhead;
 import dev.usher.document.LetterheadLogo;
 import dev.usher.document.PapersReader;
 import dev.usher.environment.Environment;
+import dev.usher.environment.TimedWait;
 import dev.usher.grpc.booking.TicketCodeService;
 import dev.usher.grpc.mail.MailGrpcService;
 import dev.usher.grpc.mail.MailPage;
@@ -151,7 +152,8 @@ final class NodeMail implements AutoCloseable {
         .filter(group -> sender.isPresent())
         .map(
             group ->
-                Node.await(group.readStale(MailProgress::of), SAMPLE_TIMEOUT, "mail's progress"))
+                TimedWait.await(
+                    group.readStale(MailProgress::of), SAMPLE_TIMEOUT, "mail's progress"))
         .mapToDouble(progress -> progress.delayMs(nowMs) / 1000.0)
         .max()
         .orElse(0);

@@ -13,6 +13,7 @@ import dev.usher.backup.copy.ObjectStore;
 import dev.usher.directory.AccountDirectoryState;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.environment.Environment;
+import dev.usher.environment.TimedWait;
 import dev.usher.error.FailureText;
 import dev.usher.node.cluster.ClusteredSystem;
 import dev.usher.node.cluster.PekkoRemotingTls;
@@ -96,7 +97,7 @@ public final class ReplicatedGroups implements NodeGroups {
     var specs = new ArrayList<GroupSpec<?>>(seatSpecs);
     specs.add(directorySpec);
     this.replicaNode =
-        Node.await(
+        TimedWait.await(
             ReplicaNode.start(
                 system, replicaSettings(settings, tls), specs, this::processStatus, onFatal),
             OPEN_TIMEOUT,

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import dev.usher.cli.local.FreePorts;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.environment.Environment;
+import dev.usher.environment.TimedWait;
 import dev.usher.journal.JournalSetup;
 import dev.usher.node.cluster.ClusteredSystem;
 import java.io.IOException;
@@ -52,7 +53,7 @@ class ReadinessTest {
   @AfterEach
   void stop() {
     mayApply.complete(true);
-    started.forEach(groups -> Node.await(groups.stop(), TIMEOUT, "the replicas to stop"));
+    started.forEach(groups -> TimedWait.await(groups.stop(), TIMEOUT, "the replicas to stop"));
     kit.shutdownTestKit();
   }
 
@@ -104,13 +105,13 @@ class ReadinessTest {
     mayApply.complete(true);
     awaitReason(readiness, LAST_REASON);
 
-    Node.await(control.drain(first.self(), TIMEOUT), TIMEOUT, "the drain");
+    TimedWait.await(control.drain(first.self(), TIMEOUT), TIMEOUT, "the drain");
     awaitReason(readiness, "drained: usher cluster undrain node-1");
 
-    Node.await(control.undrain(first.self(), TIMEOUT), TIMEOUT, "the end of the drain");
+    TimedWait.await(control.undrain(first.self(), TIMEOUT), TIMEOUT, "the end of the drain");
     awaitReason(readiness, LAST_REASON);
 
-    Node.await(control.remove(first.self(), TIMEOUT), TIMEOUT, "the removal");
+    TimedWait.await(control.remove(first.self(), TIMEOUT), TIMEOUT, "the removal");
     awaitReason(readiness, "removed from its cluster");
   }
 

@@ -64,7 +64,6 @@ public final class BookingGrpcService {
       BookingCoordinator coordinator,
       BuyerRules buyers,
       LinkMailer mails,
-      PdfRpcHandler pdfs,
       Environment environment) {
     var offers = new SeatOfferRpcHandler(buyers.parties());
     var blocks = new BlockRpcHandler();
@@ -96,8 +95,6 @@ public final class BookingGrpcService {
     rpcs.unary(BookingServiceGrpc.getPayReservationMethod(), bookings::payReservation);
     rpcs.unary(BookingServiceGrpc.getGetBookingMethod(), bookings::get);
     rpcs.unary(BookingServiceGrpc.getRedirectBookingMethod(), addresses::redirect);
-    rpcs.unary(BookingServiceGrpc.getGetBookingPdfMethod(), pdfs::get);
-    rpcs.unary(BookingServiceGrpc.getGetBookingCalendarMethod(), pdfs::calendar);
     rpcs.unary(BookingServiceGrpc.getListBookingsMethod(), bookings::list);
     rpcs.unary(BookingServiceGrpc.getCancelBookingMethod(), bookings::cancel);
     rpcs.unary(BookingServiceGrpc.getReturnTicketsMethod(), credits::returnTickets);

@@ -5,6 +5,7 @@ import static dev.usher.environment.Waiting.await;
 import com.google.protobuf.ByteString;
 import dev.usher.api.booking.v1.BookingCalendar;
 import dev.usher.api.booking.v1.BookingPdf;
+import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.GetBookingCalendarRequest;
 import dev.usher.api.booking.v1.GetBookingPdfRequest;
 import dev.usher.api.booking.v1.GetBookingPdfRequest.Content;
@@ -24,6 +25,7 @@ import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.BoundedPool;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.RpcRegistry;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Reservations;
@@ -52,6 +54,11 @@ public final class PdfRpcHandler {
     this.papers = papers;
     this.clock = environment;
     this.printer = printer;
+  }
+
+  public void register(RpcRegistry rpcs) {
+    rpcs.unary(BookingServiceGrpc.getGetBookingPdfMethod(), this::get);
+    rpcs.unary(BookingServiceGrpc.getGetBookingCalendarMethod(), this::calendar);
   }
 
   private record Reader(ReceiptParties parties, String language) {}

@@ -5,7 +5,9 @@ import static dev.usher.environment.Waiting.await;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.order.v1.Bill;
 import dev.usher.api.order.v1.Bill.Closed.Outcome;
+import dev.usher.api.order.v1.CounterOrderServiceGrpc;
 import dev.usher.api.order.v1.GetBillRequest;
+import dev.usher.api.order.v1.OrderServiceGrpc;
 import dev.usher.api.order.v1.ReserveOrderRequest;
 import dev.usher.api.order.v1.UpdateBillRequest;
 import dev.usher.auth.Role;
@@ -19,6 +21,7 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.account.LinkEnds;
 import dev.usher.grpc.booking.BalanceMessages;
 import dev.usher.grpc.booking.BookingProtoMapper;
@@ -46,7 +49,16 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Shows, makes and extends what a customer has yet to pay. */
-record BillRpcHandler(OrderReads reads, Predicate<User> isUnproved) {
+public record BillRpcHandler(OrderReads reads, Predicate<User> isUnproved) {
+  public void register(RpcRegistry rpcs, CounterOrderRpcHandler orders) {
+    rpcs.unary(OrderServiceGrpc.getGetBillMethod(), this::get);
+    rpcs.unary(CounterOrderServiceGrpc.getReserveOrderMethod(), this::reserve);
+    rpcs.unary(CounterOrderServiceGrpc.getUpdateBillMethod(), this::update);
+    rpcs.unary(
+        CounterOrderServiceGrpc.getSettleMethod(),
+        (in, call) -> new SettleCall(in, orders, reads, call).run());
+  }
+
   Bill get(GetBillRequest in, CallContext call) {
     return show(in.getName(), Bills.find(in.getName(), call), call);
   }

@@ -10,7 +10,6 @@ import dev.usher.api.order.v1.ListOpenOrdersRequest;
 import dev.usher.api.order.v1.ListOpenOrdersResponse;
 import dev.usher.api.order.v1.Order;
 import dev.usher.api.order.v1.OrderItems;
-import dev.usher.api.order.v1.OrderServiceGrpc;
 import dev.usher.api.order.v1.PayOrderRequest;
 import dev.usher.api.order.v1.PayOrderRequest.BankTransfer;
 import dev.usher.api.order.v1.QuoteCounterOrderRequest;
@@ -76,13 +75,6 @@ public final class CounterOrderRpcHandler {
     rpcs.unary(CounterOrderServiceGrpc.getSellOrderMethod(), this::sell);
     rpcs.unary(CounterOrderServiceGrpc.getPayOrderMethod(), this::pay);
     rpcs.unary(CounterOrderServiceGrpc.getListOpenOrdersMethod(), this::listOpen);
-    rpcs.unary(
-        CounterOrderServiceGrpc.getSettleMethod(),
-        (in, call) -> new SettleCall(in, this, reads, call).run());
-    var bills = new BillRpcHandler(reads, isUnproved);
-    rpcs.unary(OrderServiceGrpc.getGetBillMethod(), bills::get);
-    rpcs.unary(CounterOrderServiceGrpc.getReserveOrderMethod(), bills::reserve);
-    rpcs.unary(CounterOrderServiceGrpc.getUpdateBillMethod(), bills::update);
   }
 
   private static BasketRequest parse(OrderItems in, String id, CallContext call) {

@@ -86,16 +86,12 @@ public final class OrderRpcHandler {
   }
 
   public void register(RpcRegistry rpcs) {
-    var vouchers = new OwnVoucherRpcHandler(reads, buyers.access(), environment);
     var credits = new OrderCreditRpcHandler(bookings, reads, environment);
     rpcs.unary(OrderServiceGrpc.getQuoteOrderMethod(), this::quote);
     rpcs.unary(OrderServiceGrpc.getCreateOrderMethod(), this::create);
     rpcs.unary(OrderServiceGrpc.getGetOrderMethod(), this::get);
     rpcs.unary(OrderServiceGrpc.getListOrdersMethod(), (in, call) -> list(call));
     rpcs.unary(OrderServiceGrpc.getCancelOrderMethod(), this::cancel);
-    rpcs.unary(OrderServiceGrpc.getCheckVoucherMethod(), vouchers::check);
-    rpcs.unary(OrderServiceGrpc.getListCreditMethod(), vouchers::listCredit);
-    rpcs.unary(OrderServiceGrpc.getTakeCreditMethod(), vouchers::takeCredit);
     rpcs.unary(OrderServiceGrpc.getReturnVoucherMethod(), credits::returnGift);
     rpcs.unary(CounterOrderServiceGrpc.getCreditOrderMethod(), credits::credit);
   }

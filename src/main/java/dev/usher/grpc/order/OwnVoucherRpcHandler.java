@@ -5,6 +5,7 @@ import static dev.usher.environment.Waiting.await;
 import dev.usher.api.order.v1.CheckVoucherRequest;
 import dev.usher.api.order.v1.ListCreditRequest;
 import dev.usher.api.order.v1.ListCreditResponse;
+import dev.usher.api.order.v1.OrderServiceGrpc;
 import dev.usher.api.order.v1.TakeCreditRequest;
 import dev.usher.api.order.v1.Voucher;
 import dev.usher.booking.tender.TicketTender;
@@ -12,6 +13,7 @@ import dev.usher.environment.Environment;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.account.BookingAccess;
 import dev.usher.grpc.booking.CreditRpcHandler;
 import dev.usher.seats.booking.Exchanges;
@@ -24,8 +26,15 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Lets buyers check a voucher, list their credit, and take a refund as credit. */
-record OwnVoucherRpcHandler(OrderReads reads, BookingAccess access, Environment environment) {
+public record OwnVoucherRpcHandler(
+    OrderReads reads, BookingAccess access, Environment environment) {
   private static final int MAX_LISTED = 100;
+
+  public void register(RpcRegistry rpcs) {
+    rpcs.unary(OrderServiceGrpc.getCheckVoucherMethod(), this::check);
+    rpcs.unary(OrderServiceGrpc.getListCreditMethod(), this::listCredit);
+    rpcs.unary(OrderServiceGrpc.getTakeCreditMethod(), this::takeCredit);
+  }
 
   Voucher check(CheckVoucherRequest in, CallContext call) {
     var code = call.fields().required("code", in.getCode(), VoucherLookup.MAX_CODE_LENGTH);

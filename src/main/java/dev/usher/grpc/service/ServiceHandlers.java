@@ -53,10 +53,12 @@ import dev.usher.grpc.ledger.LedgerGrpcService;
 import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.mail.MailGrpcService;
+import dev.usher.grpc.order.BillRpcHandler;
 import dev.usher.grpc.order.CounterOrderRpcHandler;
 import dev.usher.grpc.order.OrderPdfRpcHandler;
 import dev.usher.grpc.order.OrderReads;
 import dev.usher.grpc.order.OrderRpcHandler;
+import dev.usher.grpc.order.OwnVoucherRpcHandler;
 import dev.usher.grpc.order.VoucherLookup;
 import dev.usher.grpc.order.VoucherRpcHandler;
 import dev.usher.grpc.order.WithdrawalRpcHandler;
@@ -168,7 +170,11 @@ final class ServiceHandlers {
     registerBookings(rpcs, watchSettings);
 
     var vouchers = new VoucherLookup(signers, limits);
-    new CounterOrderRpcHandler(vouchers, links::isUnproved, environment).register(rpcs);
+    var reads = new OrderReads(vouchers, environment);
+    var counterOrders = new CounterOrderRpcHandler(vouchers, links::isUnproved, environment);
+    counterOrders.register(rpcs);
+    new BillRpcHandler(reads, links::isUnproved).register(rpcs, counterOrders);
+    new OwnVoucherRpcHandler(reads, access, environment).register(rpcs);
     new VoucherRpcHandler(vouchers, links, uploads, scans, clock).register(rpcs);
     var orders =
         new OrderRpcHandler(
@@ -229,7 +235,8 @@ final class ServiceHandlers {
 
     var pdfs = new PdfRpcHandler(deps.mail().papers(), deps.mail().printer(), environment);
     new BookingGrpcService(ticketCodes, watchSettings, admission::isRush, limits.crowd())
-        .register(rpcs, deps.bookings(), buyerRules(), links, pdfs, environment);
+        .register(rpcs, deps.bookings(), buyerRules(), links, environment);
+    pdfs.register(rpcs);
     new OrderPdfRpcHandler(
             deps.mail().papers(), pdfs, new VoucherLookup(signers, limits), environment)
         .register(rpcs);

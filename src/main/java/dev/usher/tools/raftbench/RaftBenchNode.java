@@ -1,5 +1,6 @@
 package dev.usher.tools.raftbench;
 
+import dev.usher.environment.TimedWait;
 import dev.usher.node.Metrics;
 import dev.usher.node.Node;
 import dev.usher.node.NodeSettings;
@@ -60,7 +61,7 @@ public final class RaftBenchNode {
   private static void start(NodeSettings settings) {
     var system = Node.actorSystem();
     var node =
-        Node.await(
+        TimedWait.await(
             ReplicaNode.start(
                 system,
                 ReplicatedGroups.replicaSettings(

@@ -14,6 +14,7 @@ import dev.usher.cli.local.ClusterLayoutWriter;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.document.pdf.PdfPrinter;
 import dev.usher.environment.Environment;
+import dev.usher.environment.TimedWait;
 import dev.usher.environment.trace.CallTracer;
 import dev.usher.grpc.CallAudit;
 import dev.usher.grpc.limit.ClientAddress;
@@ -132,7 +133,7 @@ final class BenchNode implements NodeGroups, ActorPlacement, AutoCloseable {
             .addText(ClientAddress.HEADER, new ClientAddress("127.0.0.1", false).toHeader())
             .addText("authorization", "Bearer " + TOKEN)
             .addText("grpc-timeout", TIMEOUT.toSeconds() + "S");
-    return Node.await(
+    return TimedWait.await(
         services.rpcs().call(policy.name(), message.build(), metadata.build()), TIMEOUT, method);
   }
 
@@ -149,7 +150,7 @@ final class BenchNode implements NodeGroups, ActorPlacement, AutoCloseable {
   public void close() {
     application.close();
     system.terminate();
-    Node.await(system.getWhenTerminated(), TIMEOUT, "the actors to stop");
+    TimedWait.await(system.getWhenTerminated(), TIMEOUT, "the actors to stop");
     audit.close();
     ClusterLayoutWriter.delete(layout);
   }
