@@ -1,5 +1,7 @@
 package dev.usher.node;
 
+import dev.usher.node.application.Surroundings;
+import dev.usher.node.settings.NodeSettings;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import java.nio.file.Path;

@@ -1,6 +1,7 @@
 package dev.usher.node;
 
 import com.typesafe.config.Config;
+import dev.usher.node.settings.NodeSettings;
 import dev.usher.payment.sandbox.PaymentSandbox;
 import dev.usher.payment.sandbox.SandboxSettings;
 import java.net.URI;

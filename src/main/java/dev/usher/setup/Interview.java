@@ -8,7 +8,7 @@ import dev.usher.backup.copy.RecoverySheet;
 import dev.usher.error.FailureText;
 import dev.usher.mail.transport.Mail;
 import dev.usher.mail.transport.MailTransport;
-import dev.usher.node.MailSettings;
+import dev.usher.node.settings.MailSettings;
 import dev.usher.payment.stripe.StripeAccount;
 import dev.usher.raft.log.HistoryIdFile;
 import dev.usher.raft.log.ReadOnlyDisk;

@@ -3,7 +3,7 @@ package dev.usher.setup;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.term.Terminal;
 import dev.usher.error.FailureText;
-import dev.usher.node.NodeSettings;
+import dev.usher.node.settings.NodeSettings;
 import dev.usher.text.Characters;
 import java.io.IOException;
 import java.io.UncheckedIOException;

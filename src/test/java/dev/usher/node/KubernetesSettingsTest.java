@@ -9,6 +9,7 @@ import dev.usher.cli.local.ClusterLayoutWriter;
 import dev.usher.cli.local.FreePorts;
 import dev.usher.mail.RefusingProxy;
 import dev.usher.mail.TestMailServer;
+import dev.usher.node.settings.NodeSettings;
 import dev.usher.tls.TestCertificates;
 import dev.usher.tools.scenario.Poll;
 import java.io.IOException;

@@ -10,6 +10,7 @@ import dev.usher.cli.client.TestCard;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.local.ClusterLayout;
 import dev.usher.cli.local.ClusterLayoutWriter;
+import dev.usher.node.settings.NodeSettings;
 import dev.usher.tools.scenario.Buyer;
 import java.io.IOException;
 import java.net.URI;

@@ -2,6 +2,7 @@ package dev.usher.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.node.settings.PortSettings;
 import java.security.NoSuchAlgorithmException;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.Test;

@@ -10,6 +10,7 @@ import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.local.ClusterLayout;
 import dev.usher.cli.local.ClusterLayoutWriter;
 import dev.usher.cli.term.Amounts;
+import dev.usher.node.settings.NodeSettings;
 import dev.usher.tools.scenario.Buyer;
 import dev.usher.tools.scenario.OrganizerClient;
 import java.io.IOException;

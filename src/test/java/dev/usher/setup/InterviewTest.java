@@ -18,7 +18,7 @@ import dev.usher.cli.term.TestTerminal;
 import dev.usher.environment.Directories;
 import dev.usher.environment.Environment;
 import dev.usher.mail.TestMailServer;
-import dev.usher.node.NodeSettings;
+import dev.usher.node.settings.NodeSettings;
 import dev.usher.payment.sandbox.PaymentSandbox;
 import dev.usher.payment.sandbox.SandboxSettings;
 import java.io.IOException;

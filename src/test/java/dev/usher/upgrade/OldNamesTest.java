@@ -11,7 +11,7 @@ import dev.usher.api.cluster.v1.ClusterStatus;
 import dev.usher.api.cluster.v1.Group;
 import dev.usher.api.payment.v1.ReconcilePaymentsResponse;
 import dev.usher.cli.term.ProtoJson;
-import dev.usher.node.NodeSettings;
+import dev.usher.node.settings.NodeSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

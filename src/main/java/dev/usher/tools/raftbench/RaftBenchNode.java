@@ -1,11 +1,11 @@
 package dev.usher.tools.raftbench;
 
 import dev.usher.environment.TimedWait;
-import dev.usher.node.Metrics;
 import dev.usher.node.Node;
-import dev.usher.node.NodeSettings;
-import dev.usher.node.OperationsServer;
-import dev.usher.node.ReplicatedGroups;
+import dev.usher.node.groups.ReplicatedGroups;
+import dev.usher.node.operations.Metrics;
+import dev.usher.node.operations.OperationsServer;
+import dev.usher.node.settings.NodeSettings;
 import dev.usher.raft.Bytes;
 import dev.usher.raft.GroupId;
 import dev.usher.replica.NodeStatus;

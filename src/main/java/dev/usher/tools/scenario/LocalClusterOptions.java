@@ -11,7 +11,7 @@ import dev.usher.cli.local.NextSteps;
 import dev.usher.cli.local.ProcessLauncher;
 import dev.usher.cli.local.ProcessSpec;
 import dev.usher.cli.term.ProgressDisplay;
-import dev.usher.node.NodeSettings;
+import dev.usher.node.settings.NodeSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.usher.house.world;
 
-import dev.usher.node.NodeSettings;
+import dev.usher.node.settings.NodeSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -9,7 +9,7 @@ import ch.qos.logback.core.read.ListAppender;
 import com.typesafe.config.ConfigFactory;
 import dev.usher.cli.local.ClusterLayoutWriter;
 import dev.usher.node.Node;
-import dev.usher.node.NodeSettings;
+import dev.usher.node.settings.NodeSettings;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.tools.scenario.Poll;
 import java.io.IOException;

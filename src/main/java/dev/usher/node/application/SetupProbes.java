@@ -1,0 +1,134 @@
+package dev.usher.node.application;
+
+import dev.usher.api.cluster.v1.SetupFinding;
+import dev.usher.grpc.doctor.AddressProbe;
+import dev.usher.grpc.doctor.Diagnosis;
+import dev.usher.grpc.doctor.SetupRpcHandler;
+import dev.usher.mail.transport.MailTransport;
+import dev.usher.node.settings.MailSettings;
+import dev.usher.node.settings.NodeSettings;
+import java.net.URI;
+import java.security.GeneralSecurityException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import javax.net.ssl.SSLContext;
+
+/** Tries the shop's address, the provider's key and the relay's login. Changes nothing at them. */
+public final class SetupProbes implements SetupRpcHandler.Probes {
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration SOCKET_TIMEOUT = Duration.ofSeconds(5);
+
+  private final NodeSettings settings;
+  private final Surroundings outside;
+  private final Optional<URI> shop;
+  private final List<Probe> probes;
+
+  public SetupProbes(NodeSettings settings, ProviderConnection provider, Surroundings outside) {
+    this.settings = settings;
+    this.outside = outside;
+    var address = settings.web().publicUrl().orElseGet(() -> NodeMail.shopUrl(settings));
+    this.shop =
+        Optional.of(address)
+            .filter(url -> url.startsWith("https://"))
+            .map(URI::create)
+            .filter(url -> url.getHost() != null);
+    this.probes =
+        List.of(
+            new Probe(this::address, AddressProbe.unreachable(address)),
+            new Probe(() -> List.of(provider.diagnose()), List.of(Diagnosis.PROVIDER_SILENT.of())),
+            new Probe(
+                () -> List.of(mail()),
+                List.of(
+                    Diagnosis.MAIL_UNUSABLE.of(
+                        settings.mail().destination() + " does not answer"))));
+  }
+
+  @Override
+  public CompletionStage<List<SetupFinding>> run(String shopUri) {
+    var all = CompletableFuture.completedFuture(mismatches(shopUri));
+    for (var probe : probes) {
+      all =
+          all.thenCombine(
+              probe.run(), (some, more) -> Stream.concat(some.stream(), more.stream()).toList());
+    }
+    return all;
+  }
+
+  private List<SetupFinding> mismatches(String shopUri) {
+    var findings = new ArrayList<SetupFinding>();
+    var links = shopUri.isEmpty() ? NodeMail.shopUrl(settings) : shopUri;
+    if (shop.isPresent() && !shop.get().toString().equalsIgnoreCase(links)) {
+      findings.add(Diagnosis.ADDRESS_LINKS_DIFFER.of(links));
+    }
+    boolean trustsOnlyLoopback =
+        settings.limits().trustedNetworks().stream()
+            .allMatch(network -> MailSettings.isLoopback(network.replaceFirst("/.*", "")));
+    if (settings.web().publicUrl().isPresent()
+        && trustsOnlyLoopback
+        && !MailSettings.isLoopback(settings.own().client().host())) {
+      findings.add(Diagnosis.ADDRESS_PROXY_UNTRUSTED.of());
+    }
+    return findings;
+  }
+
+  private List<SetupFinding> address() {
+    if (shop.isEmpty()) {
+      return List.of(Diagnosis.ADDRESS_MISSING.of(), Diagnosis.CERTIFICATE_UNSEEN.of());
+    }
+    return new AddressProbe(
+            shop.get(),
+            settings.clusterName(),
+            SetupProbes::publicTrust,
+            SOCKET_TIMEOUT,
+            outside.environment())
+        .run();
+  }
+
+  private static SSLContext publicTrust() {
+    try {
+      var context = SSLContext.getInstance("TLS");
+      context.init(null, null, null);
+      return context;
+    } catch (GeneralSecurityException e) {
+      throw new IllegalStateException("cannot read the JVM's trust store", e);
+    }
+  }
+
+  private SetupFinding mail() {
+    if (settings.mail().relay().isEmpty()) {
+      return Diagnosis.MAIL_OFF.of();
+    }
+    try {
+      outside.mail().orElseThrow().open().close();
+      return Diagnosis.MAIL_OK.of(settings.mail().destination());
+    } catch (MailTransport.RelayException e) {
+      return Diagnosis.MAIL_UNUSABLE.of(e.reason());
+    }
+  }
+
+  /** Callers share a run that is in progress, so a silent server holds only one thread. */
+  private final class Probe {
+    private final Supplier<List<SetupFinding>> blocking;
+    private final List<SetupFinding> ifLate;
+    private CompletableFuture<List<SetupFinding>> latest =
+        CompletableFuture.completedFuture(List.of());
+
+    Probe(Supplier<List<SetupFinding>> blocking, List<SetupFinding> ifLate) {
+      this.blocking = blocking;
+      this.ifLate = ifLate;
+    }
+
+    synchronized CompletableFuture<List<SetupFinding>> run() {
+      if (latest.isDone()) {
+        latest = CompletableFuture.supplyAsync(blocking, outside.environment().virtualThreads());
+      }
+      return outside.environment().orElseAfter(latest, TIMEOUT, ifLate);
+    }
+  }
+}

@@ -1,0 +1,77 @@
+package dev.usher.node.operations;
+
+import dev.usher.backup.SalesClosure;
+import dev.usher.node.cluster.ClusteredSystem;
+import dev.usher.node.groups.ReplicatedGroups;
+import java.util.Optional;
+
+/** Whether this node serves clients. */
+public final class Readiness {
+  private final ReplicatedGroups replication;
+  private final ClusteredSystem clustered;
+
+  public Readiness(ReplicatedGroups replication, ClusteredSystem clustered) {
+    this.replication = replication;
+    this.clustered = clustered;
+    // Or whoever asks first would hear "not ready", however long the node has run.
+    replication.node().catchingUp();
+  }
+
+  /** For the operator; empty when the node is ready. */
+  public Optional<String> notReadyReason() {
+    return switch (replication.membershipStatus()) {
+      case WAITING ->
+          Optional.of(
+              "not added to a cluster yet: usher cluster add "
+                  + replication.self()
+                  + " "
+                  + replication.peerAddress());
+      case REMOVED -> Optional.of("removed from its cluster; stop this node");
+      case OTHER_DISK ->
+          Optional.of(
+              "its data directory is not the one that joined the cluster as "
+                  + replication.self()
+                  + ". To replace it: usher cluster remove "
+                  + replication.self()
+                  + ", stop it, set usher.cluster.join = true, start it with an empty data"
+                  + " directory, then usher cluster add "
+                  + replication.self()
+                  + " "
+                  + replication.peerAddress());
+      case MEMBER ->
+          replication.drainStatus().isOn()
+              ? Optional.of("drained: usher cluster undrain " + replication.self())
+              : notReadyReasonAsMember();
+    };
+  }
+
+  /**
+   * Whether this node still catches up after its start, in a cluster whose other nodes can serve.
+   */
+  public boolean isBehindOthers() {
+    return !replication.node().catchingUp().isEmpty()
+        && replication.peers().stream().anyMatch(replication::isConnected)
+        && replication.replicas().stream().allMatch(replica -> replica.leader().isPresent());
+  }
+
+  private Optional<String> notReadyReasonAsMember() {
+    for (var replica : replication.replicas()) {
+      if (replica.leader().isEmpty()) {
+        return Optional.of(
+            "group " + replica.group() + " has no known leader; a majority of the nodes must run");
+      }
+    }
+    var behind = replication.node().catchingUp().firstEntry();
+    if (behind != null) {
+      return Optional.of(
+          "group %s is catching up with its log, now at entry %d; this ends by itself"
+              .formatted(behind.getKey(), behind.getValue()));
+    }
+    if (replication.closure().state() == SalesClosure.State.COMPARING) {
+      return Optional.of("comparing its data with the continuous copy; this ends by itself");
+    }
+    return clustered.isUp()
+        ? Optional.empty()
+        : Optional.of("the clustered system is not up yet: " + clustered.membership());
+  }
+}
