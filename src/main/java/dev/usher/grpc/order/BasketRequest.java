@@ -32,14 +32,14 @@ import java.util.Map;
 import java.util.Set;
 
 /** The {@link OrderItems} of a request, before its vouchers are looked up. */
-record BasketRequest(
+public record BasketRequest(
     String orderId,
     OrderTerms.Builder wanted,
     String currency,
     List<String> codes,
     boolean keptExtras) {
 
-  static BasketRequest parse(OrderItems in, String orderId, Violations fields) {
+  public static BasketRequest parse(OrderItems in, String orderId, Violations fields) {
     atMost("items.holds", in.getHoldsCount(), Orders.MAX_PARTS, fields);
     atMost(
         "items.reservations",
@@ -115,7 +115,7 @@ record BasketRequest(
     }
   }
 
-  List<BookingRef> reservations() {
+  public List<BookingRef> reservations() {
     return wanted.getPartsList().stream()
         .filter(OrderPart::getReservation)
         .map(OrderPart::getBooking)
@@ -167,7 +167,7 @@ record BasketRequest(
     }
   }
 
-  static long amount(Money money, String field, Set<String> currencies, Violations fields) {
+  public static long amount(Money money, String field, Set<String> currencies, Violations fields) {
     var amount = MoneyCodec.parse(money, field, fields).orElse(null);
     if (amount == null) {
       return 0;
@@ -189,7 +189,7 @@ record BasketRequest(
    * @param request its digest tells a repetition from another order; it must not contain the
    *     vouchers' codes, which are secret
    */
-  Basket resolve(
+  public Basket resolve(
       String userId,
       Message request,
       ExpectedAmount expected,

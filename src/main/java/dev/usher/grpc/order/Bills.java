@@ -35,7 +35,7 @@ public final class Bills {
   /**
    * @param user absent for a customer who is unknown or erased
    */
-  record Found(CustomerBill bill, Optional<User> user) {}
+  public record Found(CustomerBill bill, Optional<User> user) {}
 
   private Bills() {}
 
@@ -56,7 +56,7 @@ public final class Bills {
   }
 
   /** Fails with NOT_FOUND unless the bill is the caller's, or the caller is staff. */
-  static Found find(String name, CallContext call) {
+  public static Found find(String name, CallContext call) {
     var userId = ResourceNames.match(withoutSuffix(name), "users").map(List::getFirst).orElse(null);
     if (userId == null) {
       return ofAnchor(anchor(name, "name", call), call);
@@ -74,7 +74,7 @@ public final class Bills {
    * Finds the bill that is named after this booking. Only staff also get the reservations of the
    * same customer's other users.
    */
-  static Found ofAnchor(BookingRecord anchor, CallContext call) {
+  public static Found ofAnchor(BookingRecord anchor, CallContext call) {
     var user = call.readDirectory(view -> view.user(anchor.getUserId()));
     Predicate<BookingRecord> isWanted =
         each ->
@@ -85,7 +85,7 @@ public final class Bills {
   }
 
   /** The booking after which a bill is named. */
-  static BookingRecord anchor(String name, String field, CallContext call) {
+  public static BookingRecord anchor(String name, String field, CallContext call) {
     var ids = ResourceNames.match(withoutSuffix(name), "events", "bookings").orElse(List.of());
     if (ids.isEmpty()) {
       call.fields()
@@ -104,7 +104,7 @@ public final class Bills {
   }
 
   /** Whether the caller finds a reservation on the bill that is named after the anchor. */
-  static boolean isOnBill(
+  public static boolean isOnBill(
       User user, BookingRecord anchor, BookingRecord reservation, CallContext call) {
     return call.isByLink()
         ? LinkEnds.opens(user, anchor, reservation)
@@ -117,7 +117,7 @@ public final class Bills {
    * Gives an order the email address of the reservations that it pays, since one mail carries the
    * tickets of all its parts. Fails if the reservations have different addresses.
    */
-  static void passAddressOn(User user, BasketRequest items, CallContext call) {
+  public static void passAddressOn(User user, BasketRequest items, CallContext call) {
     var parts =
         items.wanted().getPartsList().stream()
             .map(OrderPart::getBooking)
@@ -165,7 +165,7 @@ public final class Bills {
   }
 
   /** Where the mail about a booking goes; empty for nowhere. */
-  static String emailOf(String userId, BookingRef booking, CallContext call) {
+  public static String emailOf(String userId, BookingRef booking, CallContext call) {
     return call.readDirectory(
             view -> view.contactOf(userId, booking.getEventId(), booking.getBookingId()))
         .map(Contact::email)
@@ -207,7 +207,7 @@ public final class Bills {
   }
 
   /** Mails the whole bill of this reservation. */
-  static void mail(BookingRecord reservation, CallContext call) {
+  public static void mail(BookingRecord reservation, CallContext call) {
     change(reservation, "BillMail", ChangeReservation.newBuilder().setConfirm(true), call);
   }
 

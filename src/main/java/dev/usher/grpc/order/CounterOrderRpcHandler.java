@@ -173,7 +173,7 @@ public final class CounterOrderRpcHandler {
     return userId;
   }
 
-  Order sell(SellOrderRequest in, CallContext call) {
+  public Order sell(SellOrderRequest in, CallContext call) {
     var payment = newPayment(in.getRequestId(), call);
     var id = ResourceIds.orderId(call.userId(), in.getRequestId());
     var items = parse(in.getItems(), id, call);
@@ -279,7 +279,7 @@ public final class CounterOrderRpcHandler {
     call.check();
   }
 
-  Order pay(PayOrderRequest in, CallContext call) {
+  public Order pay(PayOrderRequest in, CallContext call) {
     var payment = newPayment(in.getRequestId(), call);
     var expected = TillPayment.expected(in.getExpectedMoney(), "expected_money", call.fields());
     addMoney(
@@ -350,14 +350,14 @@ public final class CounterOrderRpcHandler {
         ErrorReason.NOT_RESERVED, name + " " + why + "; take no money.", Map.of("name", name));
   }
 
-  static PayOrderAtCounter.Builder newPayment(String requestId, CallContext call) {
+  public static PayOrderAtCounter.Builder newPayment(String requestId, CallContext call) {
     call.fields().required("request_id", requestId, RequestIds.MAX_ID_LENGTH);
     return PayOrderAtCounter.newBuilder()
         .setStaffUserId(call.userId())
         .setRequestId(ResourceIds.counterRequestId(call.userId(), requestId));
   }
 
-  static void addMoney(
+  public static void addMoney(
       @Nullable Tender tender,
       @Nullable BankTransfer transfer,
       PayOrderAtCounter.Builder payment,

@@ -71,11 +71,11 @@ public record OrderProtoMapper(
     return new OrderProtoMapper(view, codes, Optional.of(user), isByLink, nowMs);
   }
 
-  boolean showsCode(VoucherStatus status) {
+  public boolean showsCode(VoucherStatus status) {
     return !isByLink || !status.record().getHiddenFromLinks();
   }
 
-  Voucher withCode(VoucherStatus status) {
+  public Voucher withCode(VoucherStatus status) {
     var record = status.record();
     return voucher(status, nowMs)
         .setCode(showsCode(status) ? codes.of(record) : "")

@@ -39,12 +39,12 @@ public record OrderReads(VoucherLookup vouchers, InstantSource clock) {
     return new OrderSaga(new SeatSteps(call.seats(), call.timeout()));
   }
 
-  static boolean isStaff(CallContext call) {
+  public static boolean isStaff(CallContext call) {
     return call.has(Role.BOX_OFFICE) || call.has(Role.FINANCE);
   }
 
   /** Fails with NOT_FOUND unless the order is the caller's, or the caller is staff. */
-  static StoredOrder find(String name, CallContext call) {
+  public static StoredOrder find(String name, CallContext call) {
     var id = ResourceNames.parse(name, "orders", "name", call.fields());
     return await(saga(call).read(id))
         .filter(order -> isStaff(call) || order.record().getUserId().equals(call.userId()))
@@ -55,7 +55,7 @@ public record OrderReads(VoucherLookup vouchers, InstantSource clock) {
    * Matches the vouchers that a booking or order has produced. That includes credit which was
    * issued to the purchase that paid for it, if the caller has access to that purchase.
    */
-  static Predicate<VoucherStatus> givenBy(String name, String field, CallContext call) {
+  public static Predicate<VoucherStatus> givenBy(String name, String field, CallContext call) {
     var source = ResourceNames.parseBookingOrOrder(name, field, call.fields());
     var booking =
         call.read(source.eventId(), view -> view.booking(source.eventId(), source.id()))
@@ -74,14 +74,14 @@ public record OrderReads(VoucherLookup vouchers, InstantSource clock) {
             || Exchanges.name(each.record().getSource()).equals(name);
   }
 
-  static List<VoucherStatus> withDisputes(List<VoucherStatus> found, CallContext call) {
+  public static List<VoucherStatus> withDisputes(List<VoucherStatus> found, CallContext call) {
     return found.stream()
         .map(each -> await(call.seats().withDispute(each, call.timeout())))
         .toList();
   }
 
   /** Runs a query on the orders and vouchers, linearizably. */
-  <T> T read(CallContext call, Function<OrderProtoMapper, T> query) {
+  public <T> T read(CallContext call, Function<OrderProtoMapper, T> query) {
     var codes = vouchers.codes(call);
     boolean isByLink = call.isByLink();
     return call.read(
@@ -114,7 +114,7 @@ public record OrderReads(VoucherLookup vouchers, InstantSource clock) {
    * Finishes an order as {@link #finish} does, but throws the refusal of an order that has bought
    * nothing.
    */
-  Order outcome(StoredOrder order, CallContext call) {
+  public Order outcome(StoredOrder order, CallContext call) {
     var message = finish(order, call);
     var refusal = OrderProtoMapper.refusalOf(order);
     if (refusal.isPresent()) {
@@ -127,7 +127,7 @@ public record OrderReads(VoucherLookup vouchers, InstantSource clock) {
    * Prices a basket. A refusal is returned inside the command and goes through the log, so a
    * repeated request still finds its order.
    */
-  OpenOrder price(Basket basket, CallContext call) {
+  public OpenOrder price(Basket basket, CallContext call) {
     if (basket.isOnline() && !basket.currency().isEmpty()) {
       var refusal = call.readDirectory(view -> OnlineOffer.check(basket, view.house().current()));
       if (refusal.isPresent()) {

@@ -22,12 +22,12 @@ import org.jspecify.annotations.Nullable;
  * @param payments the last has no amount, and pays the rest
  * @param shift empty for a transfer
  */
-record TillOrTransfer(List<MoneyMovement> payments, ShiftRef shift) {
+public record TillOrTransfer(List<MoneyMovement> payments, ShiftRef shift) {
   /**
    * Reads the tender or the bank transfer; exactly one must be given. It also checks the call's
    * other fields, and the caller's role.
    */
-  static TillOrTransfer parse(
+  public static TillOrTransfer parse(
       @Nullable Tender tender, @Nullable BankTransfer transfer, CallContext call) {
     if ((tender == null) == (transfer == null)) {
       call.fields().add("tender", "give either tender or bank_transfer");
@@ -42,7 +42,7 @@ record TillOrTransfer(List<MoneyMovement> payments, ShiftRef shift) {
   }
 
   /** Reads the field {@code received}, and fails unless these payments can have brought it. */
-  static long received(
+  public static long received(
       Money received, String currency, List<MoneyMovement> payments, CallContext call) {
     var amount = MoneyCodec.parse(received, "received", call.fields());
     call.check();

@@ -25,12 +25,12 @@ import java.util.stream.IntStream;
  * counted.
  */
 public record VoucherLookup(LinkSigners signers, CallLimiter limits) {
-  static final int MAX_CODE_LENGTH = 100;
+  public static final int MAX_CODE_LENGTH = 100;
 
   /** Makes checking the limit and counting a guess one step. */
   private static final Object GUESSES = new Object();
 
-  VoucherCodes codes(CallContext call) {
+  public VoucherCodes codes(CallContext call) {
     ApiErrors.requireSupported(ClusterFeature.GUESTS.isOn(call.directory().replica()));
     var signer = await(signers.get(call.timeout()));
     return new VoucherCodes(
@@ -38,7 +38,7 @@ public record VoucherLookup(LinkSigners signers, CallLimiter limits) {
   }
 
   /** Returns the vouchers with these codes. Fails with VOUCHER_UNKNOWN if a code is wrong. */
-  List<VoucherStatus> find(List<String> typed, CallContext call) {
+  public List<VoucherStatus> find(List<String> typed, CallContext call) {
     return find(typed, "", call);
   }
 

@@ -1,6 +1,10 @@
 /**
- * OrderService, CounterOrderService and VoucherService. Start with {@link
+ * Baskets and orders, online and at the counter. Start with {@link
  * dev.usher.grpc.order.OrderRpcHandler}.
+ *
+ * <p>An order can pay a bill and spend vouchers, so {@link dev.usher.grpc.order.Bills} and {@link
+ * dev.usher.grpc.order.VoucherLookup} are here. The methods for bills and vouchers are in {@code
+ * grpc.bill} and {@code grpc.voucher}, which depend on this package.
  */
 @NullMarked
 package dev.usher.grpc.order;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.api.booking.v1.BookingPdf;
 import dev.usher.document.TestPdfs;
+import dev.usher.grpc.testing.AtTheTill;
 import dev.usher.seats.booking.Additions;
 import java.util.List;
 import java.util.stream.Stream;

@@ -18,6 +18,7 @@ import dev.usher.auth.Role;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.BooksFixture;
 import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.grpc.testing.StaffScene;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.ticket.BookingName;

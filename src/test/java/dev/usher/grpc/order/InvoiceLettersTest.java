@@ -1,6 +1,6 @@
 package dev.usher.grpc.order;
 
-import static dev.usher.grpc.order.PurchaseScene.eur;
+import static dev.usher.grpc.testing.PurchaseScene.eur;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
@@ -8,6 +8,8 @@ import com.google.protobuf.ByteString;
 import dev.usher.api.booking.v1.BookingPdf;
 import dev.usher.document.TestPdfs;
 import dev.usher.grpc.testing.Interruption;
+import dev.usher.grpc.testing.PurchaseScene;
+import dev.usher.grpc.testing.StaffScene;
 import dev.usher.mail.outbox.TestOutbox;
 import dev.usher.mail.transport.Mail;
 import java.io.IOException;

@@ -11,6 +11,7 @@ import dev.usher.api.webhook.v1.ListWebhookEndpointsResponse;
 import dev.usher.api.webhook.v1.WebhookEndpoint;
 import dev.usher.booking.recovery.PassOnRecovery;
 import dev.usher.grpc.testing.BooksFixture;
+import dev.usher.grpc.testing.StaffScene;
 import dev.usher.grpc.testing.TestReversals;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.proto.LedgerRecord.Type;

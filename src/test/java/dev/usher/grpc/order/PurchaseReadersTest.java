@@ -28,6 +28,8 @@ import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.GrpcTestClient;
+import dev.usher.grpc.testing.PurchaseScene;
+import dev.usher.grpc.testing.StaffScene;
 import dev.usher.mail.outbox.TestOutbox;
 import dev.usher.text.MoneyDecimals;
 import io.grpc.Metadata;

@@ -8,6 +8,8 @@ import dev.usher.api.counter.v1.ListOpenInvoicesResponse;
 import dev.usher.auth.Role;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.grpc.testing.PurchaseScene;
+import dev.usher.grpc.testing.StaffScene;
 import dev.usher.mail.outbox.TestOutbox;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;

@@ -3,6 +3,7 @@ package dev.usher.grpc.order;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.api.counter.v1.Shift;
+import dev.usher.grpc.testing.AtTheTill;
 import dev.usher.grpc.testing.Interruption;
 import dev.usher.grpc.testing.TestReversals;
 import dev.usher.seats.proto.ReversalRecord;

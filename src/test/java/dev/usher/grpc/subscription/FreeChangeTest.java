@@ -1,4 +1,4 @@
-package dev.usher.grpc.order;
+package dev.usher.grpc.subscription;
 
 import static dev.usher.grpc.testing.BooksFixture.eur;
 import static dev.usher.grpc.testing.OrderFixture.items;

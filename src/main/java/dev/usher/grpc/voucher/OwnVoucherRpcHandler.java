@@ -1,4 +1,4 @@
-package dev.usher.grpc.order;
+package dev.usher.grpc.voucher;
 
 import static dev.usher.environment.Waiting.await;
 
@@ -16,6 +16,9 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.account.BookingAccess;
 import dev.usher.grpc.booking.CreditRpcHandler;
+import dev.usher.grpc.order.OrderProtoMapper;
+import dev.usher.grpc.order.OrderReads;
+import dev.usher.grpc.order.VoucherLookup;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.proto.SeatCommand;

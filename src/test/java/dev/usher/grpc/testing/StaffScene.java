@@ -1,38 +1,36 @@
-package dev.usher.grpc.order;
+package dev.usher.grpc.testing;
 
 import com.google.protobuf.Message;
 import dev.usher.api.order.v1.Voucher;
-import dev.usher.grpc.testing.ApiScene;
-import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.replica.ClusterVersion;
 import java.time.Duration;
 import java.util.List;
 
 /** An {@link ApiScene} with typed answers. A ticket costs 12.50. */
-final class StaffScene implements AutoCloseable {
-  final EdgeFixture edge;
-  final ApiScene things;
+public final class StaffScene implements AutoCloseable {
+  public final EdgeFixture edge;
+  public final ApiScene things;
 
-  StaffScene() {
+  public StaffScene() {
     this(ClusterVersion.NEWEST);
   }
 
-  StaffScene(int clusterVersion) {
+  public StaffScene(int clusterVersion) {
     edge = new EdgeFixture(clusterVersion);
     ApiScene.prepare(edge);
     things = new ApiScene(edge);
   }
 
-  <A extends Message> A call(Class<A> type, String caller, String method, String request) {
+  public <A extends Message> A call(Class<A> type, String caller, String method, String request) {
     return things.call(type, caller, method, request);
   }
 
   /** Makes a thing for later requests out of a field of the clerk's answer. */
-  void keep(String thing, String path, String request) {
+  public void keep(String thing, String path, String request) {
     things.put(thing, things.field("clerk", path, request));
   }
 
-  String refusal(String caller, String method, String request) {
+  public String refusal(String caller, String method, String request) {
     var policy = ApiScene.policyOf(method);
     return edge.client
         .callExpectingError(
@@ -40,15 +38,15 @@ final class StaffScene implements AutoCloseable {
         .reason();
   }
 
-  Voucher voucher(String code) {
+  public Voucher voucher(String code) {
     return call(Voucher.class, "anonymous", "CheckVoucher", "code: '" + code + "'");
   }
 
-  void upgradeTo(int version) {
+  public void upgradeTo(int version) {
     List.of(edge.system, edge.first, edge.second).forEach(log -> log.raiseClusterVersion(version));
   }
 
-  void advanceTime(Duration step) {
+  public void advanceTime(Duration step) {
     List.of(edge.system, edge.first, edge.second).forEach(log -> log.advanceTime(step));
     edge.accounts.logInAgain();
   }

@@ -1,4 +1,4 @@
-package dev.usher.grpc.order;
+package dev.usher.grpc.print;
 
 import static dev.usher.environment.Waiting.await;
 
@@ -19,8 +19,8 @@ import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.booking.InvoiceReads;
-import dev.usher.grpc.booking.PdfRpcHandler;
+import dev.usher.grpc.order.Bills;
+import dev.usher.grpc.order.VoucherLookup;
 import dev.usher.seats.CustomerBill;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.proto.BookingRef;

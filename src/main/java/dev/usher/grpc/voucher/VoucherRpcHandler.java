@@ -1,4 +1,4 @@
-package dev.usher.grpc.order;
+package dev.usher.grpc.voucher;
 
 import static dev.usher.environment.Waiting.await;
 
@@ -28,6 +28,11 @@ import dev.usher.grpc.account.TheftReports;
 import dev.usher.grpc.catalog.UploadCalls;
 import dev.usher.grpc.counter.TillPayment;
 import dev.usher.grpc.ledger.ScanPool;
+import dev.usher.grpc.order.BasketRequest;
+import dev.usher.grpc.order.OrderProtoMapper;
+import dev.usher.grpc.order.OrderReads;
+import dev.usher.grpc.order.TillOrTransfer;
+import dev.usher.grpc.order.VoucherLookup;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.OrderView;
 import dev.usher.seats.SeatLimits;

@@ -1,4 +1,4 @@
-package dev.usher.grpc.order;
+package dev.usher.grpc.bill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,8 +11,10 @@ import dev.usher.api.report.v1.BookingHistory;
 import dev.usher.api.report.v1.ExportReportResponse;
 import dev.usher.document.TestPdfs;
 import dev.usher.grpc.testing.ApiScene;
+import dev.usher.grpc.testing.AtTheTill;
 import dev.usher.grpc.testing.Hledger;
 import dev.usher.grpc.testing.Interruption;
+import dev.usher.grpc.testing.StaffScene;
 import dev.usher.grpc.testing.TestReversals;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.booking.Invoices;

@@ -1,4 +1,4 @@
-package dev.usher.grpc.order;
+package dev.usher.grpc.bill;
 
 import static dev.usher.environment.Waiting.await;
 
@@ -15,6 +15,11 @@ import dev.usher.grpc.booking.LateSales;
 import dev.usher.grpc.booking.SeatRequests;
 import dev.usher.grpc.counter.LapsedReservation;
 import dev.usher.grpc.counter.TillPayment;
+import dev.usher.grpc.order.BasketRequest;
+import dev.usher.grpc.order.Bills;
+import dev.usher.grpc.order.CounterOrderRpcHandler;
+import dev.usher.grpc.order.OrderReads;
+import dev.usher.grpc.order.TillOrTransfer;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Subscriptions;

@@ -1,4 +1,4 @@
-package dev.usher.grpc.booking;
+package dev.usher.grpc.print;
 
 import static dev.usher.environment.Waiting.await;
 
@@ -10,6 +10,7 @@ import dev.usher.document.Letterhead;
 import dev.usher.document.PapersReader;
 import dev.usher.document.receipt.ReceiptParties;
 import dev.usher.grpc.CallContext;
+import dev.usher.grpc.booking.BalanceMessages;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.purchase.Purchase;
 import dev.usher.seats.purchase.PurchaseReader;
@@ -19,7 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 
 /** Reads the invoices that go with printed bookings and orders, as the caller may see them. */
-public record InvoiceReads(PapersReader papers, InstantSource clock, CallContext call) {
+record InvoiceReads(PapersReader papers, InstantSource clock, CallContext call) {
   /**
    * The purchases of one payer share a letter. A payer without a name is known by the user's id.
    */
@@ -37,7 +38,7 @@ public record InvoiceReads(PapersReader papers, InstantSource clock, CallContext
    * Returns one invoice for each payer. Tickets must print while their order cannot be read, so
    * with tickets only a booking's own invoice counts.
    */
-  public List<InvoicePapers> of(List<BookingPapers> printed, boolean withTickets) {
+  List<InvoicePapers> of(List<BookingPapers> printed, boolean withTickets) {
     var candidates =
         printed.stream()
             .filter(each -> !each.receipts().isEmpty())
@@ -80,7 +81,7 @@ public record InvoiceReads(PapersReader papers, InstantSource clock, CallContext
    * Without a named buyer, the box office gets the letter with the customer's address. A link may
    * have been passed on, so it gets none.
    */
-  public InvoicePapers of(Letterhead house, BalanceWording balance) {
+  InvoicePapers of(Letterhead house, BalanceWording balance) {
     var invoice =
         InvoicePapers.read(
             house,

@@ -1,4 +1,4 @@
-package dev.usher.grpc.order;
+package dev.usher.grpc.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,8 +8,6 @@ import dev.usher.api.order.v1.SettleResponse;
 import dev.usher.api.report.v1.Statement;
 import dev.usher.booking.PendingSettlementExecutor;
 import dev.usher.booking.recovery.SetOffRecovery;
-import dev.usher.grpc.testing.ApiScene;
-import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.replica.statemachine.LocalReplica;
 import java.util.List;
 import java.util.Set;
@@ -20,32 +18,32 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 
 /** A house with a till, in which tests sell, change and settle purchases through the API. */
-abstract class AtTheTill {
-  static final String TRANSFER = "bank_transfer { reference: 'Sheet 7' }";
-  static final String DAYS = "days { first_day: '2020-01-01' last_day: '2099-12-31' }";
+public abstract class AtTheTill {
+  public static final String TRANSFER = "bank_transfer { reference: 'Sheet 7' }";
+  public static final String DAYS = "days { first_day: '2020-01-01' last_day: '2099-12-31' }";
 
-  @AutoClose final StaffScene scene = new StaffScene();
-  final EdgeFixture edge = scene.edge;
-  final ApiScene things = scene.things;
-  final List<LocalReplica<?>> groups = List.of(edge.first, edge.second);
+  @AutoClose public final StaffScene scene = new StaffScene();
+  public final EdgeFixture edge = scene.edge;
+  public final ApiScene things = scene.things;
+  public final List<LocalReplica<?>> groups = List.of(edge.first, edge.second);
   private int count;
 
   @BeforeEach
-  void openTheHouse() {
+  public void openTheHouse() {
     things.get("$bankAccount");
     things.get("$shift");
     things.get("$confirmed");
   }
 
-  static String eur(long units) {
+  public static String eur(long units) {
     return " { currency_code: 'EUR' units: " + units + " } ";
   }
 
-  String once(String request) {
+  public String once(String request) {
     return request + " request_id: 'r" + ++count + "'";
   }
 
-  String show(int price) {
+  public String show(int price) {
     var id = "show-" + (1000 + ++count);
     edge.publishNextMonth(id, 30);
     things.call(
@@ -55,7 +53,7 @@ abstract class AtTheTill {
     return "events/" + id;
   }
 
-  static String best(int seats) {
+  public static String best(int seats) {
     return " choice { best_available { count: " + seats + " } } ";
   }
 
@@ -66,40 +64,40 @@ abstract class AtTheTill {
         once("parent: '" + show(price) + "' customer { user: '$user' }" + best(seats) + how));
   }
 
-  String sell(int seats, int price, String how) {
+  public String sell(int seats, int price, String how) {
     return counter("SellTickets", seats, price, how);
   }
 
-  String reserve(int seats, int price) {
+  public String reserve(int seats, int price) {
     return counter("ReserveTickets", seats, price, "");
   }
 
-  String exchange(String booking, int seats, int price, String how) {
+  public String exchange(String booking, int seats, int price, String how) {
     return things.field(
         "clerk",
         "ExchangeTickets new_booking.name",
         once(tickets(booking, seats) + " new_event: '" + show(price) + "'" + best(seats) + how));
   }
 
-  Booking booking(String name) {
+  public Booking booking(String name) {
     return scene.call(Booking.class, "clerk", "GetBooking", "name: '" + name + "'");
   }
 
-  String tickets(String booking, int seats) {
+  public String tickets(String booking, int seats) {
     return booking(booking).getSeatsList().stream()
         .limit(seats)
         .collect(Collectors.joining("' seats: '", "name: '" + booking + "' seats: '", "'"));
   }
 
-  void giveBack(String booking, int seats) {
+  public void giveBack(String booking, int seats) {
     things.call("clerk", "ReturnTickets", once(tickets(booking, seats) + " reason: 'Ill'"));
   }
 
-  String request(String name, long seen, String how) {
+  public String request(String name, long seen, String how) {
     return once("name: '" + name + "' expected_balance" + eur(seen) + how);
   }
 
-  SettleResponse settle(String name, long seen, String how) {
+  public SettleResponse settle(String name, long seen, String how) {
     return scene.call(
         SettleResponse.class,
         how.contains("bank_transfer") ? "FINANCE" : "clerk",
@@ -107,7 +105,7 @@ abstract class AtTheTill {
         request(name, seen, how));
   }
 
-  String balance(String name) {
+  public String balance(String name) {
     var shown = booking(name).getBalance();
     assertThat(shown.hasUncredited()).as("%s", shown).isFalse();
     return Stream.of(
@@ -121,7 +119,7 @@ abstract class AtTheTill {
   }
 
   /** Returns the statement's accounts of money and debts that are not 0. */
-  List<String> accounts() {
+  public List<String> accounts() {
     return scene
         .call(Statement.class, "FINANCE", "GetStatement", DAYS)
         .getCurrencies(0)
@@ -140,7 +138,7 @@ abstract class AtTheTill {
     return EdgeFixture.await(stage.toCompletableFuture());
   }
 
-  void recover() {
+  public void recover() {
     var settlements = new PendingSettlementExecutor(edge.backend);
     for (var group : edge.seats.all()) {
       join(group.readStale(view -> view.pendingSettlements(100)))
@@ -150,12 +148,12 @@ abstract class AtTheTill {
     join(setOffs.find(Set.of())).forEach(each -> join(setOffs.complete(each)));
   }
 
-  static String eventOf(String booking) {
+  public static String eventOf(String booking) {
     return booking.replaceFirst("/bookings.*", "");
   }
 
   /** Sells seat A-1 of two dates for 60, and returns the first date. */
-  String subscribe(String how) {
+  public String subscribe(String how) {
     var first = show(40);
     var series = "series/two-" + count;
     things.call(
@@ -182,7 +180,7 @@ abstract class AtTheTill {
   }
 
   /** Buys seats online. */
-  String buyOnline(String event, String kinds) {
+  public String buyOnline(String event, String kinds) {
     return things.field(
         "owner",
         "CreateBooking name",

@@ -1,4 +1,4 @@
-package dev.usher.grpc.booking;
+package dev.usher.grpc.print;
 
 import static dev.usher.environment.Waiting.await;
 
@@ -42,7 +42,7 @@ public final class PdfRpcHandler {
   /** Above this, calls fail with OVERLOADED. */
   private static final int MAX_WAITING = 32;
 
-  public static final int MAX_LANGUAGE_LENGTH = 35;
+  static final int MAX_LANGUAGE_LENGTH = 35;
 
   private final PapersReader papers;
   private final PdfPrinter printer;
@@ -74,7 +74,7 @@ public final class PdfRpcHandler {
         : print(found, in, paper, call);
   }
 
-  public static Paper parsePaper(GetBookingPdfRequest.Paper paper, CallContext call) {
+  static Paper parsePaper(GetBookingPdfRequest.Paper paper, CallContext call) {
     return switch (paper) {
       case PAPER_UNSPECIFIED -> Paper.A4;
       case PAPER_TICKET -> Paper.TICKET;
@@ -86,7 +86,7 @@ public final class PdfRpcHandler {
     };
   }
 
-  public BookingPdf file(String name, Function<PdfPrinter, ByteString> print) {
+  BookingPdf file(String name, Function<PdfPrinter, ByteString> print) {
     var content = await(thread.run(() -> print.apply(printer)));
     return BookingPdf.newBuilder().setFileName(name).setContent(content).build();
   }
@@ -123,7 +123,7 @@ public final class PdfRpcHandler {
   }
 
   /** Fails with NOT_FOUND unless the caller may read the booking. */
-  public BookingPapers read(String bookingName, String wantedLanguage, CallContext call) {
+  BookingPapers read(String bookingName, String wantedLanguage, CallContext call) {
     var name = ResourceNames.parseEventResource(bookingName, "bookings", "name", call.fields());
     var language = call.fields().limited("language", wantedLanguage, MAX_LANGUAGE_LENGTH);
     call.check();

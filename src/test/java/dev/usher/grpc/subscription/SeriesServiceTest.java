@@ -1,4 +1,4 @@
-package dev.usher.grpc.order;
+package dev.usher.grpc.subscription;
 
 import static dev.usher.grpc.testing.BooksFixture.FIRST_EVENT;
 import static dev.usher.grpc.testing.BooksFixture.SECOND_EVENT;

@@ -1,4 +1,4 @@
-package dev.usher.grpc.order;
+package dev.usher.grpc.bill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

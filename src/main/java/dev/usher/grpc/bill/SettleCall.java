@@ -1,4 +1,4 @@
-package dev.usher.grpc.order;
+package dev.usher.grpc.bill;
 
 import static dev.usher.environment.Waiting.await;
 
@@ -26,6 +26,9 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.booking.BalanceMessages;
 import dev.usher.grpc.booking.CreditRpcHandler;
 import dev.usher.grpc.counter.TillPayment;
+import dev.usher.grpc.order.CounterOrderRpcHandler;
+import dev.usher.grpc.order.OrderReads;
+import dev.usher.grpc.order.TillOrTransfer;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.GroupUnavailableException;
 import dev.usher.seats.SeatLimits;

@@ -1,4 +1,4 @@
-package dev.usher.grpc.order;
+package dev.usher.grpc.bill;
 
 import static dev.usher.grpc.testing.BooksFixture.eur;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,6 +22,7 @@ import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.BooksFixture;
 import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.grpc.testing.StaffScene;
 import dev.usher.mail.outbox.TestOutbox;
 import dev.usher.mail.transport.Mail;
 import dev.usher.seats.SeatGroups;

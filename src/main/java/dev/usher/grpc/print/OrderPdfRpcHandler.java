@@ -1,4 +1,4 @@
-package dev.usher.grpc.order;
+package dev.usher.grpc.print;
 
 import static dev.usher.environment.Waiting.await;
 
@@ -19,8 +19,9 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.booking.BalanceMessages;
-import dev.usher.grpc.booking.InvoiceReads;
-import dev.usher.grpc.booking.PdfRpcHandler;
+import dev.usher.grpc.order.OrderProtoMapper;
+import dev.usher.grpc.order.OrderReads;
+import dev.usher.grpc.order.VoucherLookup;
 import dev.usher.seats.OrderView;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;

@@ -1,4 +1,4 @@
-package dev.usher.grpc.order;
+package dev.usher.grpc.subscription;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.usher.grpc.order;
+package dev.usher.grpc.voucher;
 
 import com.google.common.collect.Lists;
 import dev.usher.api.imports.v1.LineProblem;
@@ -12,6 +12,7 @@ import dev.usher.grpc.catalog.UploadCalls;
 import dev.usher.grpc.imports.ImportTally;
 import dev.usher.grpc.imports.PastImports;
 import dev.usher.grpc.ledger.ScanPool;
+import dev.usher.grpc.order.VoucherLookup;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.ImportPart;
 import dev.usher.seats.booking.VoucherStatus;

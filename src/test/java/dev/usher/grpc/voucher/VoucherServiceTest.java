@@ -1,4 +1,4 @@
-package dev.usher.grpc.order;
+package dev.usher.grpc.voucher;
 
 import static dev.usher.grpc.testing.BooksFixture.eur;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,6 +16,7 @@ import dev.usher.api.order.v1.Voucher;
 import dev.usher.api.order.v1.VoucherHistory;
 import dev.usher.api.table.v1.ImportQuestion;
 import dev.usher.api.table.v1.ImportSums;
+import dev.usher.grpc.testing.StaffScene;
 import dev.usher.upload.table.TestAnswers;
 import java.io.IOException;
 import java.util.List;

@@ -1,4 +1,4 @@
-package dev.usher.grpc.order;
+package dev.usher.grpc.voucher;
 
 import static dev.usher.grpc.testing.BooksFixture.eur;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +9,7 @@ import dev.usher.api.ledger.v1.LedgerSummary;
 import dev.usher.api.order.v1.Voucher;
 import dev.usher.api.order.v1.VoucherHistory;
 import dev.usher.api.payment.v1.ReconcilePaymentsResponse;
+import dev.usher.grpc.testing.StaffScene;
 import dev.usher.grpc.testing.TestReversals;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.proto.ReversalRecord;

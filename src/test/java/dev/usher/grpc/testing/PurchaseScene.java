@@ -1,12 +1,9 @@
-package dev.usher.grpc.order;
+package dev.usher.grpc.testing;
 
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.order.v1.Order;
 import dev.usher.auth.Role;
 import dev.usher.booking.PendingSettlementExecutor;
-import dev.usher.grpc.testing.ApiScene;
-import dev.usher.grpc.testing.EdgeFixture;
-import dev.usher.grpc.testing.TestReversals;
 import dev.usher.mail.outbox.TestOutbox;
 import dev.usher.mail.transport.Mail;
 import dev.usher.seats.booking.BookingMoney;
@@ -19,14 +16,14 @@ import java.util.stream.Collectors;
  * A new customer with one purchase, in the shapes and with the events of {@code purchases.txt}.
  * Requests name its booking {@code $it}.
  */
-final class PurchaseScene {
-  final ApiScene things;
-  final String userId;
+public final class PurchaseScene {
+  public final ApiScene things;
+  public final String userId;
   private final EdgeFixture edge;
   private final TestOutbox outbox;
   private int count;
 
-  PurchaseScene(StaffScene house, TestOutbox outbox) {
+  public PurchaseScene(StaffScene house, TestOutbox outbox) {
     this.edge = house.edge;
     this.outbox = outbox;
     house.things.get("$bankAccount");
@@ -42,11 +39,11 @@ final class PurchaseScene {
     things.put("$event", show(40));
   }
 
-  static String eur(long units) {
+  public static String eur(long units) {
     return " { currency_code: 'EUR' units: " + units + " } ";
   }
 
-  String show(int price) {
+  public String show(int price) {
     var id = things.fill("show-$n-") + ++count;
     edge.publishNextMonth(id, 10);
     things.call(
@@ -61,11 +58,11 @@ final class PurchaseScene {
   }
 
   /** Calls a method with a new request id, and returns a field as {@link ApiScene#field} does. */
-  String act(String caller, String path, String request) {
+  public String act(String caller, String path, String request) {
     return things.field(caller, path, request + " request_id: 'r$n-" + ++count + "'");
   }
 
-  String atCounter(String method, String event, int seats, String how) {
+  public String atCounter(String method, String event, int seats, String how) {
     return act(
         "clerk",
         method + " name",
@@ -132,7 +129,7 @@ final class PurchaseScene {
     return act("clerk", "SellOrder parts.booking", "items { " + holds + " } $to $cash");
   }
 
-  PurchaseScene buy(String shape) {
+  public PurchaseScene buy(String shape) {
     things.put(
         "$it",
         switch (shape) {
@@ -170,13 +167,13 @@ final class PurchaseScene {
   }
 
   /** Cancels the booking's show, and leaves its refunds due. */
-  void cancelShow() {
+  public void cancelShow() {
     act("ORGANIZER", "CancelEvent", "name: '$event' reason: 'Storm'");
     // Any entry takes a step of the cancellation.
     act("ORGANIZER", "CancelEvent", "name: '$event' reason: 'Storm'");
   }
 
-  void undergo(String event) {
+  public void undergo(String event) {
     var first = things.get("$first");
     var booking = booking("clerk");
     var oneSeat = "name: '$it' reason: 'Asked' seats: '" + booking.getSeats(0) + "'";
@@ -239,12 +236,12 @@ final class PurchaseScene {
     return EdgeFixture.await(stage.toCompletableFuture());
   }
 
-  Booking booking(String caller) {
+  public Booking booking(String caller) {
     return things.call(Booking.class, caller, "GetBooking", "name: '$it'");
   }
 
   /** Sends all mail, and returns what the customer has got since the last call. */
-  List<Mail> mails() {
+  public List<Mail> mails() {
     outbox.send();
     var address = things.get("$email");
     return edge.inbox.to(address).stream().map(any -> edge.inbox.take(address)).toList();

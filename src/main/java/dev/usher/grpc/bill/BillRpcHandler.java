@@ -1,4 +1,4 @@
-package dev.usher.grpc.order;
+package dev.usher.grpc.bill;
 
 import static dev.usher.environment.Waiting.await;
 
@@ -30,6 +30,11 @@ import dev.usher.grpc.booking.SubscriptionBalances;
 import dev.usher.grpc.counter.CounterCustomer;
 import dev.usher.grpc.counter.ReservationFields;
 import dev.usher.grpc.counter.TillPayment;
+import dev.usher.grpc.order.BasketRequest;
+import dev.usher.grpc.order.Bills;
+import dev.usher.grpc.order.CounterOrderRpcHandler;
+import dev.usher.grpc.order.OrderProtoMapper;
+import dev.usher.grpc.order.OrderReads;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.CustomerBill;
 import dev.usher.seats.CustomerBill.Item;

@@ -1,4 +1,4 @@
-package dev.usher.grpc.order;
+package dev.usher.grpc.voucher;
 
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.order.v1.VoucherHistory;
@@ -6,6 +6,7 @@ import dev.usher.directory.AccountDirectoryView;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.order.OrderProtoMapper;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.VoucherStatus;

@@ -1,6 +1,6 @@
-package dev.usher.grpc.order;
+package dev.usher.grpc.bill;
 
-import static dev.usher.grpc.order.PurchaseScene.eur;
+import static dev.usher.grpc.testing.PurchaseScene.eur;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,6 +13,8 @@ import dev.usher.api.order.v1.Bill;
 import dev.usher.api.order.v1.SettleResponse;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.Interruption;
+import dev.usher.grpc.testing.PurchaseScene;
+import dev.usher.grpc.testing.StaffScene;
 import dev.usher.mail.outbox.TestOutbox;
 import dev.usher.seats.proto.Plan;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package dev.usher.grpc.order;
+package dev.usher.grpc.voucher;
 
 import static dev.usher.environment.Waiting.await;
 import static dev.usher.environment.Waiting.awaitOrElse;
