@@ -9,7 +9,6 @@ import dev.usher.auth.link.WaitlistTokens;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.Contact;
-import dev.usher.grpc.account.LinkMailer.GiftOrder;
 import dev.usher.mail.AccountMails;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
@@ -44,12 +43,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds what a mail with links lists for an address: its purchases and its open wishes. Its calls
- * block.
- *
- * @param clock in the zone of venues that have none of their own
+ * Finds whom a mail with links goes to, and what it lists: the purchases and open wishes of an
+ * address. The methods block while they read. They send nothing, and count for no limit.
  */
-record LinkFinder(BookingAccess bookings, Clock clock) {
+public final class LinkFinder {
   static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final int MAX_BOOKINGS_PER_USER = 500;
 
@@ -80,6 +77,76 @@ record LinkFinder(BookingAccess bookings, Clock clock) {
     }
   }
 
+  /** An order that has bought gift vouchers. */
+  public record GiftOrder(BookingRecord order, String link) {}
+
+  private final BookingAccess bookings;
+  private final Clock clock;
+
+  /**
+   * @param clock in the zone of venues that have none of their own
+   */
+  LinkFinder(BookingAccess bookings, Clock clock) {
+    this.bookings = bookings;
+    this.clock = clock;
+  }
+
+  private <T> T read(Function<AccountDirectoryView, T> query) {
+    return await(bookings.directory().read(query, TIMEOUT));
+  }
+
+  Optional<User> user(String userId) {
+    return read(view -> view.user(userId));
+  }
+
+  /** Returns the addresses that get the mail about this user's purchases among these. */
+  List<String> addressesOf(String userId, List<BookingRecord> purchases) {
+    return read(
+        view ->
+            purchases.stream()
+                .filter(each -> each.getUserId().equals(userId))
+                .flatMap(each -> PurchaseAddress.contactOf(view, userId, each).stream())
+                .map(Contact::email)
+                .distinct()
+                .toList());
+  }
+
+  /**
+   * Returns the purchases whose ended links a reissue does not mail itself. It mails the link of
+   * its booking, and those in the mail of the booking's order.
+   */
+  List<BookingRecord> unmailedByReissue(BookingRecord reissued, List<BookingRecord> ended) {
+    var left = new ArrayList<>(ended);
+    boolean isBuyers = left.removeIf(each -> keyOf(each).equals(keyOf(reissued)));
+    if (!isBuyers || !Orders.isPart(reissued)) {
+      return left;
+    }
+    var orderId = reissued.getOrderId();
+    var group = bookings.seats().groupOf(BookingName.ORDERS);
+    var order =
+        await(group.read(view -> view.booking(BookingName.ORDERS, orderId), TIMEOUT)).orElse(null);
+    var buyer = read(view -> view.user(reissued.getUserId()));
+    if (order == null || buyer.isEmpty()) {
+      return left;
+    }
+    if (Orders.isMailedAsItsPart(order.getOrder())) {
+      // A reissue ends the order's link too, even if that link goes to another address.
+      left.add(order);
+    } else {
+      left.removeIf(
+          each ->
+              (Orders.isPartOf(each, orderId) || keyOf(each).equals(keyOf(order)))
+                  && buyer
+                      .get()
+                      .hasSameEmail(PurchaseAddress.keyOf(buyer.get(), each), keyOf(order)));
+    }
+    return left;
+  }
+
+  private static String keyOf(BookingRecord booking) {
+    return User.bookingKey(booking.getEventId(), booking.getBookingId());
+  }
+
   List<User> owners(String typed, String email) {
     Function<AccountDirectoryView, List<User>> owners =
         view ->
@@ -92,11 +159,16 @@ record LinkFinder(BookingAccess bookings, Clock clock) {
                 .filter(user -> !user.account().getDisabled())
                 .distinct()
                 .toList();
-    return await(bookings.directory().read(owners, TIMEOUT));
+    return read(owners);
   }
 
   /** The user, and the guests of its customer that have its address or are mailed at it. */
-  static Stream<User> sharingMailbox(User user, AccountDirectoryView view) {
+  List<User> sharingMailbox(String userId) {
+    return read(
+        view -> view.user(userId).stream().flatMap(user -> sharingMailbox(user, view)).toList());
+  }
+
+  private static Stream<User> sharingMailbox(User user, AccountDirectoryView view) {
     var others =
         view.idsOfCustomer(user.userId()).stream()
             .flatMap(id -> view.user(id).stream())
@@ -151,15 +223,11 @@ record LinkFinder(BookingAccess bookings, Clock clock) {
     Set<User> atCustomersAddress =
         withoutAddress.isEmpty()
             ? Set.of()
-            : await(
-                bookings
-                    .directory()
-                    .read(
-                        view ->
-                            withoutAddress.stream()
-                                .filter(user -> mailboxOf(user, view).equals(email))
-                                .collect(Collectors.toSet()),
-                        TIMEOUT));
+            : read(
+                view ->
+                    withoutAddress.stream()
+                        .filter(user -> mailboxOf(user, view).equals(email))
+                        .collect(Collectors.toSet()));
     return bookings.first(
         users,
         (view, user) ->

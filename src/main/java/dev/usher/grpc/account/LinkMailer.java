@@ -1,6 +1,5 @@
 package dev.usher.grpc.account;
 
-import static dev.usher.environment.Waiting.await;
 import static dev.usher.grpc.account.LinkFinder.TIMEOUT;
 import static dev.usher.grpc.account.LinkFinder.mailbox;
 
@@ -13,30 +12,26 @@ import dev.usher.auth.link.ConsentTokens;
 import dev.usher.auth.link.LinkKind;
 import dev.usher.auth.link.LinkSigner;
 import dev.usher.auth.link.LinkSigners;
-import dev.usher.auth.link.PurchaseAddress;
 import dev.usher.auth.link.WaitlistTokens;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
-import dev.usher.directory.Contact;
 import dev.usher.directory.proto.ConsentTick;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Violations;
+import dev.usher.grpc.account.LinkFinder.GiftOrder;
 import dev.usher.grpc.limit.ClientAddress;
 import dev.usher.grpc.limit.GuestLimiter;
 import dev.usher.mail.AccountMails;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.Exchanges;
-import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
-import dev.usher.ticket.BookingName;
 import java.time.Clock;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -47,14 +42,13 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Mails links and notices about accounts, and counts every mail that a caller causes. A call is
  * answered before its address is looked up, so neither the answer nor its time says whether the
- * address is known.
+ * address is known. {@link LinkFinder} finds the purchases that a mail lists.
  */
 public final class LinkMailer {
   private static final int MAX_LOOKUPS = 256;
@@ -64,7 +58,6 @@ public final class LinkMailer {
 
   private final AccountMails mails;
   private final AccountDirectoryClient directory;
-  private final BookingAccess bookings;
   private final LinkFinder finder;
   private final LinkSigners signers;
   private final GuestLimiter limits;
@@ -82,7 +75,6 @@ public final class LinkMailer {
       Clock clock) {
     this.mails = mails;
     this.directory = bookings.directory();
-    this.bookings = bookings;
     this.finder = new LinkFinder(bookings, clock);
     this.signers = signers;
     this.limits = limits;
@@ -259,12 +251,7 @@ public final class LinkMailer {
    */
   private void mailNewLinks(
       String userId, Predicate<BookingRecord> isWanted, LinkSigner signer, CallContext call) {
-    Function<AccountDirectoryView, List<User>> atItsAddress =
-        view ->
-            view.user(userId).stream()
-                .flatMap(user -> LinkFinder.sharingMailbox(user, view))
-                .toList();
-    var users = await(directory.read(atItsAddress, TIMEOUT));
+    var users = finder.sharingMailbox(userId);
     if (!users.isEmpty()) {
       mailLinks(users, users.getFirst().email(), isWanted, Set.of(), signer, call);
     }
@@ -282,65 +269,24 @@ public final class LinkMailer {
     }
   }
 
-  /**
-   * Mails new links, except those that a reissue mails itself: that of its booking, and those in
-   * the mail of the booking's order.
-   */
+  /** Mails new links, except those that a reissue mails itself. */
   public void offerNewLinksAfterReissue(
       BookingRecord reissued, List<BookingRecord> ended, CallContext call) {
     if (!ended.isEmpty()) {
       offer(
           "links",
-          inBackground(call, signer -> mailNewLinks(unmailed(reissued, ended), "", signer, call)));
+          inBackground(
+              call,
+              signer -> mailNewLinks(finder.unmailedByReissue(reissued, ended), "", signer, call)));
     }
-  }
-
-  private List<BookingRecord> unmailed(BookingRecord reissued, List<BookingRecord> ended) {
-    var left = new ArrayList<>(ended);
-    boolean isBuyers = left.removeIf(each -> keyOf(each).equals(keyOf(reissued)));
-    if (!isBuyers || !Orders.isPart(reissued)) {
-      return left;
-    }
-    var orderId = reissued.getOrderId();
-    var group = bookings.seats().groupOf(BookingName.ORDERS);
-    var order =
-        await(group.read(view -> view.booking(BookingName.ORDERS, orderId), TIMEOUT)).orElse(null);
-    var buyer = await(directory.read(view -> view.user(reissued.getUserId()), TIMEOUT));
-    if (order == null || buyer.isEmpty()) {
-      return left;
-    }
-    if (Orders.isMailedAsItsPart(order.getOrder())) {
-      // A reissue ends the order's link too, even if that link goes to another address.
-      left.add(order);
-    } else {
-      left.removeIf(
-          each ->
-              (Orders.isPartOf(each, orderId) || keyOf(each).equals(keyOf(order)))
-                  && buyer
-                      .get()
-                      .hasSameEmail(PurchaseAddress.keyOf(buyer.get(), each), keyOf(order)));
-    }
-    return left;
-  }
-
-  private static String keyOf(BookingRecord booking) {
-    return User.bookingKey(booking.getEventId(), booking.getBookingId());
   }
 
   private void mailNewLinks(
       List<BookingRecord> ended, String exceptAt, LinkSigner signer, CallContext call) {
     var refs = ended.stream().map(Exchanges::refOf).collect(Collectors.toSet());
-    var userIds = ended.stream().map(BookingRecord::getUserId).distinct().toList();
-    for (var userId : userIds) {
-      Function<AccountDirectoryView, Stream<String>> addresses =
-          view ->
-              ended.stream()
-                  .filter(each -> each.getUserId().equals(userId))
-                  .flatMap(each -> PurchaseAddress.contactOf(view, userId, each).stream())
-                  .map(Contact::email);
-      var buyer = await(directory.read(view -> view.user(userId).stream().toList(), TIMEOUT));
-      for (var email :
-          await(directory.read(addresses.andThen(all -> all.distinct().toList()), TIMEOUT))) {
+    for (var userId : ended.stream().map(BookingRecord::getUserId).distinct().toList()) {
+      var buyer = finder.user(userId).stream().toList();
+      for (var email : finder.addressesOf(userId, ended)) {
         if (!email.equals(exceptAt)) {
           mailLinks(buyer, email, each -> refs.contains(Exchanges.refOf(each)), refs, signer, call);
         }
@@ -454,9 +400,6 @@ public final class LinkMailer {
               }
             }));
   }
-
-  /** An order that has bought gift vouchers. */
-  public record GiftOrder(BookingRecord order, String link) {}
 
   /** Passes on the newest gift orders of an address, if it has any. The call does not wait. */
   public void withGiftOrders(String email, CallContext call, Consumer<List<GiftOrder>> work) {
