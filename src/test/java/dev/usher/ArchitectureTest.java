@@ -251,6 +251,12 @@ class ArchitectureTest {
     forbid(in("node"), in("cli"));
   }
 
+  /** The simulator of the house runs the application with groups of its own, and without ports. */
+  @Test
+  void theApplicationOfANodeKnowsNeitherItsRealGroupsNorItsOperationsPort() {
+    forbid(in("node.application"), in("node.operations").or(named("ReplicatedGroups")));
+  }
+
   @Test
   void upgradesConvertMessagesAndKnowNoTables() {
     allowOnly("upgrade", "raft replica.statemachine seats.proto directory.proto");
