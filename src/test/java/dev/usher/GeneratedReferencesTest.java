@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 import com.typesafe.config.ConfigFactory;
 import dev.usher.auth.Role;
+import dev.usher.grpc.policy.AuditRule;
 import dev.usher.grpc.policy.MethodPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -36,7 +37,9 @@ class GeneratedReferencesTest {
             """
 
             A caller needs one of the [roles](roles.md) beside a method. *Everybody* needs no session, and *any role* needs
-            one. Each service links to its proto, which describes the fields.
+            one. Each service links to its proto, which describes the fields. The
+            [audit log](../operating/accounts.md#audit-log) records calls of an *audited* method; of most such methods,
+            only the calls of staff.
             """);
     for (var description : MethodPolicy.SERVICES) {
       for (var service : description.descriptor().getServices()) {
@@ -106,7 +109,8 @@ class GeneratedReferencesTest {
   private static String kind(MethodPolicy policy) {
     return words(policy.declared().getEffect().name().replace("EFFECT_", ""))
         + (policy.method().isServerStreaming() ? ", stream" : "")
-        + (policy.declared().getCacheSeconds() > 0 ? ", also GET" : "");
+        + (policy.declared().getCacheSeconds() > 0 ? ", also GET" : "")
+        + (policy.audit() == AuditRule.NOBODY ? "" : ", audited");
   }
 
   /** Settings that share a comment share an item. */

@@ -125,7 +125,9 @@ public final class RpcRegistry {
     var policy =
         MethodPolicy.find(name)
             .orElseThrow(
-                () -> new IllegalStateException(name + " is not in MethodPolicy.SERVICES"));
+                () ->
+                    new IllegalStateException(
+                        name + " is unknown: add its service to MethodPolicy.SERVICES"));
     if (policy.method().isServerStreaming() != isStream) {
       throw new IllegalStateException(name + (isStream ? " is unary" : " is a stream"));
     }
@@ -145,7 +147,10 @@ public final class RpcRegistry {
             .sorted()
             .toList();
     if (!missing.isEmpty()) {
-      throw new IllegalStateException("no handler for " + missing);
+      throw new IllegalStateException(
+          "no handler for "
+              + missing
+              + ": add each to a register method that ServiceHandlers calls");
     }
   }
 

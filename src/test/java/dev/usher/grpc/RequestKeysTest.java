@@ -1,5 +1,8 @@
 package dev.usher.grpc;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toSet;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.api.policy.v1.Policy;
@@ -13,7 +16,10 @@ import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -21,9 +27,13 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Logs store request keys. If a key changed, a request repeated across an upgrade would run twice.
+ *
+ * <p>A write whose request has a {@code request_id} proposes under {@link CallContext#requestKey},
+ * and any other write without a key. {@code request-keys.txt} has the methods that do otherwise.
  */
 class RequestKeysTest {
   private static final Path KEYS = Path.of("src/test/resources/dev/usher/grpc/request-keys.txt");
+  private static final String NO_KEY = "none";
 
   @AutoClose private final EdgeFixture edge = new EdgeFixture();
   @AutoClose private final TestWebhookReceiver receiver = new TestWebhookReceiver();
@@ -38,18 +48,45 @@ class RequestKeysTest {
         .forEach(group -> SeatGroups.propose(group, "", startMail.build(), EdgeFixture.TIMEOUT));
     var elsewhere = new ApiScene(edge).get("$event");
 
-    var found = new TreeSet<String>();
-    for (var line : Line.ALL) {
-      if (!line.isThing()
-          && ApiScene.policyOf(line.subject()).declared().getEffect()
-              != Policy.Effect.EFFECT_READ) {
-        var scene =
-            new ApiScene(edge).put("$elsewhere", elsewhere).put("$receiver", receiver.uri());
-        keysOf(line, scene).forEach(key -> found.add(line.subject() + " " + key));
-      }
-    }
+    var writes =
+        Line.ALL.stream()
+            .filter(RequestKeysTest::isWrite)
+            .collect(groupingBy(Line::subject, LinkedHashMap::new, toList()));
+    var unusual = new TreeSet<String>();
 
-    assertThat(found).containsExactlyElementsOf(Files.readAllLines(KEYS));
+    writes.forEach(
+        (method, lines) -> {
+          var keys = new TreeSet<String>();
+          for (var line : lines) {
+            var scene =
+                new ApiScene(edge).put("$elsewhere", elsewhere).put("$receiver", receiver.uri());
+            keysOf(line, scene).forEach(keys::add);
+          }
+          if (!keys.equals(lines.stream().flatMap(RequestKeysTest::usualKey).collect(toSet()))) {
+            (keys.isEmpty() ? Set.of(NO_KEY) : keys)
+                .forEach(key -> unusual.add(method + " " + key));
+          }
+        });
+
+    assertThat(unusual)
+        .as(
+            "A new method with unusual keys adds them to %s. Never change a released method's keys",
+            KEYS)
+        .containsExactlyInAnyOrderElementsOf(Files.readAllLines(KEYS));
+  }
+
+  private static boolean isWrite(Line line) {
+    return !line.isThing()
+        && ApiScene.policyOf(line.subject()).declared().getEffect() != Policy.Effect.EFFECT_READ;
+  }
+
+  private static Stream<String> usualKey(Line line) {
+    var request = ApiScene.policyOf(line.subject()).method().getInputType();
+    var caller = line.caller().split(" -> ", -1)[0].toLowerCase(Locale.ROOT).replace('_', '-');
+    var userId = caller.equals("owner") ? "{owner}" : caller;
+    return request.findFieldByName("request_id") == null
+        ? Stream.empty()
+        : Stream.of(userId + "/" + line.subject() + "/{request_id}");
   }
 
   /** With placeholders for the parts that differ from run to run. */

@@ -62,6 +62,7 @@ public final class HouseRunner {
         && plenty.isEmpty()
         && !coverage.missing().isEmpty()) {
       out.println("FAILED: these never took effect:\n  " + String.join("\n  ", coverage.missing()));
+      out.println("Call a new method in an errand, or name it in HouseCoverage.LEFT_OUT.");
       return false;
     }
     out.printf(

@@ -104,7 +104,11 @@ public record MethodPolicy(
                       new Request(
                           policy.method.getInputType().getFullName(),
                           policy.method.isServerStreaming()),
-                  Function.identity()));
+                  Function.identity(),
+                  (one, other) -> {
+                    throw new IllegalArgumentException(
+                        one.name + " and " + other.name + " each need their own request message");
+                  }));
 
   private record Request(String message, boolean isStream) {}
 

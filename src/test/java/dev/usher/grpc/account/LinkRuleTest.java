@@ -361,6 +361,7 @@ class LinkRuleTest {
             Stream.concat(BY_NAME.stream(), BY_TOKEN.stream())
                 .map(LinkRuleTest::methodOf)
                 .distinct())
+        .as("A method with booking_link needs a line in BY_NAME, and one with a token in BY_TOKEN")
         .containsExactlyInAnyOrderElementsOf(
             MethodPolicy.all().stream()
                 .filter(

@@ -142,7 +142,9 @@ class AccessMatrixTest {
   @Test
   void everyMethodHasARequest() {
     assertThat(requests().map(Line::subject).distinct())
-        .as("the methods in requests.txt")
+        .as(
+            "Each method needs a name of its own, and a line with a valid request in"
+                + " src/test/resources/dev/usher/grpc/testing/requests.txt")
         .containsExactlyInAnyOrderElementsOf(
             MethodPolicy.all().stream().map(policy -> policy.method().getName()).toList());
   }

@@ -26,10 +26,12 @@ class AuditRuleTest {
         AuthService.name + "/" + method, request.build(), User.getDefaultInstance(), token);
   }
 
+  /** The generated reference marks every audited method, so these are examples. */
   @Test
   void readsOfPeopleAndCodesAreFoundByTheirResponses() {
     assertThat(methodsWith(AuditRule.STAFF_READS))
-        .containsExactlyInAnyOrder(
+        .doesNotContain("QuoteSeats", "QuoteCounterOrder", "GetShift", "ListPromoCodes")
+        .contains(
             "GetUser",
             "ListUsers",
             "GetBooking",

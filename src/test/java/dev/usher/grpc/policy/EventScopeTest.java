@@ -68,6 +68,7 @@ class EventScopeTest {
         .filteredOn(policy -> policy.roles().isEmpty() || policy.declared().getTouchesNoEvent())
         .filteredOn(policy -> policy.method().getInputType().findFieldByName("parent") == null)
         .extracting(policy -> policy.method().getName())
+        .as("Filter a new list of this kind by CallContext.eventsInScope, and then name it here")
         .containsExactlyInAnyOrder("ListEvents", "ListSeries");
   }
 }

@@ -4,7 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usher.api.policy.v1.Policy;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class MethodPolicyTest {
@@ -44,6 +49,30 @@ class MethodPolicyTest {
                 policy.declared().getRolesCount() > 0
                     && !policy.declared().getRolesList().contains("CUSTOMER"))
         .isNotEmpty()
-        .allMatch(policy -> policy.declared().getAudit() != Policy.Audit.AUDIT_UNSPECIFIED);
+        .filteredOn(policy -> policy.declared().getAudit() == Policy.Audit.AUDIT_UNSPECIFIED)
+        .map(MethodPolicy::name)
+        .as("Add `audit: AUDIT_STAFF` to the policies of these methods")
+        .isEmpty();
+  }
+
+  @Test
+  void everyServiceOfThePublicProtosIsServed() throws IOException {
+    var root = Path.of("src/main/proto/usher");
+    var declared = new ArrayList<String>();
+    try (var files = Files.find(root, 3, (file, attributes) -> attributes.isRegularFile())) {
+      for (var file : files.toList()) {
+        Pattern.compile("(?m)^service (\\w+)")
+            .matcher(Files.readString(file))
+            .results()
+            .forEach(service -> declared.add(service.group(1)));
+      }
+    }
+
+    assertThat(
+            MethodPolicy.all().stream()
+                .map(policy -> policy.method().getService().getName())
+                .distinct())
+        .as("Add a new service to MethodPolicy.SERVICES")
+        .containsAll(declared);
   }
 }
