@@ -10,7 +10,6 @@ import dev.usher.api.order.v1.ListOpenOrdersRequest;
 import dev.usher.api.order.v1.ListOpenOrdersResponse;
 import dev.usher.api.order.v1.Order;
 import dev.usher.api.order.v1.OrderItems;
-import dev.usher.api.order.v1.OrderServiceGrpc;
 import dev.usher.api.order.v1.PayOrderRequest;
 import dev.usher.api.order.v1.PayOrderRequest.BankTransfer;
 import dev.usher.api.order.v1.QuoteCounterOrderRequest;
@@ -76,13 +75,6 @@ public final class CounterOrderRpcHandler {
     rpcs.unary(CounterOrderServiceGrpc.getSellOrderMethod(), this::sell);
     rpcs.unary(CounterOrderServiceGrpc.getPayOrderMethod(), this::pay);
     rpcs.unary(CounterOrderServiceGrpc.getListOpenOrdersMethod(), this::listOpen);
-    rpcs.unary(
-        CounterOrderServiceGrpc.getSettleMethod(),
-        (in, call) -> new SettleCall(in, this, reads, call).run());
-    var bills = new BillRpcHandler(reads, isUnproved);
-    rpcs.unary(OrderServiceGrpc.getGetBillMethod(), bills::get);
-    rpcs.unary(CounterOrderServiceGrpc.getReserveOrderMethod(), bills::reserve);
-    rpcs.unary(CounterOrderServiceGrpc.getUpdateBillMethod(), bills::update);
   }
 
   private static BasketRequest parse(OrderItems in, String id, CallContext call) {
@@ -181,7 +173,7 @@ public final class CounterOrderRpcHandler {
     return userId;
   }
 
-  Order sell(SellOrderRequest in, CallContext call) {
+  public Order sell(SellOrderRequest in, CallContext call) {
     var payment = newPayment(in.getRequestId(), call);
     var id = ResourceIds.orderId(call.userId(), in.getRequestId());
     var items = parse(in.getItems(), id, call);
@@ -287,7 +279,7 @@ public final class CounterOrderRpcHandler {
     call.check();
   }
 
-  Order pay(PayOrderRequest in, CallContext call) {
+  public Order pay(PayOrderRequest in, CallContext call) {
     var payment = newPayment(in.getRequestId(), call);
     var expected = TillPayment.expected(in.getExpectedMoney(), "expected_money", call.fields());
     addMoney(
@@ -358,14 +350,14 @@ public final class CounterOrderRpcHandler {
         ErrorReason.NOT_RESERVED, name + " " + why + "; take no money.", Map.of("name", name));
   }
 
-  static PayOrderAtCounter.Builder newPayment(String requestId, CallContext call) {
+  public static PayOrderAtCounter.Builder newPayment(String requestId, CallContext call) {
     call.fields().required("request_id", requestId, RequestIds.MAX_ID_LENGTH);
     return PayOrderAtCounter.newBuilder()
         .setStaffUserId(call.userId())
         .setRequestId(ResourceIds.counterRequestId(call.userId(), requestId));
   }
 
-  static void addMoney(
+  public static void addMoney(
       @Nullable Tender tender,
       @Nullable BankTransfer transfer,
       PayOrderAtCounter.Builder payment,

@@ -26,10 +26,10 @@ import dev.usher.grpc.account.LinkMailer;
 import dev.usher.grpc.account.NewsletterGrpcService;
 import dev.usher.grpc.account.TheftReports;
 import dev.usher.grpc.admission.Admission;
+import dev.usher.grpc.bill.BillRpcHandler;
 import dev.usher.grpc.booking.BookingGrpcService;
 import dev.usher.grpc.booking.BookingMessages;
 import dev.usher.grpc.booking.BuyerRules;
-import dev.usher.grpc.booking.PdfRpcHandler;
 import dev.usher.grpc.booking.SeatWatch;
 import dev.usher.grpc.booking.TicketCodeService;
 import dev.usher.grpc.catalog.CatalogGrpcService;
@@ -54,18 +54,17 @@ import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.mail.MailGrpcService;
 import dev.usher.grpc.order.CounterOrderRpcHandler;
-import dev.usher.grpc.order.OrderPdfRpcHandler;
 import dev.usher.grpc.order.OrderReads;
 import dev.usher.grpc.order.OrderRpcHandler;
 import dev.usher.grpc.order.VoucherLookup;
-import dev.usher.grpc.order.VoucherRpcHandler;
-import dev.usher.grpc.order.WithdrawalRpcHandler;
 import dev.usher.grpc.party.Parties;
 import dev.usher.grpc.payment.NonBookingPaymentRpcHandler;
 import dev.usher.grpc.payment.PaymentGrpcService;
 import dev.usher.grpc.payment.PaymentMethodRpcHandler;
 import dev.usher.grpc.payment.SettlementRpcHandler;
 import dev.usher.grpc.policy.ApiDescriptors;
+import dev.usher.grpc.print.OrderPdfRpcHandler;
+import dev.usher.grpc.print.PdfRpcHandler;
 import dev.usher.grpc.report.ReportCheck;
 import dev.usher.grpc.report.ReportGrpcService;
 import dev.usher.grpc.report.ReportSources;
@@ -75,6 +74,9 @@ import dev.usher.grpc.room.RoomGrpcService;
 import dev.usher.grpc.service.EdgeServices.EdgeDependencies;
 import dev.usher.grpc.subscription.SeriesRpcHandler;
 import dev.usher.grpc.subscription.SubscriptionRpcHandler;
+import dev.usher.grpc.voucher.OwnVoucherRpcHandler;
+import dev.usher.grpc.voucher.VoucherRpcHandler;
+import dev.usher.grpc.voucher.WithdrawalRpcHandler;
 import dev.usher.grpc.waitlist.WaitlistGrpcService;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.Replica;
@@ -168,7 +170,11 @@ final class ServiceHandlers {
     registerBookings(rpcs, watchSettings);
 
     var vouchers = new VoucherLookup(signers, limits);
-    new CounterOrderRpcHandler(vouchers, links::isUnproved, environment).register(rpcs);
+    var reads = new OrderReads(vouchers, environment);
+    var counterOrders = new CounterOrderRpcHandler(vouchers, links::isUnproved, environment);
+    counterOrders.register(rpcs);
+    new BillRpcHandler(reads, links::isUnproved).register(rpcs, counterOrders);
+    new OwnVoucherRpcHandler(reads, access, environment).register(rpcs);
     new VoucherRpcHandler(vouchers, links, uploads, scans, clock).register(rpcs);
     var orders =
         new OrderRpcHandler(
@@ -229,7 +235,8 @@ final class ServiceHandlers {
 
     var pdfs = new PdfRpcHandler(deps.mail().papers(), deps.mail().printer(), environment);
     new BookingGrpcService(ticketCodes, watchSettings, admission::isRush, limits.crowd())
-        .register(rpcs, deps.bookings(), buyerRules(), links, pdfs, environment);
+        .register(rpcs, deps.bookings(), buyerRules(), links, environment);
+    pdfs.register(rpcs);
     new OrderPdfRpcHandler(
             deps.mail().papers(), pdfs, new VoucherLookup(signers, limits), environment)
         .register(rpcs);

@@ -14,17 +14,18 @@ import dev.usher.cli.local.ClusterLayoutWriter;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.document.pdf.PdfPrinter;
 import dev.usher.environment.Environment;
+import dev.usher.environment.TimedWait;
 import dev.usher.environment.trace.CallTracer;
 import dev.usher.grpc.CallAudit;
 import dev.usher.grpc.limit.ClientAddress;
 import dev.usher.grpc.policy.MethodPolicy;
 import dev.usher.grpc.service.EdgeServices;
-import dev.usher.node.ActorPlacement;
-import dev.usher.node.ApplicationActors;
 import dev.usher.node.Node;
-import dev.usher.node.NodeGroups;
-import dev.usher.node.NodeSettings;
-import dev.usher.node.Surroundings;
+import dev.usher.node.application.ActorPlacement;
+import dev.usher.node.application.ApplicationActors;
+import dev.usher.node.application.Surroundings;
+import dev.usher.node.groups.NodeGroups;
+import dev.usher.node.settings.NodeSettings;
 import dev.usher.raft.NodeId;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
@@ -132,7 +133,7 @@ final class BenchNode implements NodeGroups, ActorPlacement, AutoCloseable {
             .addText(ClientAddress.HEADER, new ClientAddress("127.0.0.1", false).toHeader())
             .addText("authorization", "Bearer " + TOKEN)
             .addText("grpc-timeout", TIMEOUT.toSeconds() + "S");
-    return Node.await(
+    return TimedWait.await(
         services.rpcs().call(policy.name(), message.build(), metadata.build()), TIMEOUT, method);
   }
 
@@ -149,7 +150,7 @@ final class BenchNode implements NodeGroups, ActorPlacement, AutoCloseable {
   public void close() {
     application.close();
     system.terminate();
-    Node.await(system.getWhenTerminated(), TIMEOUT, "the actors to stop");
+    TimedWait.await(system.getWhenTerminated(), TIMEOUT, "the actors to stop");
     audit.close();
     ClusterLayoutWriter.delete(layout);
   }
