@@ -109,7 +109,7 @@ class ArchitectureTest {
     // Logins, links and one's own account are about one user, and must not follow a merge.
     var ownAccount = in("auth grpc.account").or(named("FaultMail", "WishOwners"));
     // A search also finds a person by what is outdated.
-    var searches = named("KnownUser", "BookingSearch", "OrderSearch");
+    var searches = named("KnownUser", "OrderSearch");
     // These change what is stored, and so begin with that.
     var writers = named("AddressRpcHandler", "ReservationUpdate", "ImportedBuyers", "ImportedUser");
 

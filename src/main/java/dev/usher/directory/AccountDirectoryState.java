@@ -44,19 +44,21 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The state of the system group. Passes each command to the table that it changes. */
 public final class AccountDirectoryState implements StateMachine<AccountDirectoryView> {
   private static final int LINK_SECRET_BYTES = 32;
 
-  private final GuestTable guests = new GuestTable();
-  private final UserTable users = new UserTable(guests);
+  private final UserChanges userChanges = new UserChanges();
+  private final GuestTable guests = new GuestTable(userChanges);
+  private final UserTable users = new UserTable(guests, userChanges);
   private final SessionTable sessions = new SessionTable(users);
   private final PaymentMethodTable paymentMethods = new PaymentMethodTable(users);
-  private final ReceiptBuyerTable receiptBuyers = new ReceiptBuyerTable(users);
+  private final ReceiptBuyerTable receiptBuyers = new ReceiptBuyerTable(users, userChanges);
   private final CustomerHandler customers = new CustomerHandler(users, guests);
   private final ReservationContactTable reservationContacts =
-      new ReservationContactTable(users, customers);
+      new ReservationContactTable(users, customers, userChanges);
   private final ContactHandler contacts =
       new ContactHandler(users, guests, sessions, paymentMethods, customers, this::afterErasure);
   private final LinkCounts linkCounts = new LinkCounts(users, guests, sessions, customers);
@@ -432,6 +434,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
             throw new IllegalArgumentException("an empty piece of a directory snapshot");
       }
     }
+    userChanges.clear();
     sessions.rebuildIndexes(clock.getNextSessionNumber());
     revision = clock.getRevision();
     timeMs = clock.getTimeMillis();
@@ -494,8 +497,13 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     }
 
     @Override
-    public Optional<User> userByImportKey(String key) {
-      return guests.importKeys().find(key).flatMap(users::find);
+    public List<String> idsByImportKey(String key) {
+      return guests.importKeys().find(key);
+    }
+
+    @Override
+    public UserChanges.Batch userChangesSince(UserChanges.@Nullable Mark mark) {
+      return userChanges.since(mark);
     }
 
     @Override

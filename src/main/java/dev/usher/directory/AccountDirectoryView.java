@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Read access to the live state of the system group. Use it only inside a query of a {@code
@@ -121,7 +122,19 @@ public interface AccountDirectoryView {
   Stream<User> guestsByEmail(String email);
 
   /** The user whose {@code ImportMarks} have this key. */
-  Optional<User> userByImportKey(String key);
+  default Optional<User> userByImportKey(String key) {
+    return idsByImportKey(key).stream().findFirst().flatMap(this::user);
+  }
+
+  /** The ids of all users with this key, the lowest first. */
+  List<String> idsByImportKey(String key);
+
+  /**
+   * The users whose own row, receipts or reservations have changed on this node since the mark.
+   *
+   * @param mark null for a reader that has none yet
+   */
+  UserChanges.Batch userChangesSince(UserChanges.@Nullable Mark mark);
 
   /** The number in the old system of this user, or else of a duplicate; may be empty. */
   default String customerNumberOf(User user) {

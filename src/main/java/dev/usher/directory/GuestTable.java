@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The users without a password. Their addresses are not unique, and they take no place of an
@@ -28,7 +29,12 @@ final class GuestTable {
   private final TreeSet<User> known = new TreeSet<>(BY_REVIEW);
   private final BookingAddresses addresses = new BookingAddresses();
   private final ImportKeys importKeys = new ImportKeys();
+  private final UserChanges changes;
   private int customers;
+
+  GuestTable(UserChanges changes) {
+    this.changes = changes;
+  }
 
   static long reviewMs(User guest) {
     return guest.account().getReviewMillis();
@@ -44,8 +50,8 @@ final class GuestTable {
   }
 
   void put(User guest) {
-    remove(guest.userId());
-    guests.put(guest.userId(), guest);
+    changes.add(guest.userId());
+    unindex(guests.put(guest.userId(), guest));
     boolean isKnown = !guest.email().isEmpty() || !guest.displayName().isEmpty();
     (isKnown ? known : unknown).add(guest);
     addresses.add(guest);
@@ -54,7 +60,11 @@ final class GuestTable {
   }
 
   void remove(String userId) {
-    var guest = guests.remove(userId);
+    changes.add(userId);
+    unindex(guests.remove(userId));
+  }
+
+  private void unindex(@Nullable User guest) {
     if (guest != null) {
       unknown.remove(guest);
       known.remove(guest);

@@ -1,7 +1,8 @@
 package dev.usher.directory;
 
 import dev.usher.directory.AccountDirectoryView.User;
-import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.TreeSet;
 
 /** Finds guests and accounts by the keys in their {@code ImportMarks}. */
@@ -23,12 +24,17 @@ final class ImportKeys {
         .forEach(key -> entries.remove(entry(key, user.userId())));
   }
 
-  /** Returns the lowest id among the users with this key. */
-  Optional<String> find(String key) {
+  /** Returns the ids of the users with this key, the lowest first. */
+  List<String> find(String key) {
     var prefix = entry(key, "");
-    return Optional.ofNullable(entries.ceiling(prefix))
-        .filter(entry -> entry.startsWith(prefix))
-        .map(entry -> entry.substring(prefix.length()));
+    var ids = new ArrayList<String>();
+    for (var entry : entries.tailSet(prefix)) {
+      if (!entry.startsWith(prefix)) {
+        break;
+      }
+      ids.add(entry.substring(prefix.length()));
+    }
+    return ids;
   }
 
   void clear() {

@@ -31,13 +31,15 @@ final class ReceiptBuyerTable {
   private static final int NO_YEAR = 0;
 
   private final UserTable users;
+  private final UserChanges changes;
   private final TreeMap<String, ReceiptBuyer> byBooking = new TreeMap<>();
   private final SetMultimap<String, String> bookingsByUser = HashMultimap.create();
   private final TreeMultimap<Integer, String> bookingsByYear = TreeMultimap.create();
   private boolean keepsForYears;
 
-  ReceiptBuyerTable(UserTable users) {
+  ReceiptBuyerTable(UserTable users, UserChanges changes) {
     this.users = users;
+    this.changes = changes;
   }
 
   void keepForYears() {
@@ -90,6 +92,7 @@ final class ReceiptBuyerTable {
 
   void put(ReceiptBuyer buyer) {
     var key = key(buyer.getEventId(), buyer.getBookingId());
+    changes.add(buyer.getUserId());
     byBooking.put(key, buyer);
     bookingsByUser.put(buyer.getUserId(), key);
     bookingsByYear.put(buyer.getYear(), key);
@@ -98,6 +101,7 @@ final class ReceiptBuyerTable {
   private void remove(String key) {
     var buyer = byBooking.remove(key);
     if (buyer != null) {
+      changes.add(buyer.getUserId());
       bookingsByUser.remove(buyer.getUserId(), key);
       bookingsByYear.remove(buyer.getYear(), key);
     }

@@ -15,12 +15,14 @@ import java.util.List;
 final class ReservationContactTable {
   private final UserTable users;
   private final CustomerHandler customers;
+  private final UserChanges changes;
   private final LinkedHashMap<String, ReservationContact> byBooking = new LinkedHashMap<>();
   private final SetMultimap<String, String> bookingsByUser = HashMultimap.create();
 
-  ReservationContactTable(UserTable users, CustomerHandler customers) {
+  ReservationContactTable(UserTable users, CustomerHandler customers, UserChanges changes) {
     this.users = users;
     this.customers = customers;
+    this.changes = changes;
   }
 
   /**
@@ -87,17 +89,19 @@ final class ReservationContactTable {
   }
 
   void put(ReservationContact contact) {
+    changes.add(contact.getUserId());
     byBooking.put(keyOf(contact), contact);
     bookingsByUser.put(contact.getUserId(), keyOf(contact));
   }
 
   private void remove(ReservationContact contact) {
+    changes.add(contact.getUserId());
     byBooking.remove(keyOf(contact));
     bookingsByUser.remove(contact.getUserId(), keyOf(contact));
   }
 
   void erase(String userId) {
-    bookingsByUser.removeAll(userId).forEach(byBooking::remove);
+    of(userId).forEach(this::remove);
   }
 
   ReservationContact get(String eventId, String bookingId) {

@@ -56,10 +56,12 @@ final class UserTable {
   private final TreeSet<User> toReview = new TreeSet<>(GuestTable.BY_REVIEW);
 
   private final GuestTable guests;
+  private final UserChanges changes;
   private int limit = AccountDirectoryLimits.EARLIER_MAX_USERS;
 
-  UserTable(GuestTable guests) {
+  UserTable(GuestTable guests, UserChanges changes) {
     this.guests = guests;
+    this.changes = changes;
   }
 
   void raiseLimit() {
@@ -298,6 +300,7 @@ final class UserTable {
       lockoutEnds.remove(user.lockedUntilMs(), user.userId());
     }
     users.remove(user.userId());
+    changes.add(user.userId());
     unindex(user);
     return DirectoryResults.done();
   }
@@ -467,6 +470,7 @@ final class UserTable {
             ? user
             : user.withAccount(user.account().toBuilder().clearReviewMillis());
     var before = users.put(account.userId(), account);
+    changes.add(account.userId());
     if (before != null) {
       unindex(before);
     }

@@ -11,6 +11,7 @@ import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.payment.PaymentMethodRpcHandler;
+import dev.usher.grpc.search.KnownUser;
 import dev.usher.raft.Bytes;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.ledger.ReceiptNumbers;

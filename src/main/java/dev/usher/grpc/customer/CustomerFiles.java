@@ -22,6 +22,7 @@ import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.grpc.order.OrderProtoMapper;
 import dev.usher.grpc.report.OrderSearch;
 import dev.usher.grpc.report.ReportSources;
+import dev.usher.grpc.search.KnownUser;
 import dev.usher.seats.CustomerBill;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;

@@ -27,6 +27,7 @@ import dev.usher.grpc.imports.ImportedUser;
 import dev.usher.grpc.imports.LineProblems;
 import dev.usher.grpc.ledger.ReceiptBuyers;
 import dev.usher.grpc.ledger.ScanPool;
+import dev.usher.grpc.search.Traits;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.text.Characters;
 import dev.usher.text.CustomerNumbers;

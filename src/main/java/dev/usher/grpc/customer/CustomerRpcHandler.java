@@ -25,6 +25,8 @@ import dev.usher.grpc.ledger.ReceiptBuyers;
 import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.grpc.payment.PaymentMethodRpcHandler;
 import dev.usher.grpc.report.ReportSources;
+import dev.usher.grpc.search.KnownUser;
+import dev.usher.grpc.search.UserIndex;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.statemachine.ContentEtag;
@@ -44,13 +46,14 @@ public record CustomerRpcHandler(Predicate<User> isUnproved) {
   public void register(
       RpcRegistry rpcs,
       ReportSources sources,
+      UserIndex index,
       PaymentMethodRpcHandler cards,
       Environment environment) {
     var lookUps = new ScanPool(environment, "customers", MAX_WAITING_LOOK_UPS);
     var erasure = new CustomerErasure(cards);
     rpcs.unary(
         CustomerServiceGrpc.getSearchCustomersMethod(),
-        (in, call) -> lookUps.run(() -> new CustomerSearch(sources, this).search(in, call)));
+        (in, call) -> lookUps.run(() -> new CustomerSearch(sources, index, this).search(in, call)));
     rpcs.unary(
         CustomerServiceGrpc.getGetCustomerMethod(),
         (in, call) -> lookUps.run(() -> new CustomerFiles(sources, this).get(in, call)));

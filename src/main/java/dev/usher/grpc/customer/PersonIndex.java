@@ -1,6 +1,7 @@
 package dev.usher.grpc.customer;
 
 import dev.usher.api.table.v1.ContactDetails;
+import dev.usher.grpc.search.Traits;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;

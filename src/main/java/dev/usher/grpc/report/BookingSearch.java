@@ -11,7 +11,6 @@ import dev.usher.api.report.v1.SearchBookingsRequest;
 import dev.usher.api.report.v1.SearchBookingsResponse;
 import dev.usher.auth.link.PurchaseAddress;
 import dev.usher.directory.AccountDirectoryView;
-import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
@@ -20,7 +19,13 @@ import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.grpc.booking.OldCodeLookup;
 import dev.usher.grpc.booking.SubscriptionBalances;
 import dev.usher.grpc.booking.TicketCodeService;
-import dev.usher.grpc.report.NameQuery.Fit;
+import dev.usher.grpc.search.NameQuery;
+import dev.usher.grpc.search.NameQuery.Fit;
+import dev.usher.grpc.search.Ranking;
+import dev.usher.grpc.search.TelephoneQuery;
+import dev.usher.grpc.search.UserIndex;
+import dev.usher.grpc.search.UserSearch;
+import dev.usher.grpc.search.UserSearch.Buyer;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.BookingStatus;
@@ -31,15 +36,11 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.text.Characters;
 import dev.usher.ticket.BookingNumber;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
-import java.util.PriorityQueue;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Finds bookings by whatever a caller on the telephone or at the counter can give. */
 public final class BookingSearch {
@@ -65,32 +66,60 @@ public final class BookingSearch {
     BookingRecord booking() {
       return status.booking();
     }
+
+    Rank rank() {
+      return new Rank(match, fit);
+    }
   }
 
-  /**
-   * @param names the user's own, and the one under which lists show it after a merge
-   * @param hasNumber whether the query is the telephone number of the user's customer
-   */
-  private record Candidate(User user, String names, boolean hasNumber, Fit fit) {}
-
-  private static final Comparator<Candidate> WORST_FIRST =
-      Comparator.comparing(Candidate::fit)
-          .thenComparingLong(candidate -> candidate.user().createTimeMs())
-          .thenComparing(candidate -> candidate.user().userId());
+  /** How well a booking matches. The better, the later. */
+  private record Rank(Match match, Fit fit) {
+    static final Comparator<Rank> ORDER =
+        Comparator.<Rank, Boolean>comparing(
+                rank -> rank.match() != Match.MATCH_BUYER && rank.match() != Match.MATCH_HOLDER)
+            .thenComparing(Rank::fit);
+  }
 
   private static final Comparator<Hit> BEST_FIRST =
-      Comparator.<Hit, Boolean>comparing(
-              hit -> hit.match() != Match.MATCH_BUYER && hit.match() != Match.MATCH_HOLDER)
-          .thenComparing(Hit::fit)
+      Comparator.comparing(Hit::rank, Rank.ORDER)
           .thenComparingLong(hit -> hit.booking().getCreateTimeMillis())
           .thenComparing(hit -> hit.booking().getBookingId())
           .reversed();
 
+  /** The best hits so far, and one more than is shown. */
+  private static final class Hits {
+    private final Ranking<Hit> best =
+        new Ranking<>(
+            MAX_RESULTS + 1,
+            BEST_FIRST,
+            hit -> hit.event().getName() + '/' + hit.booking().getBookingId());
+
+    /** Also counts refused bookings, which are not shown. */
+    private boolean isEmpty = true;
+
+    void addAll(List<Hit> hits) {
+      isEmpty &= hits.isEmpty();
+      hits.stream()
+          .filter(hit -> BookingProtoMapper.booking(hit.booking()).isPresent())
+          .forEach(best::add);
+    }
+
+    /** Returns the time before which no booking of at most this rank is among the best. */
+    long earliestMs(Rank rank) {
+      return best.toBeat()
+          .filter(last -> Rank.ORDER.compare(rank, last.rank()) <= 0)
+          .map(last -> last.booking().getCreateTimeMillis())
+          .orElse(0L);
+    }
+  }
+
   private final ReportSources sources;
+  private final UserIndex users;
   private final TicketCodeService codes;
 
-  public BookingSearch(ReportSources sources, TicketCodeService codes) {
+  public BookingSearch(ReportSources sources, UserIndex users, TicketCodeService codes) {
     this.sources = sources;
+    this.users = users;
     this.codes = codes;
   }
 
@@ -110,7 +139,7 @@ public final class BookingSearch {
   public SearchBookingsResponse search(SearchBookingsRequest in, CallContext call) {
     var query = readQuery(in.getQuery(), call);
     call.check();
-    var hits = new ArrayList<Hit>();
+    var hits = new Hits();
     hits.addAll(byCode(query, call));
     for (var old : new OldCodeLookup(sources.seats()).findAll(query, call.timeout())) {
       hits.addAll(byId(old.eventId(), old.bookingId(), Match.MATCH_TICKET_CODE, call));
@@ -120,27 +149,24 @@ public final class BookingSearch {
     var telephone = TelephoneQuery.parse(query);
     telephone.ifPresent(number -> hits.addAll(byTelephone(number, call)));
     var names = new NameQuery(query);
-    var candidates = candidates(names, telephone.orElse(null), call);
-    boolean hasMorePeople = candidates.size() > MAX_PEOPLE;
+    var buyers = new UserSearch(users, MAX_PEOPLE + 1, call).buyers(names, telephone.orElse(null));
+    if (!buyers.isEmpty()) {
+      sources.seats().all().forEach(group -> read(group, SeatGroupView::revision, call));
+    }
+    boolean hasMorePeople = buyers.size() > MAX_PEOPLE;
     var orders = new OrderSearch(sources, call);
     ResourceNames.match(query, "orders").ifPresent(ids -> orders.addById(ids.getFirst()));
-    for (var person : candidates.stream().limit(MAX_PEOPLE).toList()) {
-      hits.addAll(of(person, names, call));
+    for (var person : buyers.stream().limit(MAX_PEOPLE).toList()) {
+      hits.addAll(of(person, names, hits, call));
       orders.addOf(person.user(), person.names(), names);
     }
     // Names such as Hoffmann can be read as a number.
     var number = BookingNumber.parse(query);
     if (number.isPresent()
-        && ((hits.isEmpty() && orders.isEmpty()) || query.chars().anyMatch(Character::isDigit))) {
+        && ((hits.isEmpty && orders.isEmpty()) || query.chars().anyMatch(Character::isDigit))) {
       hits.addAll(byNumber(number.get(), orders, call));
     }
-    var seen = new HashSet<String>();
-    var best =
-        hits.stream()
-            .filter(hit -> BookingProtoMapper.booking(hit.booking()).isPresent())
-            .sorted(BEST_FIRST)
-            .filter(hit -> seen.add(hit.event().getName() + '/' + hit.booking().getBookingId()))
-            .toList();
+    var best = hits.best.toList();
     return orders.addTo(
         response(best.subList(0, Math.min(best.size(), MAX_RESULTS)), call)
             .setIncomplete(hasMorePeople || best.size() > MAX_RESULTS));
@@ -267,64 +293,23 @@ public final class BookingSearch {
     return hits;
   }
 
-  /** The best first, and one more than {@link #MAX_PEOPLE} if there are that many. */
-  private List<Candidate> candidates(
-      NameQuery query, @Nullable TelephoneQuery number, CallContext call) {
-    var directory = sources.directory().replica();
-    var best = new PriorityQueue<>(WORST_FIRST);
-    var step = read(directory, view -> stepAfter("", number, view), call);
-    while (!step.isEmpty()) {
-      for (var each : step) {
-        var user = each.user();
-        var fit = each.hasNumber() ? Fit.WHOLE_WORDS : query.fit(each.names(), user.email());
-        for (var address : user.account().getBookingAddressesList()) {
-          fit = Collections.max(List.of(fit, query.fit(each.names(), address.getEmail())));
-        }
-        if (fit != Fit.NONE
-            && best.add(new Candidate(user, each.names(), each.hasNumber(), fit))
-            && best.size() > MAX_PEOPLE + 1) {
-          best.remove();
-        }
-      }
-      var lastId = step.getLast().user().userId();
-      step = readAgain(directory, view -> stepAfter(lastId, number, view), call);
-    }
-    if (!best.isEmpty()) {
-      sources.seats().all().forEach(group -> read(group, SeatGroupView::revision, call));
-    }
-    return best.stream().sorted(WORST_FIRST.reversed()).toList();
-  }
-
-  private static List<Candidate> stepAfter(
-      String userId, @Nullable TelephoneQuery number, AccountDirectoryView view) {
-    var step = new ArrayList<Candidate>();
-    for (var user : view.usersAndGuestsAfter(userId, ReportSources.USERS_PER_STEP)) {
-      var names = user.displayName();
-      if (!user.mergedInto().isEmpty() || (user.isCustomer() && names.isEmpty())) {
-        names += " " + view.contactOf(user.userId()).orElseThrow().name();
-      }
-      boolean hasNumber =
-          number != null
-              && (user.isCustomer() || !user.mergedInto().isEmpty())
-              && number.matches(view.contactOf(user.userId()).orElseThrow().telephone());
-      step.add(new Candidate(user, names, hasNumber, Fit.NONE));
-    }
-    return step;
-  }
-
-  /** Those of the user's bookings whose own address fits. */
-  private List<Hit> of(Candidate person, NameQuery query, CallContext call) {
+  /**
+   * Those of the user's bookings whose own address fits. Bookings that are too old to displace an
+   * earlier hit are not read, so the work hardly grows with the years.
+   */
+  private List<Hit> of(Buyer person, NameQuery query, Hits earlier, CallContext call) {
     var user = person.user();
     var userId = user.userId();
+    var match = person.hasNumber() ? Match.MATCH_TELEPHONE : Match.MATCH_BUYER;
     var newest =
         UserBookingsQuery.newest(
-            userId, MAX_RESULTS + 1 + user.account().getBookingAddressesCount());
+                userId, MAX_RESULTS + 1 + user.account().getBookingAddressesCount())
+            .after(earlier.earliestMs(new Rank(match, person.fit())), "");
     Function<BookingRecord, Fit> fit =
         booking ->
             person.hasNumber()
                 ? Fit.WHOLE_WORDS
                 : query.fit(person.names(), PurchaseAddress.emailOf(user, booking));
-    var match = person.hasNumber() ? Match.MATCH_TELEPHONE : Match.MATCH_BUYER;
     var hits = new ArrayList<Hit>();
     for (var group : sources.seats().all()) {
       hits.addAll(

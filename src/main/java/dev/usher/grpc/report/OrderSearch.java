@@ -10,6 +10,7 @@ import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.order.OrderProtoMapper;
+import dev.usher.grpc.search.NameQuery;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
@@ -63,8 +64,11 @@ public final class OrderSearch {
         .ifPresent(this::addById);
   }
 
-  /** Those of the user's orders whose own address fits. */
+  /** Those of the user's orders whose own address fits. Reads none once the list is full. */
   void addOf(User user, String names, NameQuery query) {
+    if (listed().count() > MAX_RESULTS) {
+      return;
+    }
     var newest =
         UserBookingsQuery.newest(user.userId(), MAX_RESULTS + 1).atEvent(BookingName.ORDERS);
     var own =
@@ -86,12 +90,12 @@ public final class OrderSearch {
         .forEach(order -> hits.putIfAbsent(order, Match.MATCH_BUYER));
   }
 
+  private Stream<StoredOrder> listed() {
+    return hits.keySet().stream().filter(order -> !order.record().getCurrency().isEmpty());
+  }
+
   SearchBookingsResponse addTo(SearchBookingsResponse.Builder response) {
-    var first =
-        hits.keySet().stream()
-            .filter(order -> !order.record().getCurrency().isEmpty())
-            .limit(MAX_RESULTS)
-            .toList();
+    var first = listed().limit(MAX_RESULTS).toList();
     var people =
         sources.people(
             first.stream().map(order -> ReportSources.buyerOf(order.record())).toList(), call);

@@ -3,7 +3,6 @@ package dev.usher.grpc.report;
 import dev.usher.api.report.v1.ReportServiceGrpc;
 import dev.usher.environment.Environment;
 import dev.usher.grpc.RpcRegistry;
-import dev.usher.grpc.booking.TicketCodeService;
 import dev.usher.grpc.ledger.LedgerGrpcService;
 import dev.usher.grpc.ledger.ScanPool;
 
@@ -18,12 +17,11 @@ public final class ReportGrpcService {
       ReportSources sources,
       Statements statements,
       ScanPool scans,
-      TicketCodeService codes,
+      BookingSearch search,
       Environment environment,
       String defaultShopUrl) {
     // Somebody waits on the telephone, so a search does not queue behind a year's report.
     var lookUps = new ScanPool(environment, "search", MAX_WAITING_LOOK_UPS);
-    var search = new BookingSearch(sources, codes);
 
     var rpcs = all.requiring(LedgerGrpcService::requireLedger);
     rpcs.unary(

@@ -8,7 +8,8 @@ import dev.usher.api.report.v1.SearchVisitorsResponse;
 import dev.usher.api.report.v1.Visitor;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.report.NameQuery.Fit;
+import dev.usher.grpc.search.NameQuery;
+import dev.usher.grpc.search.NameQuery.Fit;
 import java.util.Comparator;
 import java.util.regex.Pattern;
 

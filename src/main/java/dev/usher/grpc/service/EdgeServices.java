@@ -28,6 +28,7 @@ import dev.usher.grpc.mail.MailPage;
 import dev.usher.grpc.payment.PaymentHttpRoutes;
 import dev.usher.grpc.port.ClientPort;
 import dev.usher.grpc.restore.RestoreGrpcService;
+import dev.usher.grpc.search.UserIndex;
 import dev.usher.grpc.web.PictureRoute;
 import dev.usher.grpc.web.SharedSeatMaps;
 import dev.usher.grpc.web.WebRouter;
@@ -195,6 +196,13 @@ public final class EdgeServices {
         .scheduler()
         .scheduleWithFixedDelay(
             electionTimeout, electionTimeout, leaders::check, system.executionContext());
+    system
+        .scheduler()
+        .scheduleWithFixedDelay(
+            UserIndex.FOLLOW_INTERVAL,
+            UserIndex.FOLLOW_INTERVAL,
+            edge.userIndex::follow,
+            system.executionContext());
     var router =
         new WebRouter(
             new PaymentHttpRoutes(deps.payments().webhook()),

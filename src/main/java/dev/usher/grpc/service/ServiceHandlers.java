@@ -66,12 +66,14 @@ import dev.usher.grpc.payment.PaymentGrpcService;
 import dev.usher.grpc.payment.PaymentMethodRpcHandler;
 import dev.usher.grpc.payment.SettlementRpcHandler;
 import dev.usher.grpc.policy.ApiDescriptors;
+import dev.usher.grpc.report.BookingSearch;
 import dev.usher.grpc.report.ReportCheck;
 import dev.usher.grpc.report.ReportGrpcService;
 import dev.usher.grpc.report.ReportSources;
 import dev.usher.grpc.report.Statements;
 import dev.usher.grpc.restore.RestoreGrpcService;
 import dev.usher.grpc.room.RoomGrpcService;
+import dev.usher.grpc.search.UserIndex;
 import dev.usher.grpc.service.EdgeServices.EdgeDependencies;
 import dev.usher.grpc.subscription.SeriesRpcHandler;
 import dev.usher.grpc.subscription.SubscriptionRpcHandler;
@@ -101,6 +103,7 @@ final class ServiceHandlers {
   final LinkMailer links;
   private final BuyerLimits buyerLimits;
   private final Statements statements;
+  final UserIndex userIndex;
 
   ServiceHandlers(ActorSystem<?> system, EdgeDependencies deps) {
     this.system = system;
@@ -132,6 +135,7 @@ final class ServiceHandlers {
         new LinkMailer(
             deps.mail().accounts(), access, signers, limits.guests(), deps.runtime().clock());
     this.buyerLimits = new BuyerLimits(limits.guests(), links, environment);
+    this.userIndex = new UserIndex(directory.replica(), environment);
     this.statements = new Statements(reportSources(), environment);
     deps.payments().declines().onDecline(limits.guests()::cardDeclined);
     deps.payments().declines().onPaid(limits.guests()::paid);
@@ -158,7 +162,8 @@ final class ServiceHandlers {
     new ApiKeyGrpcService(environment.random()).register(rpcs);
     new WebhookGrpcService(deps.webhooks(), environment).register(rpcs);
     new CustomerGrpcService(directory, environment.random()).register(rpcs);
-    new CustomerRpcHandler(links::isUnproved).register(rpcs, reportSources(), cards, environment);
+    new CustomerRpcHandler(links::isUnproved)
+        .register(rpcs, reportSources(), userIndex, cards, environment);
     rpcs.unary(CustomerServiceGrpc.getEndCustomerLinksMethod(), TheftReports::endAllLinks);
     new NewsletterGrpcService(links, signers, clock).register(rpcs);
     CatalogGrpcService.register(rpcs, clock, ticketCodes, uploads);
@@ -189,7 +194,7 @@ final class ServiceHandlers {
         reportSources(),
         statements,
         scans,
-        ticketCodes,
+        new BookingSearch(reportSources(), userIndex, ticketCodes),
         environment,
         deps.mail().papers().defaults().shopUrl());
     payments(cards).register(rpcs);
@@ -213,6 +218,7 @@ final class ServiceHandlers {
   }
 
   void useQuietTime() {
+    userIndex.prepare(admission::isRush);
     statements.prepare(admission::isRush);
   }
 

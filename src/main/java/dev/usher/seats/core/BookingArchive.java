@@ -86,11 +86,11 @@ public final class BookingArchive {
   private final ScratchFile indexPages;
   private final HashIndex byId;
 
-  /**
-   * By {@link #userHash} plus the day of creation, so a user's days are adjacent and sorted. Lists
-   * buyers, and those to whom tickets were sent.
-   */
+  /** By {@link #userHash} plus the day of creation, so a buyer's days are adjacent and sorted. */
   private final HashIndex byUser;
+
+  /** By the users to whom tickets were sent. */
+  private final HashIndex byRecipient;
 
   private final HashIndex byEvent;
   private final HashIndex bySeat;
@@ -109,6 +109,7 @@ public final class BookingArchive {
     this.indexPages = new ScratchFile(files);
     this.byId = new HashIndex(indexPages);
     this.byUser = new HashIndex(indexPages);
+    this.byRecipient = new HashIndex(indexPages);
     this.byEvent = new HashIndex(indexPages);
     this.bySeat = new HashIndex(indexPages);
     this.byNumber = new HashIndex(indexPages);
@@ -142,7 +143,7 @@ public final class BookingArchive {
       byNumber.add(BookingNumber.hashOf(eventId, Codec.decodeId(booking.getBookingId())), address);
       int day = dayOf(booking.getCreateTimeMillis());
       byUser.add(userHash(booking.getUserId()) + day, address);
-      recipients(booking).forEach(id -> byUser.add(userHash(Codec.encodeId(id)) + day, address));
+      recipients(booking).forEach(id -> byRecipient.add(id.hashCode(), address));
       firstDay = Math.min(firstDay, day);
       lastDay = Math.max(lastDay, day);
       if (hasSeats) {
@@ -161,13 +162,9 @@ public final class BookingArchive {
   }
 
   Stream<Sold> sentTo(String userId) {
-    int[] addresses =
-        blocksOf(Codec.encodeId(userId), firstDay).values().stream()
-            .flatMapToInt(Arrays::stream)
-            .sorted()
-            .distinct()
-            .toArray();
-    return read(addresses, booking -> recipients(booking).anyMatch(userId::equals));
+    return read(
+        byRecipient.find(userId.hashCode()),
+        booking -> recipients(booking).anyMatch(userId::equals));
   }
 
   public Stream<BookingRecord> withReversals(ArchivedBookings block) {
@@ -200,7 +197,7 @@ public final class BookingArchive {
   }
 
   private Stream<HashIndex> indexes() {
-    return Stream.of(byId, byUser, byEvent, bySeat, byNumber);
+    return Stream.of(byId, byUser, byRecipient, byEvent, bySeat, byNumber);
   }
 
   public Optional<Sold> find(ResourceKey key) {

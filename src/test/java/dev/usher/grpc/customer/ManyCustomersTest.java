@@ -13,25 +13,31 @@ import dev.usher.api.report.v1.ReportServiceGrpc;
 import dev.usher.booking.ResourceIds;
 import dev.usher.cli.imports.ImportTicketsCommand;
 import dev.usher.directory.AccountDirectoryState;
+import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.environment.Environment;
+import dev.usher.grpc.BoundedPool;
+import dev.usher.grpc.TestCalls;
+import dev.usher.grpc.search.UserIndex;
+import dev.usher.grpc.search.UserSearch;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.GrpcTestClient;
 import dev.usher.raft.Bytes;
+import dev.usher.raft.GroupId;
 import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.statemachine.LocalReplica;
 import io.grpc.CallOptions;
 import io.grpc.stub.ClientCalls;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
-/**
- * Measures the processor time of a search among 200,000 customers, their export, and the heap at
- * the limits.
- */
+/** Measures the index of 200,000 customers, their export, and the heap at the limits. */
 @Tag("release-long")
 @Isolated("measures the heap")
 class ManyCustomersTest {
@@ -42,14 +48,21 @@ class ManyCustomersTest {
           "Müller", "Smith", "O'Brien", "Schäfer", "Nguyễn", "Weiß", "Jones", "Meyer", "Kowalski");
 
   private final AccountDirectoryState state = new AccountDirectoryState();
+  private final LocalReplica<AccountDirectoryView> replica =
+      new LocalReplica<>(new GroupId("system"), state);
+  private final UserIndex users = new UserIndex(replica, Environment.system());
   private long index;
 
   @Test
-  void aSearchReadsAllOfThem() {
+  void theIndexOfAllOfThemTakesLessThan50Mib() {
     state.clusterVersion(ClusterVersion.NEWEST);
     for (int i = 1; i <= 200_000; i++) {
       assertThat(savesCustomer(i)).isTrue();
     }
+    long beforeMib = printHeap("200,000 customers");
+    measure("Müller");
+    assertThat(printHeap("and their index") - beforeMib).isLessThan(50);
+
     for (int round = 1; round <= 3; round++) {
       List.of("Mueller, Jurgen", "smith 10115", "+49 30 1123456", "buyer-77777@example.org")
           .forEach(this::measure);
@@ -67,6 +80,8 @@ class ManyCustomersTest {
       assertThat(namesBuyer(i)).isEqualTo(i <= MAX_RECEIPT_BUYERS);
     }
     printHeap("and " + MAX_RECEIPT_BUYERS + " buyers on receipts");
+    measure("Müller");
+    printHeap("and their index");
   }
 
   @Test
@@ -172,24 +187,16 @@ class ManyCustomersTest {
   }
 
   private void measure(String typed) {
-    var query = new CustomerQuery(typed);
-    var cpu = ManagementFactory.getThreadMXBean();
-    long startNs = cpu.getCurrentThreadCpuTime();
-    long longestNs = 0;
-    long found = 0;
-    for (var lastId = ""; ; ) {
-      long beforeNs = cpu.getCurrentThreadCpuTime();
-      var step = CustomerSearch.stepAfter(lastId, state.view());
-      longestNs = Math.max(longestNs, cpu.getCurrentThreadCpuTime() - beforeNs);
-      if (step.isEmpty()) {
-        break;
-      }
-      found += step.stream().filter(each -> query.fit(each) != CustomerQuery.Fit.NONE).count();
-      lastId = step.getLast().userId();
-    }
-    assertThat(found).isPositive();
-    System.out.printf(
-        "%-24s %6d found in %4d ms; longest read of the group %.1f ms%n",
-        typed, found, (cpu.getCurrentThreadCpuTime() - startNs) / 1_000_000, longestNs / 1e6);
+    Supplier<List<String>> search =
+        () -> {
+          var cpu = ManagementFactory.getThreadMXBean();
+          long startNs = cpu.getCurrentThreadCpuTime();
+          var found = new UserSearch(users, 20, TestCalls.anonymous()).customers(typed);
+          long ms = (cpu.getCurrentThreadCpuTime() - startNs) / 1_000_000;
+          System.out.printf("%-24s %4d ms%n", typed, ms);
+          return found;
+        };
+    var pool = new BoundedPool(Environment.system(), "measure", 1, 1);
+    assertThat(pool.run(search).toCompletableFuture().join()).isNotEmpty();
   }
 }

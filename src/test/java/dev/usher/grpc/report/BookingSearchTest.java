@@ -26,6 +26,7 @@ import dev.usher.api.report.v1.Visitor;
 import dev.usher.auth.Role;
 import dev.usher.grpc.testing.ReportsFixture;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.AutoClose;
@@ -129,6 +130,29 @@ class BookingSearchTest {
     house.sellForCash("jurgen", "large", BookingSearch.MAX_RESULTS);
     assertThat(search("jürgen").getIncomplete()).isTrue();
     assertThat(search("jürgen").getBookingsCount()).isEqualTo(BookingSearch.MAX_RESULTS);
+  }
+
+  @Test
+  void ofTheBookingsOfSeveralPeopleTheBestAndNewestAreListed() {
+    house.books.edge.publish("large", 1, 130);
+    var names = List.of("Eva Lind", "Eva Berg", "Eva Holm", "Evan Dahl");
+    for (int i = 0; i < names.size(); i++) {
+      house.createUser("u" + i, names.get(i), i + "@example.com");
+    }
+    var whole = new ArrayList<String>();
+    for (int seat = 1; seat <= 130; seat++) {
+      // The first person to be read has a full list, and the others have older and newer bookings.
+      int buyer = seat % 7 == 0 ? seat % 4 : 2;
+      var booking = house.sellForCash("u" + buyer, "large", seat);
+      if (buyer != 3) {
+        whole.addFirst(booking.getName());
+      }
+      house.books.advanceTime(Duration.ofSeconds(1));
+    }
+
+    assertThat(search("eva").getBookingsList())
+        .extracting(found -> found.getBooking().getName())
+        .isEqualTo(whole.subList(0, BookingSearch.MAX_RESULTS));
   }
 
   @Test

@@ -1,4 +1,4 @@
-package dev.usher.grpc.report;
+package dev.usher.grpc.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,7 +1,9 @@
-package dev.usher.grpc.customer;
+package dev.usher.grpc.search;
 
 import dev.usher.api.table.v1.ContactDetails;
+import dev.usher.grpc.search.IndexedUser.Text;
 import dev.usher.text.TelephoneNumbers;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -10,14 +12,14 @@ import java.util.stream.Stream;
 
 /**
  * What tells people apart, whatever its spelling. A new customer and an imported line both get a
- * warning if they {@link #resembles resemble} somebody. A {@link SimilarityImport} joins only those
+ * warning if they {@link #resembles resemble} somebody. A {@code SimilarityImport} joins only those
  * that are {@link #isSame the same}.
  *
  * @param id of a user, or the customer number and title that a file has; may be empty
  * @param name the words of the name without its titles
  * @param telephones the last digits of each number, also of those that an import has noted
  */
-record Traits(
+public record Traits(
     String id,
     String email,
     List<String> fullName,
@@ -42,7 +44,7 @@ record Traits(
   private static final Pattern NEXT_WORD =
       Pattern.compile("(?i)(?<=\\d)(?=\\p{L})|(?<=\\p{L})(?=\\d|str(a(ss|ß)e)?\\b)");
 
-  static Traits of(ContactDetails contact) {
+  public static Traits of(ContactDetails contact) {
     var name = CustomerQuery.wordsOf(contact.getDisplayName());
     return new Traits(
         contact.getUser(),
@@ -62,7 +64,7 @@ record Traits(
   /**
    * @param mark the customer number and title that the file has for this line
    */
-  static Traits ofLine(ContactDetails line, String mark) {
+  public static Traits ofLine(ContactDetails line, String mark) {
     return of(line.toBuilder().setUser(line.getUser() + mark).build());
   }
 
@@ -70,7 +72,7 @@ record Traits(
    * Bounds the memory of traits that are kept for each line of a file. The words beyond a limit
    * become one, so they still tell people apart.
    */
-  Traits compact() {
+  public Traits compact() {
     var full = compact(fullName, MAX_NAME_WORDS);
     return new Traits(
         id,
@@ -90,7 +92,7 @@ record Traits(
   }
 
   /** Both have one email address, one telephone number, or one home and names that fit. */
-  boolean resembles(Traits other) {
+  public boolean resembles(Traits other) {
     return sharesEmail(other)
         || sharesTelephone(other)
         || (!name.isEmpty()
@@ -100,7 +102,7 @@ record Traits(
   }
 
   /** The names fit, and both have one email address, or one name and one home or number. */
-  boolean isSame(Traits other) {
+  public boolean isSame(Traits other) {
     return fit(fullName, other.fullName)
         && (sharesEmail(other)
             || (sharesName(other) && (sharesHome(other) || sharesTelephone(other))));
@@ -110,7 +112,7 @@ record Traits(
    * Two lines of one file are two people if their ids, email addresses or names conflict. So are a
    * father and a son with one name and two telephone numbers.
    */
-  boolean conflictsWith(Traits other) {
+  public boolean conflictsWith(Traits other) {
     boolean bothHaveNumbers = !telephones.isEmpty() && !other.telephones.isEmpty();
     return differ(id, other.id)
         || differ(email, other.email)
@@ -119,22 +121,66 @@ record Traits(
   }
 
   /**
-   * Whether any traits of this user can resemble these, or share their name. It is much quicker
-   * than making those traits, which a search would otherwise do for everybody.
+   * Passes every user who can resemble some traits or share their name, and few others. It is much
+   * quicker than making the traits of everybody.
    */
-  boolean mayResemble(KnownUser other) {
-    var digits = CustomerQuery.DIGIT.retainFrom(String.join("", other.telephones()) + other.note());
-    var theirName = withoutTitles(CustomerQuery.wordsOf(other.name()));
-    return other.emails().contains(email)
-        || telephones.stream().anyMatch(digits::contains)
-        || (!name.isEmpty() && !theirName.isEmpty() && fit(name, theirName));
+  static final class Sieve {
+    private final List<String> foldedEmails;
+    private final List<String> telephones;
+    private final List<List<String>> names;
+
+    Sieve(List<Traits> wanted) {
+      foldedEmails =
+          wanted.stream()
+              .map(Traits::email)
+              .filter(email -> !email.isEmpty())
+              .map(email -> CustomerQuery.fold(List.of(email)))
+              .distinct()
+              .toList();
+      telephones = wanted.stream().flatMap(each -> each.telephones().stream()).distinct().toList();
+      names = wanted.stream().map(Traits::name).filter(name -> !name.isEmpty()).distinct().toList();
+    }
+
+    /** Returns the words of the name without its titles, joined by spaces. */
+    static String foldName(KnownUser user) {
+      return String.join(" ", withoutTitles(CustomerQuery.wordsOf(user.name())));
+    }
+
+    /** Returns all digits of the telephone numbers and the note. */
+    static String foldDigits(KnownUser user) {
+      return CustomerQuery.DIGIT.retainFrom(String.join("", user.telephones()) + user.note());
+    }
+
+    boolean passes(IndexedUser user) {
+      return containsAny(user.text(Text.WORDS), foldedEmails)
+          || containsAny(user.text(Text.DIGITS), telephones)
+          || fitsAnyName(user.text(Text.NAME));
+    }
+
+    private static boolean containsAny(String text, List<String> parts) {
+      for (var part : parts) {
+        if (text.contains(part)) {
+          return true;
+        }
+      }
+      return false;
+    }
+
+    private boolean fitsAnyName(String folded) {
+      for (var name : names) {
+        if (!folded.isEmpty() && fit(name, Arrays.asList(folded.split(" ", -1)))) {
+          return true;
+        }
+      }
+      return false;
+    }
   }
 
   private static List<String> withoutTitles(List<String> words) {
     return words.stream().filter(word -> !TITLES.contains(word)).toList();
   }
 
-  boolean sharesName(Traits other) {
+  public boolean sharesName(Traits other) {
     return !name.isEmpty() && name.equals(other.name);
   }
 
@@ -153,7 +199,7 @@ record Traits(
   }
 
   /** "Hauptstraße 12a" has the words of "Haupt Str. 12 a". */
-  static List<String> wordsOfAddress(String address) {
+  public static List<String> wordsOfAddress(String address) {
     return CustomerQuery.wordsOf(NEXT_WORD.matcher(address).replaceAll(" ")).stream()
         .map(
             word ->
@@ -176,12 +222,16 @@ record Traits(
   }
 
   private static boolean abridges(List<String> part, List<String> whole) {
-    return part.stream()
-        .allMatch(
-            word ->
-                whole.contains(word)
-                    || (word.length() == 1
-                        && whole.stream()
-                            .anyMatch(each -> each.startsWith(word) && !part.contains(each))));
+    for (var word : part) {
+      if (!whole.contains(word) && !isInitial(word, part, whole)) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  private static boolean isInitial(String word, List<String> part, List<String> whole) {
+    return word.length() == 1
+        && whole.stream().anyMatch(each -> each.startsWith(word) && !part.contains(each));
   }
 }

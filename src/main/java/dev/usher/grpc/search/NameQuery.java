@@ -1,17 +1,19 @@
-package dev.usher.grpc.report;
+package dev.usher.grpc.search;
 
+import com.google.common.collect.Comparators;
 import dev.usher.text.Names;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * Words that must all occur in a person's name or address. Case and accents do not matter, and an
  * umlaut also matches its spelling with e: Müller finds Mueller, and Mueller finds Müller.
  */
-final class NameQuery {
+public final class NameQuery {
   /** The better, the later. */
-  enum Fit {
+  public enum Fit {
     NONE,
     PARTS,
     WHOLE_WORDS
@@ -23,7 +25,7 @@ final class NameQuery {
   /** The spellings of each word. */
   private final List<List<String>> words;
 
-  NameQuery(String query) {
+  public NameQuery(String query) {
     this.words =
         SEPARATORS
             .splitAsStream(Names.key(query))
@@ -32,21 +34,39 @@ final class NameQuery {
             .toList();
   }
 
-  Fit fit(String displayName, String email) {
-    var texts = spellings(displayName + ' ' + email);
+  public Fit fit(String displayName, String email) {
+    return fit(fold(displayName, List.of(email)));
+  }
+
+  /** Returns one line for each address, with all spellings of the name and that address. */
+  static String fold(String displayName, List<String> emails) {
+    return emails.stream()
+        .distinct()
+        .map(email -> String.join(" ", spellings(displayName + ' ' + email)).replace('\n', ' '))
+        .collect(Collectors.joining("\n"));
+  }
+
+  /** Returns the best fit among the lines that {@link #fold} has made. */
+  Fit fit(String folded) {
+    var best = Fit.NONE;
+    int start = 0;
+    for (int end; (end = folded.indexOf('\n', start)) >= 0; start = end + 1) {
+      best = Comparators.max(best, fitOfLine(folded.substring(start, end)));
+    }
+    return Comparators.max(best, fitOfLine(folded.substring(start)));
+  }
+
+  private Fit fitOfLine(String line) {
     var worst = words.isEmpty() ? Fit.NONE : Fit.WHOLE_WORDS;
     for (var word : words) {
       var best = Fit.NONE;
       for (var spelling : word) {
-        for (var text : texts) {
-          var fit = fitIn(text, spelling);
-          best = fit.compareTo(best) > 0 ? fit : best;
-        }
+        best = Comparators.max(best, fitIn(line, spelling));
       }
       if (best == Fit.NONE) {
         return best;
       }
-      worst = best.compareTo(worst) < 0 ? best : worst;
+      worst = Comparators.min(worst, best);
     }
     return worst;
   }

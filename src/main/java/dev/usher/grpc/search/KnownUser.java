@@ -1,4 +1,4 @@
-package dev.usher.grpc.customer;
+package dev.usher.grpc.search;
 
 import dev.usher.api.table.v1.ContactDetails;
 import dev.usher.directory.AccountDirectoryView;
@@ -18,14 +18,15 @@ import java.util.stream.Stream;
  * All that the directory has of one user by which staff may know them, also what is outdated.
  * Immutable. To reach the user, ask for its {@link Contact}.
  */
-record KnownUser(User user, List<ReceiptBuyer> receipts, List<ReservationContact> reservations) {
-  static KnownUser of(AccountDirectoryView view, User user) {
+public record KnownUser(
+    User user, List<ReceiptBuyer> receipts, List<ReservationContact> reservations) {
+  public static KnownUser of(AccountDirectoryView view, User user) {
     return new KnownUser(
         user, view.receiptBuyersOf(user.userId()), view.reservationContactsOf(user.userId()));
   }
 
   /** The user, and then those that are merged into it. Fails with NOT_FOUND, also for staff. */
-  static List<KnownUser> withDuplicates(String userId, CallContext call) {
+  public static List<KnownUser> withDuplicates(String userId, CallContext call) {
     return call.readDirectory(
             view ->
                 view.user(userId)
@@ -38,7 +39,7 @@ record KnownUser(User user, List<ReceiptBuyer> receipts, List<ReservationContact
         .orElseThrow(() -> ApiErrors.notFound(ResourceNames.user(userId)));
   }
 
-  String userId() {
+  public String userId() {
     return user.userId();
   }
 
@@ -55,10 +56,14 @@ record KnownUser(User user, List<ReceiptBuyer> receipts, List<ReservationContact
   }
 
   List<String> emails() {
+    return purchaseEmails().stream().filter(email -> !email.isEmpty()).toList();
+  }
+
+  /** Every address that a purchase of this user can have. One of them may be empty. */
+  List<String> purchaseEmails() {
     var emails = new ArrayList<String>();
     emails.add(user.email());
     user.account().getBookingAddressesList().forEach(address -> emails.add(address.getEmail()));
-    emails.removeIf(String::isEmpty);
     return emails;
   }
 

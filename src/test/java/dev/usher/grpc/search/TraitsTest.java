@@ -1,4 +1,4 @@
-package dev.usher.grpc.customer;
+package dev.usher.grpc.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package dev.usher.grpc.report;
+package dev.usher.grpc.search;
 
 import java.util.List;
 import java.util.Optional;
@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 /**
  * A telephone number or a part of one, with or without its country's code and any punctuation.
  *
- * @param nationals what the digits would be without a country's code
+ * @param nationals what the digits would be without a country's code, each after a space
  */
 public record TelephoneQuery(String digits, List<String> nationals) {
   private static final int MIN_DIGITS = 4;
@@ -27,12 +27,30 @@ public record TelephoneQuery(String digits, List<String> nationals) {
         IntStream.rangeClosed(1, MAX_COUNTRY_DIGITS)
             .mapToObj(country -> digitsOf(digits.substring(country)))
             .filter(rest -> rest.length() >= (hasCountry ? MIN_DIGITS : MIN_NATIONAL_DIGITS));
-    return Optional.of(new TelephoneQuery(digits, nationals.toList()));
+    return Optional.of(new TelephoneQuery(digits, nationals.map(rest -> " " + rest).toList()));
   }
 
   public boolean matches(String telephone) {
-    var stored = digitsOf(telephone);
-    return stored.contains(digits) || nationals.stream().anyMatch(stored::startsWith);
+    return isIn(fold(List.of(telephone)));
+  }
+
+  /** Whether it matches one of the numbers that {@link #fold} has joined. */
+  boolean isIn(String folded) {
+    for (var national : nationals) {
+      if (folded.contains(national)) {
+        return true;
+      }
+    }
+    return folded.contains(digits);
+  }
+
+  /** Returns the digits of each number after a space. */
+  static String fold(List<String> telephones) {
+    var folded = new StringBuilder();
+    for (var telephone : telephones) {
+      folded.append(' ').append(digitsOf(telephone));
+    }
+    return folded.toString();
   }
 
   /** Without the zeros that are dialled before a country or an area. */

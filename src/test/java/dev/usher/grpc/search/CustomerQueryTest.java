@@ -1,10 +1,10 @@
-package dev.usher.grpc.customer;
+package dev.usher.grpc.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.proto.AccountState;
-import dev.usher.grpc.customer.CustomerQuery.Fit;
+import dev.usher.grpc.search.CustomerQuery.Fit;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -13,12 +13,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CustomerQueryTest {
-  private static KnownUser customer(String name, String address, String telephone) {
+  private static IndexedUser customer(String name, String address, String telephone) {
     var account = AccountState.newBuilder().setGuest(true);
     account.getProfileBuilder().setPostalAddress(address).setTelephone(telephone).setNote("secret");
     var user =
         new User("u", "a.b@example.org", name, "", Set.of("CUSTOMER"), 0, 0, 0, account.build());
-    return new KnownUser(user, List.of(), List.of());
+    return new IndexedUser.Source(new KnownUser(user, List.of(), List.of()), name, telephone)
+        .fold();
   }
 
   @ParameterizedTest
