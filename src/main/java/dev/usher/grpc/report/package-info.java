@@ -2,7 +2,7 @@
  * ReportService: the search, a booking's history, reports and their exports. Start with {@link
  * dev.usher.grpc.report.ReportGrpcService}. It only reads. Its classes block, and run on the
  * threads of a {@code ScanPool}; a state machine only answers short queries. Depends on {@code
- * grpc.ledger}, {@code seats}, {@code directory}, and {@code document}.
+ * grpc.ledger}, {@code grpc.search}, {@code seats}, {@code directory}, and {@code document}.
  */
 @NullMarked
 package dev.usher.grpc.report;

@@ -3,7 +3,6 @@ package dev.usher.grpc.search;
 import dev.usher.api.table.v1.ContactDetails;
 import dev.usher.grpc.search.IndexedUser.Text;
 import dev.usher.text.TelephoneNumbers;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -125,9 +124,11 @@ public record Traits(
    * quicker than making the traits of everybody.
    */
   static final class Sieve {
+    private record Name(List<String> words, long initials) {}
+
     private final List<String> foldedEmails;
     private final List<String> telephones;
-    private final List<List<String>> names;
+    private final List<Name> names;
 
     Sieve(List<Traits> wanted) {
       foldedEmails =
@@ -138,7 +139,13 @@ public record Traits(
               .distinct()
               .toList();
       telephones = wanted.stream().flatMap(each -> each.telephones().stream()).distinct().toList();
-      names = wanted.stream().map(Traits::name).filter(name -> !name.isEmpty()).distinct().toList();
+      names =
+          wanted.stream()
+              .map(Traits::name)
+              .filter(name -> !name.isEmpty())
+              .distinct()
+              .map(name -> new Name(name, initialsOf(String.join(" ", name))))
+              .toList();
     }
 
     /** Returns the words of the name without its titles, joined by spaces. */
@@ -167,12 +174,28 @@ public record Traits(
     }
 
     private boolean fitsAnyName(String folded) {
+      long initials = initialsOf(folded);
       for (var name : names) {
-        if (!folded.isEmpty() && fit(name, Arrays.asList(folded.split(" ", -1)))) {
+        // Of two names that fit, one has all initials of the other. That saves splitting most.
+        long shared = initials & name.initials();
+        if (shared != 0
+            && (shared == initials || shared == name.initials())
+            && fit(name.words(), List.of(folded.split(" ", -1)))) {
           return true;
         }
       }
       return false;
+    }
+
+    /** Returns a bit for the first letter of each word. Some letters share a bit. */
+    private static long initialsOf(String words) {
+      long initials = 0;
+      for (int i = 0; i < words.length(); i++) {
+        if (i == 0 || words.charAt(i - 1) == ' ') {
+          initials |= 1L << (words.charAt(i) % Long.SIZE);
+        }
+      }
+      return initials;
     }
   }
 

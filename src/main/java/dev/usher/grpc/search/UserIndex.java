@@ -19,6 +19,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -91,15 +93,10 @@ public final class UserIndex {
    * Takes over the changes on another thread, so that an erased person's texts do not stay until
    * the next search. Builds nothing, and does not block.
    */
-  public void follow() {
-    if (mark != null) {
-      var unused = follower.run(this::catchUp);
-    }
-  }
-
-  /** Returns the blocks with all changes, and without the users that no build has read yet. */
-  List<Block> catchUp() {
-    return update(() -> true);
+  public CompletionStage<?> follow() {
+    return mark == null
+        ? CompletableFuture.completedStage(List.of())
+        : follower.run(() -> update(() -> true));
   }
 
   /** All users at one time. */

@@ -10,7 +10,6 @@ import dev.usher.grpc.search.IndexedUser.Source;
 import dev.usher.grpc.search.IndexedUser.Text;
 import dev.usher.text.CustomerNumbers;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -41,17 +40,24 @@ public record UserSearch(UserIndex index, int limit, CallContext call) {
 
   private record BuyerHit(IndexedUser user, boolean hasNumber, NameQuery.Fit fit) {}
 
-  private static final Comparator<IndexedUser> OLDEST_FIRST =
-      Comparator.comparingLong(IndexedUser::createTimeMs).thenComparing(IndexedUser::userId);
+  // These run for each user who matches, and chained comparators take several times as long.
+  private static int bestFirst(CustomerHit one, CustomerHit other) {
+    if (one.fit() != other.fit()) {
+      return other.fit().compareTo(one.fit());
+    }
+    int known = Boolean.compare(other.user().isKnown(), one.user().isKnown());
+    return known != 0 ? known : newestFirst(one.user(), other.user());
+  }
 
-  private static final Comparator<CustomerHit> BEST_CUSTOMER_FIRST =
-      Comparator.comparing(CustomerHit::fit)
-          .thenComparing(hit -> hit.user().isKnown())
-          .thenComparing(CustomerHit::user, OLDEST_FIRST)
-          .reversed();
+  private static int bestFirst(BuyerHit one, BuyerHit other) {
+    int fit = other.fit().compareTo(one.fit());
+    return fit != 0 ? fit : newestFirst(one.user(), other.user());
+  }
 
-  private static final Comparator<BuyerHit> BEST_BUYER_FIRST =
-      Comparator.comparing(BuyerHit::fit).thenComparing(BuyerHit::user, OLDEST_FIRST).reversed();
+  private static int newestFirst(IndexedUser one, IndexedUser other) {
+    int time = Long.compare(other.createTimeMs(), one.createTimeMs());
+    return time != 0 ? time : other.userId().compareTo(one.userId());
+  }
 
   /** Returns the ids of customers. A duplicate that matches stands for its customer. */
   public List<String> customers(String typed) {
@@ -131,7 +137,7 @@ public record UserSearch(UserIndex index, int limit, CallContext call) {
   }
 
   private Ranking<CustomerHit> customerRanking() {
-    return new Ranking<>(limit, BEST_CUSTOMER_FIRST, hit -> hit.user().customerId());
+    return new Ranking<>(limit, UserSearch::bestFirst, hit -> hit.user().customerId());
   }
 
   private static void add(Ranking<CustomerHit> best, IndexedUser user, Fit fit) {
@@ -146,7 +152,7 @@ public record UserSearch(UserIndex index, int limit, CallContext call) {
 
   /** Returns users of any kind by name and email address, or by their customer's number. */
   public List<Buyer> buyers(NameQuery query, @Nullable TelephoneQuery number) {
-    var best = new Ranking<>(limit, BEST_BUYER_FIRST, hit -> hit.user().userId());
+    var best = new Ranking<BuyerHit>(limit, UserSearch::bestFirst, hit -> hit.user().userId());
     index
         .current(call)
         .forEach(

@@ -99,7 +99,7 @@ class UserIndexTest {
           state = new AccountDirectoryState();
           directory.reinstall(state);
         }
-        case 5, 6 -> onThread(index::catchUp);
+        case 5, 6 -> index.follow().toCompletableFuture().join();
         case 7, 8, 9, 10 -> onThread(() -> index.update(random::nextBoolean));
         // Guests expire within days, and the buyers on receipts after years.
         case 11 -> directory.advanceTime(Duration.ofDays(random.nextBoolean() ? 2 : 5_000));
@@ -212,19 +212,19 @@ class UserIndexTest {
     erase.getEraseUserBuilder().setUserId("ann");
     apply(erase);
 
-    assertThat(wordsAfterCatchingUp()).containsExactly(" bob ito ");
+    assertThat(wordsAfterFollowing()).containsExactly(" bob ito ");
   }
 
   @Test
-  void catchingUpBuildsNothingAndABuildThatGaveWayGoesOn() {
+  void followingBuildsNothingAndABuildThatGaveWayGoesOn() {
     for (int i = 0; i < 9; i++) {
       saveCustomer("u" + i, "Ann Lee");
     }
-    assertThat(wordsAfterCatchingUp()).isEmpty();
+    assertThat(wordsAfterFollowing()).isEmpty();
 
     var steps = new AtomicInteger();
     onThread(() -> index.update(() -> steps.incrementAndGet() > 1));
-    assertThat(wordsAfterCatchingUp()).hasSize(3);
+    assertThat(wordsAfterFollowing()).hasSize(3);
 
     assertThat(find("ann")).hasSize(9);
   }
@@ -258,7 +258,7 @@ class UserIndexTest {
       assertThat(state.isRefusal(state.apply(0, LocalReplica.START_MS, bytes))).isFalse();
     }
 
-    assertThat(wordsAfterCatchingUp()).isEmpty();
+    assertThat(wordsAfterFollowing()).isEmpty();
     assertThat(find("lee")).containsExactly("bob", "ann");
   }
 
@@ -272,10 +272,11 @@ class UserIndexTest {
     apply(command);
   }
 
-  private List<String> wordsAfterCatchingUp() {
+  private List<String> wordsAfterFollowing() {
     var words = new ArrayList<String>();
-    onThread(index::catchUp)
-        .forEach(block -> block.forEach(user -> words.add(user.text(Text.WORDS))));
+    for (var block : (List<?>) index.follow().toCompletableFuture().join()) {
+      ((IndexedUser.Block) block).forEach(user -> words.add(user.text(Text.WORDS)));
+    }
     return words;
   }
 
