@@ -58,7 +58,7 @@ public final class UserChanges {
 
   Batch since(@Nullable Mark mark) {
     var next = new Mark(history, count);
-    if (mark == null || mark.history != history || count - mark.count > userIds.size()) {
+    if (mark == null || !mark.history.equals(history) || count - mark.count > userIds.size()) {
       return new Batch(false, List.of(), next);
     }
     var newest = Iterators.limit(userIds.descendingIterator(), (int) (count - mark.count));

@@ -147,6 +147,7 @@ final class IndexedUser {
     return (bytes[start + FLAGS_AT] & IS_KNOWN) != 0;
   }
 
+  @SuppressWarnings("EnumOrdinal") // the bytes are never stored
   String text(Text text) {
     int from = text.ordinal() == 0 ? HEADER_BYTES : endOf(text.ordinal() - 1);
     return new String(bytes, start + from, endOf(text.ordinal()) - from, UTF_8);
