@@ -101,9 +101,12 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
   private static Optional<BookingRecord> orderToCorrect(
       User buyer, BookingRecord part, boolean isWanted, CallContext call) {
     var order = Orders.ref(part.getOrderId());
+    // A correction stores the payer's address with the parts. A repeated call must still find the
+    // order.
+    boolean isPaidLetter = !buyer.hasEmail() && part.getCounter().getPayByMillis() != 0;
     boolean sharesAddress =
         PurchaseAddress.of(buyer, part).equals(order)
-            || (isWanted
+            || ((isWanted || isPaidLetter)
                 && buyer.keepsAddressFor(order.getEventId(), order.getBookingId())
                 && buyer.hasSameEmail(
                     PurchaseAddress.keyOf(buyer, part),

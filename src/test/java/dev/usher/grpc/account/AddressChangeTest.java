@@ -311,6 +311,7 @@ class AddressChangeTest {
     var request = "name: '" + corrected + "' email: '$email' request_id: 'r$n' " + flags;
     assertThat(scene.field("clerk", "RedirectBooking name", request))
         .isEqualTo(scene.get(corrected));
+    assertThat(recipientsOf("clerk", "RedirectBooking", request)).as("a repeated call").isEmpty();
     assertThat(scene.field("clerk", "RedirectBooking email", request))
         .isEqualTo(scene.get("$email"));
 
