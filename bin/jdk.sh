@@ -1,41 +1,53 @@
 # Sourced by the other scripts: finds a JDK (21 or newer) and builds the jar if it is outdated.
-# Needs bash and coreutils, and Maven for a build.
+# Needs bash, coreutils and find, and Maven for a build.
 
-# Prints the major version of the JDK in directory $1; fails if there is none.
-jdk_major() {
+# Sets JDK_MAJOR to the major version of the JDK in directory $1, and JDK_BUILD to a word for its vendor and build,
+# which is empty if they are unknown. Fails if there is no JDK.
+read_jdk() {
   [ -x "$1/bin/java" ] && [ -x "$1/bin/javac" ] || return 1
-  local line version=
-  if [ -r "$1/release" ]; then
+  local home=$1 line version=
+  JDK_BUILD=
+  # The directory may only have links to the JDK's programs.
+  [ -r "$home/release" ] || { home=$(readlink -f "$1/bin/java") && home=${home%/bin/java}; }
+  if [ -r "$home/release" ]; then
     while IFS= read -r line; do
-      case $line in JAVA_VERSION=*) version=${line#JAVA_VERSION=} ;; esac
-    done < "$1/release"
+      case $line in
+        JAVA_VERSION=*) version=${line#*=} ;;
+        IMPLEMENTOR=* | JAVA_RUNTIME_VERSION=*) JDK_BUILD+=${line#*=} ;;
+      esac
+    done < "$home/release"
   else
     version=$("$1/bin/javac" -version 2>&1) && version=${version#javac }
   fi
+  JDK_BUILD=${JDK_BUILD//[^A-Za-z0-9.+-]/}
   version=${version//\"/}
-  version=${version%%[.-]*}
-  case $version in '' | *[!0-9]*) return 1 ;; esac
-  printf '%s\n' "$version"
+  JDK_MAJOR=${version%%[.-]*}
+  case $JDK_MAJOR in '' | *[!0-9]*) return 1 ;; esac
 }
 
-# Sets JAVA_HOME to a JDK that is new enough: $JAVA_HOME, the one on PATH, or the newest one in the
+# Prints the major version of the JDK in directory $1; fails if there is none.
+jdk_major() {
+  read_jdk "$1" && printf '%s\n' "$JDK_MAJOR"
+}
+
+# Sets JAVA_HOME to a JDK that is new enough, and reads it: $JAVA_HOME, the one on PATH, or the newest one in the
 # usual directories.
 find_jdk() {
-  local candidate major best='' best_major=0 found
-  if [ -n "${JAVA_HOME:-}" ] && major=$(jdk_major "$JAVA_HOME") && [ "$major" -ge 21 ]; then
+  local candidate best='' best_major=0 found
+  if [ -n "${JAVA_HOME:-}" ] && read_jdk "$JAVA_HOME" && [ "$JDK_MAJOR" -ge 21 ]; then
     return 0
   fi
   if found=$(command -v javac) && found=$(readlink -f "$found"); then
     candidate=${found%/bin/javac}
-    if major=$(jdk_major "$candidate") && [ "$major" -ge 21 ]; then
+    if read_jdk "$candidate" && [ "$JDK_MAJOR" -ge 21 ]; then
       JAVA_HOME=$candidate
       return 0
     fi
   fi
   for candidate in /usr/lib/jvm/* /Library/Java/JavaVirtualMachines/*/Contents/Home \
     "${SDKMAN_DIR:-$HOME/.sdkman}"/candidates/java/* "$HOME"/.jdks/* /opt/java/* /opt/jdk*; do
-    if major=$(jdk_major "$candidate") && [ "$major" -ge 21 ] && [ "$major" -gt "$best_major" ]; then
-      best=$candidate best_major=$major
+    if read_jdk "$candidate" && [ "$JDK_MAJOR" -ge 21 ] && [ "$JDK_MAJOR" -gt "$best_major" ]; then
+      best=$candidate best_major=$JDK_MAJOR
     fi
   done
   if [ -z "$best" ]; then
@@ -43,6 +55,7 @@ find_jdk() {
     return 1
   fi
   JAVA_HOME=$best
+  read_jdk "$best"
 }
 
 # True if the jar (or TESTS_JAR, if set) is missing or older than its sources.
@@ -55,31 +68,15 @@ jar_is_stale() {
 # last check. The last check is the time of $1.checked, because the JVM rejects an AOT cache if the
 # modification time of its jar has changed.
 is_stale() {
-  local jar=$1 built=$1 dir
+  local jar=$1 built=$1
   [ -f "$jar" ] || return 0
   [ -d "$HOME_DIR/src/main" ] || return 1
   [ "$jar.checked" -nt "$jar" ] && built=$jar.checked
   [ "$HOME_DIR/pom.xml" -nt "$built" ] && return 0
   [ "$HOME_DIR/conf/usher.conf" -nt "$built" ] && return 0
   shift
-  for dir; do
-    newer_in "$dir" "$built" && return 0
-  done
-  return 1
-}
-
-# True if a file or directory under $1 is newer than the file $2. Directories change on removals.
-newer_in() {
-  local entry
-  [ "$1" -nt "$2" ] && return 0
-  for entry in "$1"/*; do
-    if [ -d "$entry" ]; then
-      newer_in "$entry" "$2" && return 0
-    elif [ "$entry" -nt "$2" ]; then
-      return 0
-    fi
-  done
-  return 1
+  # A directory's time changes when a file is removed. An editor's hidden files are no sources.
+  [ -n "$(find -L "$@" -name '.*' -prune -o -newer "$built" -print -quit 2> /dev/null)" ]
 }
 
 # Builds the jar, and TESTS_JAR if set, if they are outdated.
@@ -147,24 +144,68 @@ build_cache() {
     echo "usher: no cache was made, so nodes start more slowly; see $log" >&2
 }
 
+# Makes the command line's start-up cache $COMMAND_CACHE, silently, unless another script builds. Only the jar's owner
+# makes it, since a cache is code that other users run.
+try_command_cache() {
+  [ -O "$JAR" ] && [ -w "$HOME_DIR/target" ] && take_build_lock || return 0
+  # A script that is told to end first waits for its JVM.
+  trap 'exit 143' TERM
+  make_command_cache "$JAVA_HOME/bin/java" "$JAR" "$COMMAND_CACHE" "$BUILD_LOCK" > /dev/null
+  trap - TERM
+  release_build_lock
+}
+
+# make_command_cache JAVA JAR CACHE SCRATCH: gives CACHE the jar's time, by which bin/usher knows that they belong
+# together. If the JVM fails, the cache is empty, so that the next command does not try again.
+make_command_cache() (
+  unset JDK_JAVA_OPTIONS JAVA_TOOL_OPTIONS _JAVA_OPTIONS
+  umask 022
+  java=("$1" -XX:+UseG1GC -XX:TieredStopAtLevel=1)
+  touch -r "$2" "$4/time"
+  # The lines with @cp would make the JVM leave out picocli, whose classes have an old format.
+  if ! { "${java[@]}" "-XX:DumpLoadedClassList=$4/loaded" -jar "$2" train-commands &&
+    grep -v '^@cp' "$4/loaded" > "$4/classes" &&
+    "${java[@]}" -Xshare:dump "-XX:SharedClassListFile=$4/classes" "-XX:SharedArchiveFile=$4/cache" -cp "$2" &&
+    sync "$4/cache"; }; then
+    rm -f "$4/cache"
+  fi
+  touch -r "$4/time" "$4/cache" && mv -f "$4/cache" "$3" && [ -s "$3" ]
+) < /dev/null 2>&1
+
+# Prints the checkout's commit. Fails without Git, and for sources from an archive.
+current_commit() {
+  [ -e "$HOME_DIR/.git" ] &&
+    git -C "$HOME_DIR" describe --always --abbrev=8 --exclude='*' --dirty=' with changes' 2> /dev/null
+}
+
 # Runs the function $1. Scripts that do so at the same time wait for each other.
 with_build_lock() {
-  local lock=$HOME_DIR/target/.build-lock owner rc=0
+  local rc=0
   mkdir -p "$HOME_DIR/target" || return 1
-  # mkdir is atomic. Takes over the lock of a script that was killed.
-  until mkdir "$lock" 2> /dev/null; do
-    owner=$(cat "$lock/pid" 2> /dev/null)
-    if [ -n "$owner" ] && ! kill -0 "$owner" 2> /dev/null; then
-      rm -rf "$lock"
-    else
-      echo "usher: waiting for another build of $JAR" >&2
-      sleep 2
-    fi
+  until take_build_lock; do
+    echo "usher: waiting for another build of $JAR" >&2
+    sleep 2
   done
-  echo $$ > "$lock/pid"
-  trap 'rm -rf "$lock"' EXIT
   "$1" || rc=$?
-  rm -rf "$lock"
-  trap - EXIT
+  release_build_lock
   return "$rc"
+}
+
+# Fails if another script has the lock. Takes over the lock of a script that was killed.
+take_build_lock() {
+  local owner
+  BUILD_LOCK=$HOME_DIR/target/.build-lock
+  owner=$(cat "$BUILD_LOCK/pid" 2> /dev/null) || true
+  if [ -n "$owner" ] && ! kill -0 "$owner" 2> /dev/null; then
+    rm -rf "$BUILD_LOCK" 2> /dev/null
+  fi
+  # mkdir is atomic.
+  mkdir -m 755 "$BUILD_LOCK" 2> /dev/null || return 1
+  echo $$ > "$BUILD_LOCK/pid"
+  trap 'rm -rf "$BUILD_LOCK"' EXIT
+}
+
+release_build_lock() {
+  rm -rf "$BUILD_LOCK"
+  trap - EXIT
 }

@@ -9,6 +9,7 @@ import dev.usher.setup.RecoverOperatorCommand;
 import dev.usher.setup.SetupCommand;
 import dev.usher.tools.bench.AotTrainingRun;
 import dev.usher.tools.bench.BenchCommand;
+import dev.usher.tools.bench.CommandTrainingRun;
 import dev.usher.tools.bench.FailoverBenchCommand;
 import dev.usher.tools.chateval.ChatEvalCommand;
 import dev.usher.tools.demo.DemoCommand;
@@ -20,6 +21,7 @@ import dev.usher.tools.raftbench.RaftBenchNode;
 import dev.usher.tools.rehearsal.RehearsalKeeper;
 import dev.usher.tools.simulate.SimulateCommand;
 import dev.usher.tools.statebench.StateBenchCommand;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,7 +35,7 @@ public final class Main {
 
   private Main() {}
 
-  public static void main(String[] args) {
+  public static void main(String[] args) throws IOException {
     // A virtual thread keeps its carrier while it computes. With one carrier for each core, a draw
     // or a reconciliation would hold up all calls of a small machine.
     int carriers = Math.max(MIN_CARRIERS, Runtime.getRuntime().availableProcessors());
@@ -51,6 +53,11 @@ public final class Main {
       }
       case "bench-node" -> RaftBenchNode.run(configFile("bench-node", rest));
       case "train" -> AotTrainingRun.run();
+      case "train-commands" -> {
+        UsherCli.silenceLibraryLogging();
+        System.out.println(CommandTrainingRun.run(tools(Installation.current())));
+        System.exit(0);
+      }
       default -> System.exit(UsherCli.run(args, tools(Installation.current())));
     }
   }

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.usher.cli.TestCli;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.local.Installation;
+import dev.usher.tools.bench.CommandTrainingRun;
 import dev.usher.upgrade.ReleaseCli;
 import dev.usher.upgrade.ReleaseSample;
 import java.io.IOException;
@@ -79,6 +80,14 @@ class MainTest {
     Files.createDirectory(home.resolve("runtime"));
 
     assertThat(run("--help").out()).contains("  demo ").doesNotContain("  simulate ");
+  }
+
+  @Test
+  @Tag("slow")
+  void everyCommandThatFillsTheStartUpCacheRunsToItsEnd() throws IOException {
+    assertThat(CommandTrainingRun.run(Main.tools(new Installation(home))))
+        .containsKey("seats hamlet")
+        .allSatisfy((command, code) -> assertThat(code).as(command).isZero());
   }
 
   @Test

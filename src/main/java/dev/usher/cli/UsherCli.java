@@ -164,9 +164,10 @@ public final class UsherCli {
   }
 
   /** Keeps log lines of gRPC and Netty out of the output. */
-  private static void silenceLibraryLogging() {
-    // Unpacking Netty's native library takes longer than it saves in a short-lived process.
+  public static void silenceLibraryLogging() {
+    // A short-lived process gains nothing from Netty's native library and its flight recording.
     System.setProperty("io.netty.transport.noNative", "true");
+    System.setProperty("io.netty.jfr.enabled", "false");
     LogManager.getLogManager().reset();
     Logger.getLogger("").setLevel(Level.OFF);
     io.netty.util.internal.logging.InternalLoggerFactory.setDefaultFactory(
@@ -178,9 +179,14 @@ public final class UsherCli {
    * none is named, all are needed for help and suggestions.
    */
   private static Map<String, List<Object>> neededFor(String[] args, Map<String, List<Object>> all) {
+    if (Arrays.equals(args, new String[] {"--version"})) {
+      return Map.of();
+    }
+    // The output format may stand before the command.
+    int at = args.length > 2 && (args[0].equals("-o") || args[0].equals("--output")) ? 2 : 0;
     for (var section : all.entrySet()) {
       for (Object command : section.getValue()) {
-        if (args.length > 0 && nameOf(command).equals(args[0])) {
+        if (args.length > at && nameOf(command).equals(args[at])) {
           return Map.of(section.getKey(), List.of(command));
         }
       }
@@ -196,8 +202,7 @@ public final class UsherCli {
 
   private static CommandLine commandLine(CliContext cli, Map<String, List<Object>> bySection) {
     var root = new CommandLine(new Root());
-    var version = UsherCli.class.getPackage().getImplementationVersion();
-    root.getCommandSpec().version("usher " + (version == null ? "(not packaged)" : version));
+    root.getCommandSpec().version(version());
     var sections = new LinkedHashMap<String, List<CommandLine>>();
     bySection.forEach(
         (heading, commands) -> {
@@ -216,6 +221,15 @@ public final class UsherCli {
     root.getHelpSectionMap()
         .put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> commandList(help, sections));
     return root;
+  }
+
+  /** The jar is the same for the same sources, so {@code bin/usher} supplies the commit. */
+  private static String version() {
+    var version = UsherCli.class.getPackage().getImplementationVersion();
+    var commit = System.getProperty("usher.commit", "");
+    return "usher "
+        + (version == null ? "(not packaged)" : version)
+        + (commit.isEmpty() ? "" : " (commit " + commit + ")");
   }
 
   private static int execute(CliContext cli, ParseResult parsed) {

@@ -3,7 +3,12 @@ package dev.usher.cli.client;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.handler.ssl.SslContext;
+import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
@@ -26,6 +31,7 @@ public final class NodeChannels implements AutoCloseable {
   private final AtomicReferenceArray<@Nullable ManagedChannel> channels;
   private final Optional<SslContext> tls;
   private final ClientTls settings;
+  private final Optional<EventLoopGroup> ownThread;
 
   /** Uses TLS only for nodes on other machines. */
   public NodeChannels(List<NodeAddress> nodes) {
@@ -34,6 +40,18 @@ public final class NodeChannels implements AutoCloseable {
 
   /** Throws {@link dev.usher.tls.TlsException} if a certificate cannot be used. */
   public NodeChannels(List<NodeAddress> nodes, ClientTls settings) {
+    this(nodes, settings, false);
+  }
+
+  /**
+   * For a short-lived process: the network thread ends with {@link #close}. The threads that gRPC
+   * shares stay for another second, and the JVM's exit would wait 0.3 s for them.
+   */
+  public static NodeChannels withOwnThread(List<NodeAddress> nodes, ClientTls settings) {
+    return new NodeChannels(nodes, settings, true);
+  }
+
+  private NodeChannels(List<NodeAddress> nodes, ClientTls settings, boolean hasOwnThread) {
     if (nodes.isEmpty()) {
       throw new IllegalArgumentException("missing node address");
     }
@@ -43,6 +61,11 @@ public final class NodeChannels implements AutoCloseable {
     this.tls =
         nodes.stream().anyMatch(settings::appliesTo)
             ? Optional.of(settings.context())
+            : Optional.empty();
+    var threads = new DefaultThreadFactory("usher-client", true);
+    this.ownThread =
+        hasOwnThread
+            ? Optional.of(new MultiThreadIoEventLoopGroup(1, threads, NioIoHandler.newFactory()))
             : Optional.empty();
   }
 
@@ -73,6 +96,7 @@ public final class NodeChannels implements AutoCloseable {
     var builder = NettyChannelBuilder.forAddress(new InetSocketAddress(node.host(), node.port()));
     tls.filter(any -> settings.appliesTo(node))
         .ifPresentOrElse(builder::sslContext, builder::usePlaintext);
+    ownThread.ifPresent(group -> builder.eventLoopGroup(group).channelType(NioSocketChannel.class));
     return builder
         .directExecutor()
         .maxInboundMessageSize(MAX_MESSAGE_BYTES)
@@ -99,9 +123,11 @@ public final class NodeChannels implements AutoCloseable {
           channel.awaitTermination(1, TimeUnit.SECONDS);
         } catch (InterruptedException e) {
           Thread.currentThread().interrupt();
-          return;
+          break;
         }
       }
     }
+    ownThread.ifPresent(
+        group -> group.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(1_000));
   }
 }

@@ -96,7 +96,7 @@ public abstract class ApiCommand implements Callable<Integer> {
   private NodeChannels channels() {
     String list = nodes.orElseGet(() -> cli.environment().getOrDefault("USHER_NODES", ""));
     try {
-      return new NodeChannels(
+      return NodeChannels.withOwnThread(
           list.isEmpty() ? NodeAddress.DEFAULTS : NodeAddress.parseList(list),
           tls.settings(cli.environment()));
     } catch (IllegalArgumentException e) {

@@ -1,13 +1,14 @@
 package dev.usher.cli.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -16,8 +17,6 @@ import java.util.Optional;
  * The file has mode 0600 because it contains the session token.
  */
 public final class SessionStore {
-  private static final ObjectMapper MAPPER = new ObjectMapper();
-
   private final Path file;
 
   /** A saved session. {@code toString} omits the token. */
@@ -42,13 +41,21 @@ public final class SessionStore {
   }
 
   public Optional<SavedSession> load() {
-    try {
-      JsonNode json = MAPPER.readTree(Files.readString(file));
-      String token = json.path("token").asText();
+    // Nearly every command reads the file, and an ObjectMapper takes a tenth of its time to start.
+    try (var json = new JsonFactory().createParser(Files.readString(file))) {
+      var fields = new HashMap<String, String>();
+      json.nextToken();
+      for (var name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
+        json.nextToken();
+        fields.put(name, json.getValueAsString(""));
+        json.skipChildren();
+      }
+      String token = fields.getOrDefault("token", "");
       return token.isEmpty()
           ? Optional.empty()
           : Optional.of(
-              new SavedSession(json.path("session").asText(), json.path("email").asText(), token));
+              new SavedSession(
+                  fields.getOrDefault("session", ""), fields.getOrDefault("email", ""), token));
     } catch (NoSuchFileException e) {
       return Optional.empty();
     } catch (IOException e) {
@@ -59,8 +66,8 @@ public final class SessionStore {
 
   public void save(SavedSession saved) {
     var json =
-        MAPPER
-            .createObjectNode()
+        JsonNodeFactory.instance
+            .objectNode()
             .put("session", saved.session())
             .put("email", saved.email())
             .put("token", saved.token());

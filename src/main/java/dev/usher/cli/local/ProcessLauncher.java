@@ -2,6 +2,7 @@ package dev.usher.cli.local;
 
 import java.io.File;
 import java.io.IOException;
+import java.net.JarURLConnection;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,15 +94,14 @@ public record ProcessLauncher(
                         + " -Dusher.jar=FILE"));
   }
 
+  /** The code source of a cached class names the place where the start-up cache was made. */
   private static Optional<Path> runningJar() {
     try {
-      var source = ProcessLauncher.class.getProtectionDomain().getCodeSource();
-      if (source == null) {
-        return Optional.empty();
-      }
-      return Optional.of(Path.of(source.getLocation().toURI()))
-          .filter(path -> path.toString().endsWith(".jar"));
-    } catch (URISyntaxException e) {
+      var own = ProcessLauncher.class.getResource("ProcessLauncher.class");
+      return own != null && own.openConnection() instanceof JarURLConnection jar
+          ? Optional.of(Path.of(jar.getJarFileURL().toURI()))
+          : Optional.empty();
+    } catch (IOException | URISyntaxException e) {
       return Optional.empty();
     }
   }
