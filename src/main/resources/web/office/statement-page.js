@@ -1,5 +1,5 @@
 /** A period in debit and credit. */
-import { html, useState } from '../shared/preact.js';
+import { html, useEffect, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
 import { difference, isFree, nanos, number } from '../shared/words.js';
 import { api, hasRole } from '../staff/api.js';
@@ -49,9 +49,26 @@ export function StatementPage() {
     ${isValid ? html`<${Statement} key=${JSON.stringify(asked)} days=${asked} />` : html`<${Empty} text=${reportWords.badPeriod} />`}`;
 }
 
+/**
+ * Asks again while the node prepares its books. The node holds each such answer back for a second.
+ *
+ * @param {DayRangeJson} days
+ */
+function useStatement(days) {
+  const state = useLoaded(() => api(REPORTS, 'GetStatement', { days, allowPreparing: true }, SCAN), []);
+  const [lastPercent, setLastPercent] = useState(/** @type {number | undefined} */ (undefined));
+  const percent = state.value?.preparingPercent;
+  useEffect(() => {
+    if (!state.value && !state.error) return;
+    setLastPercent(percent);
+    if (percent !== undefined) state.reload();
+  }, [state.value, state.error]);
+  return { state, percent: state.value || state.error ? percent : lastPercent };
+}
+
 /** @param {{ days: DayRangeJson }} props */
 function Statement({ days }) {
-  const state = useLoaded(() => api(REPORTS, 'GetStatement', { days }, SCAN), []);
+  const { state, percent } = useStatement(days);
   const [isEditing, setEditing] = useState(false);
   const onSaved = () => {
     notify(t.saved);
@@ -71,7 +88,13 @@ function Statement({ days }) {
     ${hasRole('BOX_OFFICE', 'FINANCE') && html`<${ShiftsCard} days=${days} />`}
     <${EndsHint} ...${request} />
     ${isEditing && html`<${NumbersDialog} ...${{ currencies, onSaved }} onClose=${() => setEditing(false)} />`}`;
-  return html`<${Loaded} state=${state}>${show}<//>`;
+  if (percent === undefined) return html`<${Loaded} state=${state}>${show}<//>`;
+  return html`
+    <div role="status">
+      <${Empty} title=${t.preparing} text=${t.preparingText}>
+        <progress max="100" value=${percent} aria-label=${t.preparing}></progress>
+      <//>
+    </div>`;
 }
 
 /** @param {Money} [amount] */

@@ -95,6 +95,14 @@ public final class LedgerSums {
           receiptCount + later.receiptCount,
           creditNoteCount + later.creditNoteCount);
     }
+
+    SeriesSums plus(SeriesSums other) {
+      return new SeriesSums(
+          first.getNumber() <= other.first.getNumber() ? first : other.first,
+          last.getNumber() >= other.last.getNumber() ? last : other.last,
+          receiptCount + other.receiptCount,
+          creditNoteCount + other.creditNoteCount);
+    }
   }
 
   private final Map<Integer, VatTotal> byRate = new TreeMap<>();
@@ -190,6 +198,29 @@ public final class LedgerSums {
     feesMinor += line.getFee().getGrossMinor();
     discountsMinor += line.getDiscountMinor();
     netDiscountsMinor += line.getDiscountMinor() + line.getDiscountChangeMinor();
+  }
+
+  /** Adds the sums of other records. */
+  public void addAll(LedgerSums other) {
+    other.byRate.forEach((rate, total) -> byRate.merge(rate, total, VatTotal::plus));
+    other.byMethod.forEach((method, sums) -> byMethod.merge(method, sums, MethodSums::plus));
+    other.byWay.forEach((way, sums) -> byWay.merge(way, sums, MethodSums::plus));
+    other.bySeries.forEach((series, sums) -> bySeries.merge(series, sums, SeriesSums::plus));
+    other.vouchers.forEach((flow, minor) -> vouchers.merge(flow, minor, Long::sum));
+    donationsMinor += other.donationsMinor;
+    soldCount += other.soldCount;
+    returnedCount += other.returnedCount;
+    paidCount += other.paidCount;
+    freeCount += other.freeCount;
+    exchangedInCount += other.exchangedInCount;
+    exchangedOutCount += other.exchangedOutCount;
+    feesMinor += other.feesMinor;
+    discountsMinor += other.discountsMinor;
+    netDiscountsMinor += other.netDiscountsMinor;
+    unpaidMinor += other.unpaidMinor;
+    openingMinor += other.openingMinor;
+    importedCount += other.importedCount;
+    importedMinor += other.importedMinor;
   }
 
   private void add(TaxedAmount amount) {

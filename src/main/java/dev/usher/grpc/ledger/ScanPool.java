@@ -34,7 +34,7 @@ public final class ScanPool {
     return await(start(scan));
   }
 
-  <T> CompletionStage<T> start(Supplier<T> scan) {
+  public <T> CompletionStage<T> start(Supplier<T> scan) {
     return threads.run(() -> retriable(scan));
   }
 

@@ -46,6 +46,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.NotUsed;
@@ -74,6 +75,7 @@ final class ReportExports {
   private record Job(String title, Step first) {}
 
   private final ReportSources sources;
+  private final SalesReports sales;
   private final Statements statements;
   private final ScanPool scans;
   private final InstantSource clock;
@@ -81,12 +83,14 @@ final class ReportExports {
 
   ReportExports(
       ReportSources sources,
+      SalesReports sales,
       Statements statements,
       ScanPool scans,
       InstantSource clock,
       String defaultShopUrl) {
     this.clock = clock;
     this.sources = sources;
+    this.sales = sales;
     this.statements = statements;
     this.scans = scans;
     this.defaultShopUrl = defaultShopUrl;
@@ -163,7 +167,6 @@ final class ReportExports {
   }
 
   private Job job(ExportReportRequest in, CallContext caller) {
-    var sales = new SalesReports(sources);
     return switch (in.getReportCase()) {
       case SALES -> {
         var grouping = in.getSales().getGrouping();
@@ -186,11 +189,16 @@ final class ReportExports {
       case STATEMENT ->
           new Job(
               title("statement", in.getStatement()),
-              whole((sheet, call) -> statements.writeBalances(in.getStatement(), sheet, call)));
+              oncePrepared(
+                  call -> statements.isPrepared(in.getStatement(), false, call),
+                  whole(
+                      (sheet, call) -> statements.writeBalances(in.getStatement(), sheet, call))));
       case POSTINGS ->
           new Job(
               title("postings", in.getPostings()),
-              whole((sheet, call) -> statements.writePostings(in.getPostings(), sheet, call)));
+              oncePrepared(
+                  call -> statements.isPrepared(in.getPostings(), true, call),
+                  whole((sheet, call) -> statements.writePostings(in.getPostings(), sheet, call))));
       case LEDGER -> {
         require(caller, Role.FINANCE);
         yield new Job(title("ledger", in.getLedger()), ledger(in.getLedger()));
@@ -246,6 +254,12 @@ final class ReportExports {
           throw ApiErrors.invalidField(
               ErrorReason.FIELD_INVALID, "report", "must be set, for example `sales`");
     };
+  }
+
+  /** Each step that waits sends a message, so no deadline passes. */
+  private static Step oncePrepared(Predicate<CallContext> isPrepared, Step next) {
+    return (sheet, call) ->
+        isPrepared.test(call) ? next.run(sheet, call) : Optional.of(oncePrepared(isPrepared, next));
   }
 
   private static void require(CallContext caller, Role... roles) {

@@ -25,6 +25,7 @@ public final class ReportGrpcService {
     var lookUps = new ScanPool(environment, "search", MAX_WAITING_LOOK_UPS);
     var search = new BookingSearch(sources, codes);
 
+    var sales = new SalesReports(sources);
     var rpcs = all.requiring(LedgerGrpcService::requireLedger);
     rpcs.unary(
         ReportServiceGrpc.getSearchBookingsMethod(),
@@ -35,10 +36,9 @@ public final class ReportGrpcService {
             lookUps.run(() -> new BookingHistories(sources, environment).history(in, call)));
     rpcs.unary(
         ReportServiceGrpc.getGetSalesReportMethod(),
-        (in, call) -> scans.run(() -> new SalesReports(sources).report(in, call)));
+        (in, call) -> scans.run(() -> sales.report(in, call)));
     rpcs.unary(
-        ReportServiceGrpc.getGetStatementMethod(),
-        (in, call) -> scans.run(() -> statements.statement(in, call)));
+        ReportServiceGrpc.getGetStatementMethod(), (in, call) -> statements.get(in, scans, call));
     rpcs.unary(ReportServiceGrpc.getGetSeatReportMethod(), SeatReports::report);
     rpcs.unary(
         ReportServiceGrpc.getGetOwedReportMethod(),
@@ -53,7 +53,7 @@ public final class ReportGrpcService {
     rpcs.stream(
         ReportServiceGrpc.getExportReportMethod(),
         (in, call) ->
-            new ReportExports(sources, statements, scans, environment, defaultShopUrl)
+            new ReportExports(sources, sales, statements, scans, environment, defaultShopUrl)
                 .export(in, call));
   }
 }

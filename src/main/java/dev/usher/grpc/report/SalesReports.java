@@ -29,13 +29,14 @@ import java.util.stream.Stream;
  */
 public final class SalesReports {
   /** The deadline is checked once for this many records. */
-  private static final int RECORDS_PER_CHECK = 256;
+  static final int RECORDS_PER_CHECK = 256;
 
   /** What a group had when it was read. */
   private record Extent(long lastNumber, List<SeatGroupView.Event> events) {}
 
   private final ReportSources sources;
   private final int maxRows;
+  private final KeptSales kept = new KeptSales();
 
   public SalesReports(ReportSources sources) {
     this(sources, SalesTable.MAX_ROWS);
@@ -75,21 +76,22 @@ public final class SalesReports {
     var runs = new HashMap<String, String>();
     extent.events().forEach(event -> runs.put(event.eventId(), event.row().getRun()));
     boolean isSelective = !query.eventId().isEmpty() || query.performanceDays().isLimited();
-    long firstRevision =
-        extent.events().stream()
-            .filter(event -> matches(query, event.eventId(), days))
-            .mapToLong(event -> event.row().getCreateRevision())
-            .min()
-            .orElse(Long.MAX_VALUE);
+    if (!isSelective && !query.saleDays().isLimited()) {
+      table.addAll(kept.upTo(end, group, table, zone, call), days, runs);
+      return end;
+    }
+    var selected =
+        extent.events().stream().filter(event -> matches(query, event.eventId(), days)).toList();
     var records =
         readAgain(
             group,
             view -> {
               var ledger = view.ledger();
               long first = ledger.firstNumberAt(query.saleDays().startMs(zone));
-              return ledger.range(
-                  isSelective ? Math.max(first, firstNumberOf(ledger, firstRevision)) : first,
-                  Math.min(end, ledger.firstNumberAt(query.saleDays().endMs(zone)) - 1));
+              long last = Math.min(end, ledger.firstNumberAt(query.saleDays().endMs(zone)) - 1);
+              return isSelective
+                  ? recordsOf(selected, ledger, first, last)
+                  : ledger.range(first, last);
             },
             call);
     forEach(
@@ -103,6 +105,19 @@ public final class SalesReports {
           }
         });
     return end;
+  }
+
+  /** Narrows a range to the time from the creation of these events to their last record. */
+  private static Stream<LedgerRecord> recordsOf(
+      List<SeatGroupView.Event> events, LedgerView ledger, long first, long last) {
+    long firstRevision = Long.MAX_VALUE;
+    long lastOfEvents = 0;
+    for (var event : events) {
+      firstRevision = Math.min(firstRevision, event.row().getCreateRevision());
+      lastOfEvents = Math.max(lastOfEvents, ledger.lastNumberOf(event.eventId()));
+    }
+    return ledger.range(
+        Math.max(first, firstNumberOf(ledger, firstRevision)), Math.min(last, lastOfEvents));
   }
 
   private static Extent extent(SeatGroupView view, SalesQuery query) {

@@ -94,9 +94,7 @@ final class SalesTable {
     if (!LedgerSums.counts(record)) {
       return;
     }
-    var currency =
-        byCurrency.computeIfAbsent(
-            event.getCurrency(), unused -> new OfCurrency(new LedgerSums(), new HashMap<>()));
+    var currency = ofCurrency(event.getCurrency());
     currency.totals().add(record);
     if (record.getType() == LedgerRecord.Type.TYPE_OPENING) {
       return;
@@ -106,14 +104,8 @@ final class SalesTable {
           add(currency, time(record).truncatedTo(ChronoUnit.HOURS).toOffsetDateTime(), record);
       case GROUPING_DAY -> add(currency, time(record).toLocalDate(), record);
       case GROUPING_MONTH -> add(currency, YearMonth.from(time(record)), record);
-      case GROUPING_PERFORMANCE_DAY ->
-          add(currency, performanceDay.isPresent() ? performanceDay.get() : "", record);
-      case GROUPING_EVENT, GROUPING_RUN -> {
-        Object key =
-            grouping == Grouping.GROUPING_RUN && !run.isEmpty() ? new Run(run) : event.getEventId();
-        add(currency, key, record);
-        row(currency, key).eventIds.add(event.getEventId());
-      }
+      case GROUPING_PERFORMANCE_DAY, GROUPING_EVENT, GROUPING_RUN ->
+          rowOfEvent(currency, event.getEventId(), performanceDay, run).sums.add(record);
       case GROUPING_CATEGORY ->
           record.getLinesList().stream()
               .filter(LedgerLine::hasTicket)
@@ -124,6 +116,72 @@ final class SalesTable {
               .forEach(line -> row(currency, Channel.of(record)).sums.add(record, line));
       case GROUPING_UNSPECIFIED, UNRECOGNIZED -> {}
     }
+  }
+
+  /**
+   * Returns a table for the records that this one will get by {@link #addAll}. An event's day and
+   * run can change, so such rows are kept by event.
+   */
+  SalesTable newPart() {
+    return isByEvent()
+        ? new SalesTable(Grouping.GROUPING_EVENT, zone, clusterZone, Integer.MAX_VALUE)
+        : new SalesTable(grouping, zone, clusterZone, maxRows);
+  }
+
+  /** Adds a table from {@link #newPart}, as if its records were added now. */
+  void addAll(SalesTable part, Map<String, LocalDate> performanceDays, Map<String, String> runs) {
+    lastLabels.putAll(part.lastLabels);
+    part.byCurrency.forEach(
+        (code, added) -> {
+          var currency = ofCurrency(code);
+          currency.totals().addAll(added.totals());
+          added
+              .rows()
+              .forEach(
+                  (key, other) -> {
+                    var row =
+                        isByEvent() && key instanceof String id
+                            ? rowOfEvent(
+                                currency,
+                                id,
+                                Optional.ofNullable(performanceDays.get(id)),
+                                runs.getOrDefault(id, ""))
+                            : row(currency, key);
+                    row.sums.addAll(other.sums);
+                    row.timeMs = other.timeMs;
+                    row.kindDisplayName = other.kindDisplayName;
+                  });
+        });
+  }
+
+  Grouping grouping() {
+    return grouping;
+  }
+
+  int rowCount() {
+    return rowCount;
+  }
+
+  private boolean isByEvent() {
+    return grouping == Grouping.GROUPING_PERFORMANCE_DAY
+        || grouping == Grouping.GROUPING_EVENT
+        || grouping == Grouping.GROUPING_RUN;
+  }
+
+  private OfCurrency ofCurrency(String code) {
+    return byCurrency.computeIfAbsent(
+        code, unused -> new OfCurrency(new LedgerSums(), new HashMap<>()));
+  }
+
+  private Row rowOfEvent(
+      OfCurrency currency, String eventId, Optional<LocalDate> performanceDay, String run) {
+    if (grouping == Grouping.GROUPING_PERFORMANCE_DAY) {
+      return row(currency, performanceDay.isPresent() ? performanceDay.get() : "");
+    }
+    var row =
+        row(currency, grouping == Grouping.GROUPING_RUN && !run.isEmpty() ? new Run(run) : eventId);
+    row.eventIds.add(eventId);
+    return row;
   }
 
   private ZonedDateTime time(LedgerRecord record) {

@@ -16,18 +16,27 @@ import java.util.TreeMap;
 
 /** The balances of one currency while a statement is added up. For one thread. */
 final class StatementTable {
-  private record Sums(long openingMinor, long debitMinor, long creditMinor) {
-    static final Sums NONE = new Sums(0, 0, 0);
-
+  /** The debits and credits before the period, and those in it. */
+  private record Sums(
+      long earlierDebitMinor, long earlierCreditMinor, long debitMinor, long creditMinor) {
     Sums plus(Sums other) {
       return new Sums(
-          openingMinor + other.openingMinor,
+          earlierDebitMinor + other.earlierDebitMinor,
+          earlierCreditMinor + other.earlierCreditMinor,
           debitMinor + other.debitMinor,
           creditMinor + other.creditMinor);
     }
 
+    boolean isEmpty() {
+      return openingMinor() == 0 && debitMinor == 0 && creditMinor == 0;
+    }
+
+    long openingMinor() {
+      return earlierDebitMinor - earlierCreditMinor;
+    }
+
     long closingMinor() {
-      return openingMinor + debitMinor - creditMinor;
+      return openingMinor() + debitMinor - creditMinor;
     }
   }
 
@@ -72,11 +81,24 @@ final class StatementTable {
 
   private void debit(LedgerAccount account, long minor, boolean isEarlier) {
     if (minor != 0) {
+      long debit = Math.max(minor, 0);
+      long credit = Math.max(-minor, 0);
       byAccount.merge(
           account,
-          isEarlier ? new Sums(minor, 0, 0) : new Sums(0, Math.max(minor, 0), Math.max(-minor, 0)),
+          isEarlier ? new Sums(debit, credit, 0, 0) : new Sums(0, 0, debit, credit),
           Sums::plus);
     }
+  }
+
+  /** Makes all earlier postings part of the period. */
+  void openAtFirstRecord() {
+    byAccount.replaceAll(
+        (account, sums) ->
+            new Sums(
+                0,
+                0,
+                sums.earlierDebitMinor() + sums.debitMinor(),
+                sums.earlierCreditMinor() + sums.creditMinor()));
   }
 
   /** Notes what the provider has deducted and not decided. The ledger posts only its outcome. */
@@ -107,7 +129,7 @@ final class StatementTable {
   CurrencyStatement toProto(
       AccountNumbers numbers, Map<LedgerAccount, String> names, Set<String> expired) {
     var parts = new TreeMap<>(byAccount);
-    parts.values().removeIf(Sums.NONE::equals);
+    parts.values().removeIf(Sums::isEmpty);
     var wholes = new TreeMap<Kind, Sums>();
     parts.forEach((account, sums) -> wholes.merge(account.kind(), sums, Sums::plus));
     var statement = CurrencyStatement.newBuilder().setCurrencyCode(currency);

@@ -3,8 +3,7 @@ package dev.usher.grpc.report;
 import static dev.usher.grpc.report.ReportSources.read;
 import static dev.usher.grpc.report.ReportSources.readAgain;
 
-import com.google.common.cache.Cache;
-import com.google.common.cache.CacheBuilder;
+import com.google.common.collect.Comparators;
 import dev.usher.api.ledger.v1.LedgerPosition;
 import dev.usher.api.report.v1.GetStatementRequest;
 import dev.usher.api.report.v1.Statement;
@@ -16,19 +15,23 @@ import dev.usher.document.sheet.StatementRows;
 import dev.usher.document.statement.AccountNumbers;
 import dev.usher.document.statement.LedgerAccount;
 import dev.usher.document.statement.Posting;
+import dev.usher.environment.Environment;
 import dev.usher.error.ErrorReason;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Violations;
+import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.grpc.report.SalesQuery.Days;
+import dev.usher.replica.Replica;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.ticket.BookingName;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,9 +44,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes statements and their postings. Like a sales report, they follow from their ends (G20). The
- * books at the end of recent months are kept, so a statement reads only the records since then.
- * Safe for any thread.
+ * Makes statements and their postings. Like a sales report, they follow from their ends (G20). Safe
+ * for any thread.
  */
 public final class Statements {
   static final int MAX_POSTINGS = 100_000;
@@ -51,20 +53,12 @@ public final class Statements {
   /** Of a group, at one time; about 75 MB. Ten cancelled stadiums have fewer. */
   private static final int MAX_UNSETTLED_BOOKINGS = 500_000;
 
-  /**
-   * The limit for the events, vouchers and open amounts of all kept books together: about 25 MB.
-   */
-  private static final int MAX_KEPT_ENTRIES = 100_000;
+  /** A caller who allows an answer without figures gets it after this time. */
+  private static final Duration PATIENCE = Duration.ofSeconds(1);
 
-  /** Kept books count as at least this many entries, which limits their number. */
-  private static final int MIN_ENTRIES = 500;
+  private static final int MAX_WAITING_PREPARATIONS = 4;
 
   private static final Logger log = LoggerFactory.getLogger(Statements.class);
-
-  /** All that a group's books depend on, besides its records. */
-  private record Basis(String group, ZoneId zone, LedgerAccount.Kind deferring) {}
-
-  private record MonthEnd(Basis basis, long lastNumber) {}
 
   /**
    * A valid request, and the house as it is now.
@@ -81,6 +75,18 @@ public final class Statements {
       return days.last().orElseThrow();
     }
 
+    KeptBooks.Basis basis() {
+      return new KeptBooks.Basis(zone, numbers().deferring());
+    }
+
+    /**
+     * The day before which the records need only their sums. Balances since the first record need
+     * no more of any record.
+     */
+    LocalDate openingDay(boolean withPostings) {
+      return days.first().orElse(withPostings ? LocalDate.MIN : lastDay().plusDays(1));
+    }
+
     AccountNumbers numbers() {
       return AccountNumbers.read(house.current().getAccountNumbers());
     }
@@ -93,24 +99,46 @@ public final class Statements {
 
   private final ReportSources sources;
   private final InstantSource clock;
-
-  /** Guava's cache evicts the oldest entry first. Caffeine would prefer it to a new one. */
-  private final Cache<MonthEnd, GroupBooks> monthEnds =
-      CacheBuilder.newBuilder()
-          .concurrencyLevel(1)
-          .maximumWeight(MAX_KEPT_ENTRIES)
-          .<MonthEnd, GroupBooks>weigher((end, books) -> Math.max(MIN_ENTRIES, books.size()))
-          .build();
-
+  private final KeptBooks kept;
   private volatile @Nullable YearMonth prepared;
 
-  public Statements(ReportSources sources, InstantSource clock) {
-    this.sources = sources;
-    this.clock = clock;
+  public Statements(ReportSources sources, Environment environment) {
+    this(
+        sources,
+        environment,
+        new KeptBooks(
+            environment,
+            new ScanPool(environment, "books", MAX_WAITING_PREPARATIONS),
+            KeptBooks.MAX_BACKLOG));
   }
 
-  Statement statement(GetStatementRequest in, CallContext call) {
-    return statement(scope(in, call), call);
+  Statements(ReportSources sources, InstantSource clock, KeptBooks kept) {
+    this.sources = sources;
+    this.clock = clock;
+    this.kept = kept;
+  }
+
+  /** Waits for the earlier books outside the pool, so that other reports can run meanwhile. */
+  Statement get(GetStatementRequest in, ScanPool scans, CallContext call) {
+    var scope = scope(in, call);
+    var patience =
+        in.getAllowPreparing()
+            ? Comparators.min(PATIENCE, call.timeout().dividedBy(2))
+            : call.timeout();
+    var percent = kept.prepare(scope.basis(), openings(scope, false, call), patience);
+    if (percent.isEmpty()) {
+      return scans.run(() -> statement(scope, call));
+    }
+    if (!in.getAllowPreparing()) {
+      throw ApiErrors.deadlineExceeded();
+    }
+    return Statement.newBuilder().setPreparingPercent(percent.getAsInt()).build();
+  }
+
+  /** Waits a moment for the earlier books that an export needs, and tells if they are there. */
+  boolean isPrepared(GetStatementRequest in, boolean withPostings, CallContext call) {
+    var scope = scope(in, call);
+    return kept.prepare(scope.basis(), openings(scope, withPostings, call), PATIENCE).isEmpty();
   }
 
   void writeBalances(GetStatementRequest in, SheetWriter sheet, CallContext call) {
@@ -128,7 +156,7 @@ public final class Statements {
             throw tooMany("gives more than " + MAX_POSTINGS + " rows; choose fewer days");
           }
         };
-    var ends = scan(scope, add, new HashMap<>(), call);
+    var ends = scan(scope, true, add, new HashMap<>(), call);
     scope.rows(sheet).postings(sums.values(), ends);
   }
 
@@ -145,7 +173,7 @@ public final class Statements {
       var request = GetStatementRequest.newBuilder();
       request.getDaysBuilder().setFirstDay(month.atDay(1).toString());
       if (!month.equals(prepared)) {
-        var unused = statement(request.build(), call);
+        var unused = statement(scope(request.build(), call), call);
         prepared = month;
       }
     } catch (RuntimeException e) {
@@ -162,12 +190,15 @@ public final class Statements {
             sources.seats().groupOf(BookingName.ORDERS),
             view -> view.orders().expiredVoucherIds(endMs),
             call);
-    var ends = scan(scope, posting -> {}, tables, call);
+    var ends = scan(scope, false, posting -> {}, tables, call);
     var statement = Statement.newBuilder().setTimeZone(scope.zone().getId()).addAllEnds(ends);
     statement
         .getDaysBuilder()
         .setFirstDay(scope.days().first().map(LocalDate::toString).orElse(""))
         .setLastDay(scope.lastDay().toString());
+    if (scope.days().first().isEmpty()) {
+      tables.values().forEach(StatementTable::openAtFirstRecord);
+    }
     var numbers = scope.numbers();
     tables
         .values()
@@ -183,18 +214,17 @@ public final class Statements {
    */
   private List<LedgerPosition> scan(
       Scope scope,
+      boolean withPostings,
       Consumer<Posting> postings,
       Map<String, StatementTable> tables,
       CallContext call) {
     var ends = new ArrayList<LedgerPosition>();
     long endMs = scope.days().endMs(scope.zone());
-    var firstDay = scope.days().first().orElse(LocalDate.MIN);
+    var basis = scope.basis();
     for (var group : sources.seats().all()) {
-      var name = group.group().value();
-      long last = read(group, view -> view.ledger().lastNumber(), call);
-      long end = SalesQuery.end(scope.ends(), name, last);
-      var basis = new Basis(name, scope.zone(), scope.numbers().deferring());
-      var books = new GroupBooks(latestBefore(basis, firstDay, end), firstDay, postings);
+      long end = end(scope, group, call);
+      var opening = opening(scope, withPostings, group, end, call);
+      var books = kept.resume(basis, opening, postings);
       long first = books.lastNumber() + 1;
       SalesReports.forEach(
           readAgain(
@@ -204,31 +234,37 @@ public final class Statements {
               call),
           call,
           record -> {
-            if (books.endsEarlierMonth(record) && books.size() <= MAX_KEPT_ENTRIES) {
-              monthEnds.put(
-                  new MonthEnd(basis, books.lastNumber()),
-                  new GroupBooks(books, LocalDate.MAX, posting -> {}));
-            }
-            books.add(record);
+            kept.add(basis, opening, books, record);
             if (books.unsettledCount() > MAX_UNSETTLED_BOOKINGS) {
               throw tooMany("follows a day with too many bookings that were owed money");
             }
           });
       books.finish(scope.lastDay());
       books.addTo(tables);
-      ends.add(LedgerPosition.newBuilder().setGroup(name).setNumber(end).build());
+      ends.add(LedgerPosition.newBuilder().setGroup(group.group().value()).setNumber(end).build());
     }
     return ends;
   }
 
-  /** Returns the latest books that are kept from before a day and a record, or else empty books. */
-  private GroupBooks latestBefore(Basis basis, LocalDate day, long end) {
-    return monthEnds.asMap().entrySet().stream()
-        .filter(each -> each.getKey().basis().equals(basis))
-        .map(Map.Entry::getValue)
-        .filter(books -> books.endsBefore(day) && books.lastNumber() <= end)
-        .max(Comparator.comparingLong(GroupBooks::lastNumber))
-        .orElseGet(() -> new GroupBooks(basis.zone(), basis.deferring()));
+  private List<KeptBooks.Opening> openings(Scope scope, boolean withPostings, CallContext call) {
+    return sources.seats().all().stream()
+        .map(group -> opening(scope, withPostings, group, end(scope, group, call), call))
+        .toList();
+  }
+
+  /** Returns the number of a group's last record to consider. */
+  private static long end(Scope scope, Replica<SeatGroupView> group, CallContext call) {
+    long last = read(group, view -> view.ledger().lastNumber(), call);
+    return SalesQuery.end(scope.ends(), group.group().value(), last);
+  }
+
+  private static KeptBooks.Opening opening(
+      Scope scope, boolean withPostings, Replica<SeatGroupView> group, long end, CallContext call) {
+    var day = scope.openingDay(withPostings);
+    long startMs =
+        day.equals(LocalDate.MIN) ? 0 : day.atStartOfDay(scope.zone()).toInstant().toEpochMilli();
+    long next = readAgain(group, view -> view.ledger().firstNumberAt(startMs), call);
+    return new KeptBooks.Opening(group, day, Math.min(end, next - 1));
   }
 
   private static RuntimeException tooMany(String problem) {

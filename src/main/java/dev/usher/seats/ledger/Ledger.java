@@ -20,7 +20,9 @@ import dev.usher.seats.storage.HashIndex;
 import dev.usher.seats.storage.ScratchFile;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Spliterator;
 import java.util.Spliterators;
@@ -46,6 +48,7 @@ public final class Ledger implements LedgerView {
   private static final int BLOCKS_PER_FLUSH = 16;
 
   private static final int BLOCK_HEAP_BYTES = 40;
+  private static final int EVENT_HEAP_BYTES = 130;
 
   /** Multiplier of Fibonacci hashing, which moves similar hashes far apart. */
   private static final int HASH_SPREAD = 0x9E3779B9;
@@ -123,6 +126,15 @@ public final class Ledger implements LedgerView {
   @Override
   public long lastNumber() {
     return stored.lastNumber() + open.size();
+  }
+
+  @Override
+  public long lastNumberOf(String eventId) {
+    return open.reversed().stream()
+        .filter(record -> record.getEvent().getEventId().equals(eventId))
+        .findFirst()
+        .map(LedgerRecord::getNumber)
+        .orElseGet(() -> stored.lastByEvent.getOrDefault(eventId, 0L));
   }
 
   @Override
@@ -262,6 +274,7 @@ public final class Ledger implements LedgerView {
   public long heapBytes() {
     return 3L * openBytes
         + (long) BLOCK_HEAP_BYTES * stored.count
+        + (long) EVENT_HEAP_BYTES * stored.lastByEvent.size()
         + stored.file.heapBytes()
         + stored.indexPages.heapBytes()
         + stored.byBooking.heapBytes()
@@ -278,6 +291,7 @@ public final class Ledger implements LedgerView {
     final ScratchFile indexPages;
     final HashIndex byBooking;
     final HashIndex byReceipt;
+    final Map<String, Long> lastByEvent = new HashMap<>();
 
     /**
      * The full blocks, oldest first. An element never changes once it is set, so readers on other
@@ -302,6 +316,7 @@ public final class Ledger implements LedgerView {
     void add(Bytes piece, Bytes block, List<LedgerRecord> records) {
       int address = file.append(piece);
       for (var record : records) {
+        lastByEvent.put(record.getEvent().getEventId(), record.getNumber());
         byBooking.add(bookingHash(record.getEvent().getEventId(), record.getBookingId()), address);
         if (record.hasReceipt()) {
           byReceipt.add(receiptHash(record.getReceipt()), address);

@@ -11,6 +11,9 @@ public interface LedgerView {
   /** Returns the number of the last record; 0 while there is none. */
   long lastNumber();
 
+  /** Returns the number of an event's last record; 0 while it has none. */
+  long lastNumberOf(String eventId);
+
   /**
    * Returns the last receipt's series and number. The number is 0 while the current series has no
    * receipt.

@@ -368,6 +368,24 @@ class SalesReportTest {
   }
 
   @Test
+  void sumsThatAreKeptFromAnEarlierReportOverAllYearsChangeNoFigure() {
+    var earlier = GROUPINGS.stream().map(grouping -> report(by(grouping))).toList();
+    house.books.advanceTime(Duration.ofHours(2));
+    house.books.book(BOB, FIRST_EVENT, 6);
+    house.books.book(BOB, SECOND_EVENT, 2);
+
+    for (int i = 0; i < GROUPINGS.size(); i++) {
+      var grouping = GROUPINGS.get(i);
+      var sinceLongAgo = DayRange.newBuilder().setFirstDay("2000-01-01");
+      assertThat(report(by(grouping)))
+          .isNotEqualTo(earlier.get(i))
+          .isEqualTo(report(by(grouping).setSaleDays(sinceLongAgo)));
+      assertThat(report(by(grouping).addAllEnds(earlier.get(i).getEndsList())))
+          .isEqualTo(earlier.get(i));
+    }
+  }
+
+  @Test
   void aReportEndsAtItsLimitOfRowsAndWhenItsCallerHasGone() {
     var sources = sources(house.books.edge.seats);
     var request = by(Grouping.GROUPING_DAY).build();

@@ -2,6 +2,7 @@ package dev.usher.grpc.report;
 
 import static dev.usher.grpc.testing.Hledger.RULES;
 import static dev.usher.grpc.testing.Hledger.rows;
+import static java.time.ZoneOffset.UTC;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -15,10 +16,16 @@ import dev.usher.api.report.v1.AccountBalance;
 import dev.usher.api.report.v1.BookingHistory;
 import dev.usher.api.report.v1.CurrencyStatement;
 import dev.usher.api.report.v1.ExportReportResponse;
+import dev.usher.api.report.v1.GetStatementRequest;
 import dev.usher.api.report.v1.SalesReport;
 import dev.usher.api.report.v1.SalesRow;
 import dev.usher.api.report.v1.Statement;
 import dev.usher.booking.PendingSettlementExecutor;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.environment.Environment;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.TestCalls;
+import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.grpc.testing.ApiError;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
@@ -36,7 +43,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -412,6 +421,54 @@ class StatementTest {
     }
     assertThat(export("postings { " + JANUARY + " }"))
         .isEqualTo(export("postings { " + JANUARY + " time_zone: 'Europe/Zurich' }"));
+  }
+
+  @Test
+  void withoutAFirstDayAllPostingsAreInThePeriod() {
+    playDecemberAndJanuary();
+    var all = statement("days { first_day: '2000-01-01' last_day: '2091-01-31' }");
+    statement(JANUARY);
+
+    assertThat(statement("days { last_day: '2091-01-31' }").getCurrenciesList())
+        .isNotEmpty()
+        .isEqualTo(all.getCurrenciesList());
+  }
+
+  @Test
+  void theBooksArePreparedAlsoWhenNobodyWaitsForThemAnyMore() throws Exception {
+    playDecemberAndJanuary();
+    var environment = Environment.system();
+    var threads = new ScanPool(environment, "books", 4);
+    var mayStart = new CompletableFuture<Boolean>();
+    occupy(threads, mayStart);
+    var sources = new ReportSources(edge.seats, new AccountDirectoryClient(edge.system), UTC);
+    var statements = new Statements(sources, environment, new KeptBooks(environment, threads, 0));
+    var request = TextFormat.parse(JANUARY + " allow_preparing: true", GetStatementRequest.class);
+    var scans = new ScanPool(environment);
+    Supplier<Statement> get =
+        () ->
+            TestCalls.start(() -> statements.get(request, scans, CallContext.ofStep(() -> false)))
+                .join();
+
+    assertThat(get.get()).isEqualTo(Statement.newBuilder().setPreparingPercent(0).build());
+
+    mayStart.complete(true);
+    var answer = Stream.generate(get).filter(each -> !each.hasPreparingPercent()).findFirst();
+    assertThat(answer).contains(statement(JANUARY));
+
+    var never = new CompletableFuture<Boolean>();
+    try {
+      occupy(threads, never);
+      assertThat(get.get()).as("without a further preparation").isEqualTo(answer.orElseThrow());
+    } finally {
+      never.complete(true);
+    }
+  }
+
+  private static void occupy(ScanPool threads, CompletableFuture<Boolean> until) {
+    for (int i = 0; i < 2; i++) {
+      var unused = threads.start(until::join);
+    }
   }
 
   private static String withoutEnds(String row) {

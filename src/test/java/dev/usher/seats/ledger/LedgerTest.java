@@ -62,6 +62,17 @@ class LedgerTest {
   }
 
   @Test
+  void knowsTheLastRecordOfEachEventAlsoAfterARestore() throws InvalidProtocolBufferException {
+    fill(ledger, 70);
+
+    for (var each : List.of(ledger, restored(ledger.snapshot().toList()))) {
+      assertThat(List.of("early", "late", "unsold"))
+          .extracting(each::lastNumberOf)
+          .containsExactly(70L, 49L, 0L);
+    }
+  }
+
+  @Test
   void everyRangeHasItsRecords() {
     var all = fill(ledger, COUNT);
 
