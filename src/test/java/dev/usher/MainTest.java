@@ -120,6 +120,7 @@ class MainTest {
         "bench-raft --bytes -1",
         "bench-state --hours 0",
         "bench-state --years 40",
+        "bench-state --bookings 801",
         "bench-state --years 1 --hours 1",
         "simulate --seeds 0",
         "simulate --nodes 9",

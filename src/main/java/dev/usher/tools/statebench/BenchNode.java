@@ -1,5 +1,6 @@
 package dev.usher.tools.statebench;
 
+import com.google.common.base.Throwables;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Internal;
 import com.google.protobuf.Message;
@@ -15,6 +16,8 @@ import dev.usher.directory.AccountDirectoryView;
 import dev.usher.document.pdf.PdfPrinter;
 import dev.usher.environment.Environment;
 import dev.usher.environment.trace.CallTracer;
+import dev.usher.error.ErrorReason;
+import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallAudit;
 import dev.usher.grpc.limit.ClientAddress;
 import dev.usher.grpc.policy.MethodPolicy;
@@ -59,6 +62,7 @@ final class BenchNode implements NodeGroups, ActorPlacement, AutoCloseable {
   static final String TOKEN = "b".repeat(42) + "A";
 
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
+  private static final int MAX_ATTEMPTS = 10;
 
   private final DirectReplica<SeatGroupView> seats;
   private final DirectReplica<AccountDirectoryView> directory;
@@ -132,8 +136,21 @@ final class BenchNode implements NodeGroups, ActorPlacement, AutoCloseable {
             .addText(ClientAddress.HEADER, new ClientAddress("127.0.0.1", false).toHeader())
             .addText("authorization", "Bearer " + TOKEN)
             .addText("grpc-timeout", TIMEOUT.toSeconds() + "S");
-    return Node.await(
-        services.rpcs().call(policy.name(), message.build(), metadata.build()), TIMEOUT, method);
+    // A call that reads all years keeps its work when its deadline passes.
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return Node.await(
+            services.rpcs().call(policy.name(), message.build(), metadata.build()),
+            TIMEOUT.multipliedBy(2),
+            method);
+      } catch (IllegalStateException e) {
+        if (attempt == MAX_ATTEMPTS
+            || !(Throwables.getRootCause(e) instanceof ApiErrors.CallException error)
+            || error.reason() != ErrorReason.DEADLINE_PASSED) {
+          throw e;
+        }
+      }
+    }
   }
 
   private static Message.Builder builderOf(Descriptor type) {

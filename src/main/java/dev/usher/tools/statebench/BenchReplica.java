@@ -9,9 +9,13 @@ import dev.usher.replica.ProposalOutcome;
 import dev.usher.replica.statemachine.EnvelopeCodec;
 import dev.usher.replica.statemachine.StateMachineHost;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.SeatOutcome;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.CreateEvent;
+import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PlanSeat;
 import dev.usher.seats.proto.PriceRecord;
@@ -28,8 +32,13 @@ import java.util.List;
 final class BenchReplica {
   static final long START_MS = Instant.parse("2017-01-01T19:00:00Z").toEpochMilli();
 
+  static final long PRICE_MINOR = 4_500;
+
+  /** The member of staff who sells and calls is also the first buyer. */
+  static final String STAFF = id('u', 0);
+
   private static final int BUYERS = 200_000;
-  private static final long PRICE_MINOR = 4_500;
+  private static final int NIGHTS_A_RUN = 5;
 
   private final StateMachineHost<SeatGroupView> host = new StateMachineHost<>(new SeatGroupState());
   private long index;
@@ -44,6 +53,21 @@ final class BenchReplica {
 
   StateMachineHost<SeatGroupView> host() {
     return host;
+  }
+
+  /** The replica as a node's sagas use it. A refused command throws. */
+  SeatGroups groups() {
+    return new SeatGroups(List.of(new DirectReplica<>("seats-0", host.view(), this::apply)));
+  }
+
+  void countBookings(int count) {
+    bookings += count;
+  }
+
+  /** Returns the id of a buyer, who counts in {@link #buyerCount} from now on. */
+  String buyer(long number) {
+    buyerCount = Math.max(buyerCount, (int) (number % BUYERS) + 1);
+    return id('u', number % BUYERS);
   }
 
   long bookings() {
@@ -85,6 +109,7 @@ final class BenchReplica {
         .setCurrency("EUR")
         .addPrices(PriceRecord.newBuilder().setCategory("Stalls").setPriceMinor(PRICE_MINOR))
         .setPlan(plan)
+        .setOtherFields(EventRecord.newBuilder().setRun("run-" + event / NIGHTS_A_RUN))
         .build();
   }
 
@@ -109,41 +134,57 @@ final class BenchReplica {
     return plan.build();
   }
 
-  /** Commits a booking and records its capture. */
   void book(int event, long booking, List<String> seatIds) {
-    bookings++;
-    buyerCount = Math.max(buyerCount, (int) (booking % BUYERS) + 1);
-    long totalMinor = seatIds.size() * PRICE_MINOR;
+    book(event, booking, buyer(booking), seatIds);
+  }
 
-    var commit =
+  /** Makes a booking online. */
+  void book(int event, long booking, String userId, List<String> seatIds) {
+    bookings++;
+    payByCard(
         CommitBooking.newBuilder()
             .setEventId(eventId(event))
             .setBookingId(id('b', booking))
-            .setUserId(id('u', booking % BUYERS))
+            .setUserId(userId)
             .addAllSeatIds(seatIds)
-            .setTotalMinor(totalMinor)
-            .setCurrency("EUR")
-            .setPaymentId("pi_3OqZ0123456789ab%08d".formatted(booking))
-            .setOrderDigest(ByteString.copyFrom(new byte[SeatLimits.MAX_ORDER_DIGEST_BYTES]));
+            .setTotalMinor(seatIds.size() * PRICE_MINOR),
+        "pi_3OqZ0123456789ab%08d".formatted(booking));
+  }
+
+  /** Commits a booking or an order, and records its capture. */
+  void payByCard(CommitBooking.Builder commit, String paymentId) {
+    commit
+        .setCurrency("EUR")
+        .setPaymentId(paymentId)
+        .setOrderDigest(ByteString.copyFrom(new byte[SeatLimits.MAX_ORDER_DIGEST_BYTES]));
     apply(SeatCommand.newBuilder().setCommitBooking(commit));
     apply(
         SeatCommand.newBuilder()
             .setRecordCapture(
                 RecordCapture.newBuilder()
-                    .setEventId(eventId(event))
-                    .setBookingId(id('b', booking))
-                    .setCapturedMinor(totalMinor)));
+                    .setEventId(commit.getEventId())
+                    .setBookingId(commit.getBookingId())
+                    .setCapturedMinor(commit.getTotalMinor())));
   }
 
-  void redeem(int event, long booking, List<String> seatIds) {
-    for (var seatId : seatIds) {
-      var redeem =
-          RedeemTicket.newBuilder()
-              .setEventId(eventId(event))
-              .setBookingId(id('b', booking))
-              .setSeatId(seatId)
-              .setRedemptionId(id('r', index));
-      apply(SeatCommand.newBuilder().setRedeemTicket(redeem));
+  /** Redeems all tickets of an event. */
+  void admit(int event) {
+    var sold =
+        host.view()
+            .soldBookings(eventId(event))
+            .flatMap(each -> host.view().booking(eventId(event), each.bookingId()).stream())
+            .filter(BookingStatus::hasTickets)
+            .toList();
+    for (var booking : sold) {
+      for (var seatId : booking.getSeatIdsList()) {
+        var redeem =
+            RedeemTicket.newBuilder()
+                .setEventId(booking.getEventId())
+                .setBookingId(booking.getBookingId())
+                .setSeatId(seatId)
+                .setRedemptionId(id('r', index));
+        apply(SeatCommand.newBuilder().setRedeemTicket(redeem));
+      }
     }
   }
 
@@ -153,12 +194,16 @@ final class BenchReplica {
         + "%016x%016x".formatted(number * 0x9E3779B97F4A7C15L, number * 0xC2B2AE3D27D4EB4FL);
   }
 
-  private void apply(SeatCommand.Builder command) {
-    var proposal = Proposal.idempotent(Bytes.wrap(command.build().toByteArray()));
+  void apply(SeatCommand.Builder command) {
+    apply(Proposal.idempotent(Bytes.wrap(command.build().toByteArray())));
+  }
+
+  private ProposalOutcome apply(Proposal proposal) {
     var result = apply(EnvelopeCodec.encode(proposal));
     if (host.stateMachine().isRefusal(result)) {
-      throw new IllegalStateException("refused: " + command);
+      throw new IllegalStateException("refused: " + SeatOutcome.parse(result).getRefusal());
     }
+    return new ProposalOutcome.Done(index, result);
   }
 
   private Bytes apply(Bytes payload) {

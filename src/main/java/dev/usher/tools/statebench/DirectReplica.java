@@ -12,17 +12,25 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A replica that can only be read. It runs one query at a time on the caller's thread, and measures
- * the longest. It leads nothing, so a node does no background work for it.
+ * A replica without Raft. It runs one query or proposal at a time on the caller's thread, and
+ * measures the longest query. It leads nothing, so a node does no background work for it.
  */
 final class DirectReplica<V> implements Replica<V> {
   private final GroupId group;
   private final V view;
+  private final @Nullable Function<Proposal, ProposalOutcome> log;
   private long longestQueryNanos;
 
+  /** Makes a replica that can only be read. */
   DirectReplica(String group, V view) {
+    this(group, view, null);
+  }
+
+  DirectReplica(String group, V view, @Nullable Function<Proposal, ProposalOutcome> log) {
+    this.log = log;
     this.group = new GroupId(group);
     this.view = view;
   }
@@ -43,8 +51,11 @@ final class DirectReplica<V> implements Replica<V> {
   }
 
   @Override
-  public CompletionStage<ProposalOutcome> propose(Proposal proposal, Duration timeout) {
-    return CompletableFuture.failedStage(new GroupUnavailableException(group));
+  public synchronized CompletionStage<ProposalOutcome> propose(
+      Proposal proposal, Duration timeout) {
+    return log == null
+        ? CompletableFuture.failedStage(new GroupUnavailableException(group))
+        : CompletableFuture.completedStage(log.apply(proposal));
   }
 
   @Override

@@ -11,7 +11,15 @@ import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterVersion;
+import dev.usher.replica.ProposalOutcome;
+import dev.usher.seats.CounterView;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.Subscriptions;
+import dev.usher.seats.booking.VoucherStatus;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.ticket.BookingNumber;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -41,7 +49,7 @@ final class ReportBench {
 
   /**
    * Each line has a name, a method and its request. {@link #measure} replaces the words in
-   * capitals.
+   * capitals, and leaves out a line if the house has no such thing.
    */
   private static final String CALLS =
       """
@@ -74,12 +82,32 @@ final class ReportBench {
       open: reservations | ListReservations | parent: 'events/-'
       open: invoices | ListOpenInvoices | parent: 'events/-'
       open: payouts | ListPayoutsDue | parent: 'events/-'
+      open: invoices with totals | ListOpenInvoices | parent: 'events/-' include_totals: true
+      open: orders | ListOpenOrders |
+      report: all years by month | GetSalesReport | grouping: GROUPING_MONTH
+      report: all years by day of performance | GetSalesReport | grouping: GROUPING_PERFORMANCE_DAY
+      report: an event of the first year | GetSalesReport | grouping: GROUPING_DAY event: '$OLD_EVENT'
+      statement: all years | GetStatement |
+      a booking with its purchase | GetBookingHistory | name: '$BOOKING' include_purchase: true
+      a buyer's own orders | ListOrders |
+      a buyer's own vouchers | ListCredit |
+      a reservation's bill | GetBill | name: '$RESERVATION/bill'
+      an order | GetOrder | name: '$ORDER'
+      an order with its purchase | GetBookingHistory | name: '$ORDER' include_purchase: true
+      vouchers: the latest | ListVouchers |
+      a voucher's history | GetVoucherHistory | name: '$VOUCHER'
+      series | ListSeries |
+      a series' seats | GetSeriesSeats | name: '$SERIES'
+      a series' subscribers | ListSubscribers | name: '$SERIES'
+      a series' renewals | ListSubscribers | name: '$EARLIER_SERIES' renewing_series: '$SERIES'
+      a subscription | GetSubscription | name: '$SUBSCRIBED'
+      a subscription's other nights | ListNights | name: '$SUBSCRIBED' with_differences: true
+      a subscriber's file | GetCustomer | name: '$SUBSCRIBER'
+      a subscriber's erasure, previewed | PreviewErasure | name: '$SUBSCRIBER'
       """;
 
   private static final int REPETITIONS = 2;
-
-  /** The member of staff who calls is also the first buyer. */
-  private static final String CALLER = BenchReplica.id('u', 0);
+  private static final int OLD_EVENT = 200;
 
   /**
    * @param first the CPU time of the first call, which also pays for what later calls find prepared
@@ -97,11 +125,20 @@ final class ReportBench {
   ReportBench(BenchReplica replica) {
     this.replica = replica;
     this.seats = new DirectReplica<>("seats-0", replica.host().view());
+    long nowMs = replica.host().view().timeMs();
+    var users = users(replica.buyerCount(), nowMs);
+    // The first call that signs a link makes the key.
     this.directory =
-        new DirectReplica<>("system", users(replica.buyerCount(), replica.host().view().timeMs()));
+        new DirectReplica<>(
+            "system",
+            users.view(),
+            proposal -> {
+              long index = users.view().revision() + 1;
+              return new ProposalOutcome.Done(index, users.apply(index, nowMs, proposal.command()));
+            });
   }
 
-  private static AccountDirectoryView users(int count, long nowMs) {
+  private static AccountDirectoryState users(int count, long nowMs) {
     var state = new AccountDirectoryState();
     state.clusterVersion(ClusterVersion.NEWEST);
     Consumer<DirectoryCommand.Builder> apply =
@@ -114,7 +151,7 @@ final class ReportBench {
     var command = DirectoryCommand.newBuilder();
     command
         .getCreateUserBuilder()
-        .setUserId(CALLER)
+        .setUserId(BenchReplica.STAFF)
         .setEmail("staff@example.org")
         .setPasswordHash("none")
         .addAllRoles(Arrays.stream(Role.values()).map(Role::name).toList());
@@ -122,7 +159,7 @@ final class ReportBench {
     command
         .getCreateSessionBuilder()
         .setSessionId(BenchReplica.id('s', 0))
-        .setUserId(CALLER)
+        .setUserId(BenchReplica.STAFF)
         .setTokenSha256(
             ByteString.copyFrom(CredentialFormat.digest(new Secret(BenchNode.TOKEN)).unsafeArray()))
         .setAbsoluteLifetimeMillis(Duration.ofHours(1).toMillis());
@@ -141,7 +178,7 @@ final class ReportBench {
           .setTelephone("030/" + (1_000_000 + i));
       apply.accept(command);
     }
-    return state.view();
+    return state;
   }
 
   /**
@@ -155,7 +192,8 @@ final class ReportBench {
     var bookingId =
         replica.host().view().soldBookings(eventId).findFirst().orElseThrow().bookingId();
     var calls =
-        CALLS
+        withPurchases(CALLS, BenchReplica.eventId(lastEvent + 1))
+            .replace("$OLD_EVENT", "events/" + BenchReplica.eventId(Math.min(lastEvent, OLD_EVENT)))
             .replace("$NUMBER", BookingNumber.of(eventId, bookingId))
             .replace("$BOOKING", "$EVENT/bookings/" + bookingId)
             .replace("$EVENT", "events/" + eventId)
@@ -167,12 +205,38 @@ final class ReportBench {
             .replace("$NOW", Long.toString(now.getEpochSecond()));
     var timings = new ArrayList<Timing>();
     try (var node = new BenchNode(seats, directory, now)) {
-      for (var line : calls.lines().toList()) {
+      for (var line : calls.lines().filter(each -> !each.contains("$")).toList()) {
         var parts = Splitter.on('|').trimResults().splitToList(line);
         timings.add(time(node, parts.get(0), parts.get(1), parts.get(2)));
       }
     }
     return timings;
+  }
+
+  /** Names an open reservation, the first voucher, and the caller's subscription of an event. */
+  private String withPurchases(String calls, String nextEventId) {
+    var view = replica.host().view();
+    var date =
+        view.bookingsOf(UserBookingsQuery.newest(BenchReplica.STAFF, 1_000)).stream()
+            .filter(each -> !each.getSeriesId().isEmpty())
+            .filter(each -> each.getEventId().compareTo(nextEventId) >= 0)
+            .min(Comparator.comparing(BookingRecord::getEventId))
+            .orElse(null);
+    if (date == null) {
+      return calls;
+    }
+    var earlier = view.orders().series(date.getSeriesId()).orElseThrow().getRenewedSeriesId();
+    var reservation = view.counter().reservations(new CounterView.Page("", "", 1)).getFirst();
+    var voucher = view.orders().voucher(1).orElseThrow().record();
+    return calls
+        .replace("$RESERVATION", Exchanges.name(Exchanges.refOf(reservation)))
+        .replace("$VOUCHER", VoucherStatus.name(voucher.getVoucherId()))
+        .replace("$ORDER", Orders.name(date.getOrderId()))
+        .replace("$SERIES", Subscriptions.name(date.getSeriesId()))
+        .replace(
+            "$EARLIER_SERIES", Subscriptions.name(earlier.isEmpty() ? date.getSeriesId() : earlier))
+        .replace("$SUBSCRIBED", Exchanges.name(Exchanges.refOf(date)))
+        .replace("$SUBSCRIBER", "users/" + BenchReplica.id('u', 2));
   }
 
   private Timing time(BenchNode node, String what, String method, String request)

@@ -31,16 +31,18 @@ import picocli.CommandLine.Option;
     header = "Measure memory, cost of a booking, restart and reports after ten years of sales.",
     description = {
       "",
-      "Applies the log of a venue with 250 events of 1,500 seats a year to one replica in this"
-          + " process, which has the heap of a node. Then writes a snapshot and restores it, as a"
-          + " node does when it starts, and times searches and reports. Needs about 800 bytes per"
-          + " booking in the temporary directory.",
+      "Applies the log of a theatre with 250 events of 1,500 seats a year to one replica in this"
+          + " process, which has the heap of a node. The log has subscriptions, orders, vouchers,"
+          + " reservations, invoices and exchanges. Then writes a snapshot and restores it, as a"
+          + " node does when it starts, and times the calls of the pages. Needs about 1,500 bytes"
+          + " per booking in the temporary directory.",
     })
 public final class StateBenchCommand implements Callable<Integer> {
   /** More would exceed the events that a group can have. */
   private static final int MAX_YEARS = 39;
 
   private static final int MAX_HOURS = 85;
+  private static final int MIN_BOOKINGS_AN_EVENT = 80;
   private static final long MIB = 1 << 20;
 
   @Mixin final CommonOptions common = new CommonOptions();
@@ -50,6 +52,12 @@ public final class StateBenchCommand implements Callable<Integer> {
       paramLabel = "N",
       description = "Years of sales, 200,000 bookings each (default: 10).")
   @Nullable Integer years;
+
+  @Option(
+      names = "--bookings",
+      paramLabel = "N",
+      description = "Bookings of each event, for a smaller house (default: 800).")
+  @Nullable Integer bookings;
 
   @Option(
       names = "--hours",
@@ -82,22 +90,29 @@ public final class StateBenchCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    var replica = new BenchReplica();
     if (hours == null) {
-      return run(new Workload.VenueHistory(), years == null ? 10 : years, MAX_YEARS);
+      int count = bookings == null ? VenueHistory.MAX_BOOKINGS_AN_EVENT : bookings;
+      if (count < MIN_BOOKINGS_AN_EVENT || count > VenueHistory.MAX_BOOKINGS_AN_EVENT) {
+        throw CliException.usage(
+            "--bookings must be %d to %d"
+                .formatted(MIN_BOOKINGS_AN_EVENT, VenueHistory.MAX_BOOKINGS_AN_EVENT));
+      }
+      return run(new VenueHistory(replica, count), replica, years == null ? 10 : years, MAX_YEARS);
     }
-    if (years != null) {
-      throw CliException.usage("use either --years or --hours");
+    if (years != null || bookings != null) {
+      throw CliException.usage("use either --years and --bookings, or --hours");
     }
-    return run(new Workload.FullSpeed(), hours, MAX_HOURS);
+    return run(new Workload.FullSpeed(replica), replica, hours, MAX_HOURS);
   }
 
-  private int run(Workload workload, int periods, int maxPeriods) throws IOException {
+  private int run(Workload workload, BenchReplica replica, int periods, int maxPeriods)
+      throws IOException {
     var unit = workload.period();
     if (periods < 1 || periods > maxPeriods) {
       throw CliException.usage("--" + unit + "s must be 1 to " + maxPeriods);
     }
     var progress = new ProgressDisplay(cli.terminal(), cli.terminal().err());
-    var replica = new BenchReplica();
     var measured = new ArrayList<Measurement>();
     List<ReportBench.Timing> young = List.of();
     for (int period = 1; period <= periods; period++) {
@@ -132,7 +147,7 @@ public final class StateBenchCommand implements Callable<Integer> {
     long startNanos = cpuNanos();
     long bookingsBefore = replica.bookings();
     for (int i = 0; i < workload.eventsPerPeriod(); i++) {
-      workload.sell((period - 1) * workload.eventsPerPeriod() + i, replica);
+      workload.sell((period - 1) * workload.eventsPerPeriod() + i);
       progress.update("event " + (i + 1));
     }
     long cpuMicros = (cpuNanos() - startNanos) / 1_000 / (replica.bookings() - bookingsBefore);

@@ -1,8 +1,9 @@
 /**
  * {@code usher bench-state}: memory and cost of a venue after years of sales. Start with {@link
- * dev.usher.tools.statebench.Workload}, which makes the log.
+ * dev.usher.tools.statebench.VenueHistory}, which makes the log.
  *
- * <p>Depends on {@code seats} and {@code replica} for the state, and on {@code cli}.
+ * <p>Depends on {@code seats} and {@code replica} for the state, on {@code booking} for the sagas,
+ * and on {@code cli}.
  */
 @NullMarked
 package dev.usher.tools.statebench;
