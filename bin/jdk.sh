@@ -160,12 +160,12 @@ try_command_cache() {
 make_command_cache() (
   unset JDK_JAVA_OPTIONS JAVA_TOOL_OPTIONS _JAVA_OPTIONS
   umask 022
-  java=("$1" -XX:+UseG1GC -XX:TieredStopAtLevel=1)
+  trainer=("$1" -XX:+UseG1GC -XX:TieredStopAtLevel=1)
   touch -r "$2" "$4/time"
   # The lines with @cp would make the JVM leave out picocli, whose classes have an old format.
-  if ! { "${java[@]}" "-XX:DumpLoadedClassList=$4/loaded" -jar "$2" train-commands &&
+  if ! { "${trainer[@]}" "-XX:DumpLoadedClassList=$4/loaded" -jar "$2" train-commands &&
     grep -v '^@cp' "$4/loaded" > "$4/classes" &&
-    "${java[@]}" -Xshare:dump "-XX:SharedClassListFile=$4/classes" "-XX:SharedArchiveFile=$4/cache" -cp "$2" &&
+    "${trainer[@]}" -Xshare:dump "-XX:SharedClassListFile=$4/classes" "-XX:SharedArchiveFile=$4/cache" -cp "$2" &&
     sync "$4/cache"; }; then
     rm -f "$4/cache"
   fi
