@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.usher.cli.TestCli;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.local.Installation;
+import dev.usher.tools.bench.CommandTrainingRun;
 import dev.usher.upgrade.ReleaseCli;
 import dev.usher.upgrade.ReleaseSample;
 import java.io.IOException;
@@ -82,6 +83,14 @@ class MainTest {
   }
 
   @Test
+  @Tag("slow")
+  void everyCommandThatFillsTheStartUpCacheRunsToItsEnd() throws IOException {
+    assertThat(CommandTrainingRun.run(Main.tools(new Installation(home))))
+        .containsKey("seats hamlet")
+        .allSatisfy((command, code) -> assertThat(code).as(command).isZero());
+  }
+
+  @Test
   void printsTheVersion() {
     var result = run("--version");
 
@@ -111,6 +120,7 @@ class MainTest {
         "bench-raft --bytes -1",
         "bench-state --hours 0",
         "bench-state --years 40",
+        "bench-state --bookings 801",
         "bench-state --years 1 --hours 1",
         "simulate --seeds 0",
         "simulate --nodes 9",
