@@ -12,7 +12,6 @@ import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.proto.BookingRecord;
-import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.OpenOrder;
 import dev.usher.ticket.BookingName;
 import java.util.Optional;
@@ -99,31 +98,5 @@ public record NewInvoice(ReceiptBuyer buyer, int days) {
   /** Whether a request's {@code pay_later} counts. During an upgrade, changes go on without it. */
   public static boolean allowsLater(boolean isAsked, CallContext call) {
     return isAsked && ClusterFeature.SETTLING.isOn(call.seats().all());
-  }
-
-  /** Lets the invoice of exchanged tickets name the same buyer as the receipts of the old ones. */
-  public static void passBuyerOn(BookingRef old, BookingRef next, CallContext call) {
-    call.readDirectory(
-            view ->
-                view.receiptBuyer(old.getEventId(), old.getBookingId())
-                    .filter(
-                        buyer ->
-                            view.receiptBuyer(next.getEventId(), next.getBookingId()).isEmpty()
-                                && (buyer.getUserId().isEmpty()
-                                    || view.user(buyer.getUserId()).isPresent())))
-        .map(
-            buyer ->
-                ReceiptBuyer.newBuilder()
-                    .setEventId(next.getEventId())
-                    .setBookingId(next.getBookingId())
-                    .setUserId(buyer.getUserId())
-                    .setDisplayName(buyer.getDisplayName())
-                    .setPostalAddress(buyer.getPostalAddress()))
-        .ifPresent(
-            buyer ->
-                call.propose(
-                    "",
-                    Bytes.EMPTY,
-                    DirectoryCommand.newBuilder().setSetReceiptBuyer(buyer).build()));
   }
 }

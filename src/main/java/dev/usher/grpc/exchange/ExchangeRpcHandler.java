@@ -32,6 +32,7 @@ import dev.usher.grpc.booking.TicketCodeService;
 import dev.usher.grpc.booking.TicketKinds;
 import dev.usher.grpc.counter.NewInvoice;
 import dev.usher.grpc.counter.TillPayment;
+import dev.usher.grpc.ledger.ReceiptBuyers;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
@@ -103,9 +104,7 @@ public record ExchangeRpcHandler(
       return preview(order, call);
     }
     passAddress(order, call);
-    if (lock.getLock().getPayLater()) {
-      NewInvoice.passBuyerOn(order.oldBooking(), order.newBooking(), call);
-    }
+    ReceiptBuyers.passOn(order.oldBooking(), order.newBooking(), call);
     return run(order, call);
   }
 
@@ -187,7 +186,7 @@ public record ExchangeRpcHandler(
       return response.setSums(withRefund(sums(price, eventId, old, 0), price, old, call)).build();
     }
     passAddress(order, call);
-    NewInvoice.passBuyerOn(order.oldBooking(), order.newBooking(), call);
+    ReceiptBuyers.passOn(order.oldBooking(), order.newBooking(), call);
     var sold =
         call.propose("", SeatCommand.newBuilder().setSellTickets(command).build()).getBooking();
     var joined = ApiErrors.readBack(() -> call.readBooking(order.oldBooking())).orElse(old);

@@ -33,6 +33,7 @@ import dev.usher.grpc.booking.BuyerRules;
 import dev.usher.grpc.booking.HolderViews;
 import dev.usher.grpc.booking.MakeUps;
 import dev.usher.grpc.booking.OfferedActions;
+import dev.usher.grpc.ledger.ReceiptBuyers;
 import dev.usher.grpc.payment.PaymentChoice;
 import dev.usher.payment.HouseWays;
 import dev.usher.replica.ClusterFeature;
@@ -293,10 +294,27 @@ public final class OrderRpcHandler {
             call,
             () -> {
               Bills.giveAddress(in.getEmail(), basket, call);
+              passReceiptBuyerOn(basket.wanted(), call);
               return place(basket, payment, bySetOff, call);
             });
     var order = answer(id, result, call);
     return call.isByLink() ? ApiErrors.readBack(() -> withNewAddress(id, call)) : order;
+  }
+
+  /** The saga has not checked yet whose the old tickets are, so a stranger may have named them. */
+  private static void passReceiptBuyerOn(OrderTerms terms, CallContext call) {
+    if (!terms.hasOldTickets()) {
+      return;
+    }
+    var old = terms.getOldTickets();
+    var ownerId = old.getOwnerId().isEmpty() ? call.userId() : old.getOwnerId();
+    if (call.readBooking(old.getBooking())
+        .filter(booking -> booking.getUserId().equals(ownerId))
+        .isPresent()) {
+      terms
+          .getPartsList()
+          .forEach(part -> ReceiptBuyers.passOn(old.getBooking(), part.getBooking(), call));
+    }
   }
 
   /**

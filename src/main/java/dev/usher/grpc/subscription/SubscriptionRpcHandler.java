@@ -27,6 +27,7 @@ import dev.usher.grpc.booking.BookingRpcHandler;
 import dev.usher.grpc.booking.SeatRequests;
 import dev.usher.grpc.counter.NewInvoice;
 import dev.usher.grpc.counter.TillPayment;
+import dev.usher.grpc.ledger.ReceiptBuyers;
 import dev.usher.grpc.order.OrderReads;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
@@ -375,8 +376,8 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
     for (var part : parts) {
       var nextId = part.getRebooking().getNewBookingId();
       var booking = byRef.get(part.getBooking());
-      if (part.getRebooking().getPayLater() && !nextId.isEmpty()) {
-        NewInvoice.passBuyerOn(
+      if (!nextId.isEmpty()) {
+        ReceiptBuyers.passOn(
             part.getBooking(), Exchanges.ref(part.getBooking().getEventId(), nextId), call);
       }
       if (user != null && booking != null && !nextId.isEmpty()) {
