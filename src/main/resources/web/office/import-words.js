@@ -91,7 +91,7 @@ export const t = ownWords({
       QUANTITY: 'The quantity is not that of the line’s seats. Export one line for each ticket.',
       TEXT_INVALID: 'The text is too long, or has a broken character.',
       CHANGED:
-        'The ticket was imported with another seat or price. Take that import back or return the ticket, then import it again.',
+        'The ticket was imported with another seat or price. Take its booking back under “Earlier imports”, then import it again.',
       READ_DIFFERENTLY:
         'This file was imported with other columns or answers, so the ticket may be here already. Take that import back first.',
       CANCELLED_SINCE: 'Cancelled in the file, but imported earlier and still valid. Return the ticket.',
@@ -106,7 +106,8 @@ export const t = ownWords({
       NOTE_CUT: 'The note has more than 500 characters, so this end is left out.',
       NAME_ONLY: 'The line has only a name. Check that it is a person.',
       SAME_PERSON: 'An earlier line has the same person, so both make one customer.',
-      OTHER_BUYER: 'The ticket is stored for another buyer, and stays theirs. Return it, then import the file again.',
+      OTHER_BUYER:
+        'The ticket is stored for another buyer, and stays theirs. Take its booking back under “Earlier imports”, then import the file again.',
       NOT_IN_FILE: 'Imported earlier and still valid, but not in this file. Return the ticket if it was refunded.',
       EVENT_NOT_IN_FILE:
         'The file has no line for this event. Its imported tickets are still valid; return them if they were refunded.',
@@ -219,7 +220,7 @@ export const t = ownWords({
       QUANTITY: 'Die Anzahl passt nicht zu den Plätzen der Zeile. Exportieren Sie eine Zeile je Karte.',
       TEXT_INVALID: 'Der Text ist zu lang oder enthält ein defektes Zeichen.',
       CHANGED:
-        'Die Karte wurde mit anderem Platz oder Preis importiert. Nehmen Sie jenen Import oder die Karte zurück und importieren Sie erneut.',
+        'Die Karte wurde mit anderem Platz oder Preis importiert. Nehmen Sie ihre Buchung unter „Frühere Importe“ zurück und importieren Sie erneut.',
       READ_DIFFERENTLY:
         'Diese Datei wurde mit anderen Spalten oder Antworten importiert; die Karte ist vielleicht schon da. Nehmen Sie jenen Import zuerst zurück.',
       CANCELLED_SINCE: 'In der Datei storniert, aber früher importiert und noch gültig. Nehmen Sie die Karte zurück.',
@@ -237,7 +238,7 @@ export const t = ownWords({
       NAME_ONLY: 'Die Zeile enthält nur einen Namen. Prüfen Sie, ob es eine Person ist.',
       SAME_PERSON: 'Eine frühere Zeile nennt dieselbe Person; beide ergeben einen Eintrag.',
       OTHER_BUYER:
-        'Die Karte ist für jemand anderen gespeichert und bleibt dort. Nehmen Sie sie zurück und importieren Sie die Datei erneut.',
+        'Die Karte ist für jemand anderen gespeichert und bleibt dort. Nehmen Sie ihre Buchung unter „Frühere Importe“ zurück und importieren Sie die Datei erneut.',
       NOT_IN_FILE:
         'Früher importiert und noch gültig, aber nicht in dieser Datei. Nehmen Sie die Karte zurück, wenn sie erstattet wurde.',
       EVENT_NOT_IN_FILE:

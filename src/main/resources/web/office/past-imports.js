@@ -5,6 +5,7 @@ import { useLoaded } from '../shared/store.js';
 import { number } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { Confirm } from '../staff/dialog.js';
+import { TextField } from '../staff/fields.js';
 import { Card } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
 import { Table } from '../staff/table.js';
@@ -22,7 +23,7 @@ const IMPORTS = 'imports.ImportService';
 const t = ownWords({
   en: {
     title: 'Earlier imports',
-    text: 'A wrong import can be taken back as long as nothing of it has been used or changed.',
+    text: 'A wrong import can be taken back, whole or in part, as long as that part has not been used or changed.',
     imported: 'Imported',
     count: { tickets: 'Tickets', vouchers: 'Vouchers' },
     events: (n = 0) => (n === 1 ? '1 date' : `${number(n)} dates`),
@@ -34,7 +35,15 @@ const t = ownWords({
         'Its seats are free again, and its barcodes no longer admit. Nothing is owed, and no buyer is told. Pause the sale first if the seats must stay free for the corrected file.',
       vouchers: 'Its codes no longer pay, until you import them again.',
     },
+    only: { tickets: 'Only this booking number', vouchers: 'Only this voucher number' },
+    onlyHint: {
+      tickets: 'Leave it empty for the whole import. A subscriber’s booking stands for all their dates.',
+      vouchers: 'Leave it empty for the whole import.',
+    },
+    confirmOne: (item = '') => `Take back only ${item}`,
+    unknown: ['This import does not have that number', 'Check the number. It may have been taken back already.'],
     done: 'The import is taken back.',
+    doneOne: (item = '') => `${item} is taken back.`,
     inUse: 'The import is in use',
     thing: { tickets: 'Booking', vouchers: 'Voucher' },
     uses: {
@@ -47,11 +56,11 @@ const t = ownWords({
       changed: 'changed',
     },
     more: (n = 0) => `and ${number(n)} more`,
-    oneByOne: 'Correct what is wrong one by one.',
+    oneByOne: 'What is unused can still be taken back by its number.',
   },
   de: {
     title: 'Frühere Importe',
-    text: 'Ein falscher Import lässt sich zurücknehmen, solange nichts davon benutzt oder geändert wurde.',
+    text: 'Ein falscher Import lässt sich ganz oder teilweise zurücknehmen, solange dieser Teil nicht benutzt oder geändert wurde.',
     imported: 'Importiert',
     count: { tickets: 'Karten', vouchers: 'Gutscheine' },
     events: (n = 0) => (n === 1 ? '1 Termin' : `${number(n)} Termine`),
@@ -63,7 +72,15 @@ const t = ownWords({
         'Seine Plätze sind wieder frei, und seine Barcodes gelten nicht mehr. Niemandem wird etwas geschuldet, und kein Käufer wird benachrichtigt. Pausieren Sie vorher den Verkauf, wenn die Plätze für die korrigierte Datei frei bleiben müssen.',
       vouchers: 'Mit seinen Codes kann nicht mehr bezahlt werden, bis Sie sie erneut importieren.',
     },
+    only: { tickets: 'Nur diese Buchungsnummer', vouchers: 'Nur diese Gutscheinnummer' },
+    onlyHint: {
+      tickets: 'Für den ganzen Import leer lassen. Die Buchung eines Abos steht für alle seine Termine.',
+      vouchers: 'Für den ganzen Import leer lassen.',
+    },
+    confirmOne: (item = '') => `Nur ${item} zurücknehmen`,
+    unknown: ['Dieser Import hat diese Nummer nicht', 'Prüfen Sie die Nummer. Vielleicht ist sie schon zurückgenommen.'],
     done: 'Der Import ist zurückgenommen.',
+    doneOne: (item = '') => `${item} ist zurückgenommen.`,
     inUse: 'Der Import wird schon benutzt',
     thing: { tickets: 'Buchung', vouchers: 'Gutschein' },
     uses: {
@@ -76,7 +93,7 @@ const t = ownWords({
       changed: 'geändert',
     },
     more: (n = 0) => `und ${number(n)} weitere`,
-    oneByOne: 'Korrigieren Sie, was falsch ist, einzeln.',
+    oneByOne: 'Unbenutztes können Sie weiterhin über seine Nummer zurücknehmen.',
   },
 });
 
@@ -107,8 +124,8 @@ export function PastImports({ kind, turn, onTakenBack }) {
       cell: (past) => html`<button class="quiet" onClick=${() => setChosen(past)}>${t.takeBack}</button>`,
     },
   ];
-  const done = () => {
-    notify(t.done);
+  const done = (item = '') => {
+    notify(item ? t.doneOne(item) : t.done);
     reload();
     onTakenBack();
   };
@@ -118,11 +135,14 @@ export function PastImports({ kind, turn, onTakenBack }) {
     ${chosen && html`<${TakeBack} kind=${kind} past=${chosen} onDone=${done} onClose=${() => setChosen(undefined)} />`}`;
 }
 
-/** @param {{ kind: Kind, past: PastImportJson, onDone: () => void, onClose: () => void }} props */
+/** @param {{ kind: Kind, past: PastImportJson, onDone: (item: string) => void, onClose: () => void }} props */
 function TakeBack({ kind, past, onDone, onClose }) {
   const [inUse, setInUse] = useState('');
+  const [typed, setTyped] = useState('');
+  const item = typed.trim();
+  const name = item ? `${past.name}/items/${item}` : past.name;
   const action = () =>
-    api(IMPORTS, 'TakeBackImport', { name: past.name }, UPLOAD).then(onDone, (error) => {
+    api(IMPORTS, 'TakeBackImport', { name }, UPLOAD).then(() => onDone(item), (error) => {
       if (error.reason === 'IMPORT_IN_USE') setInUse(usesText(kind, error.metadata));
       throw error;
     });
@@ -130,8 +150,10 @@ function TakeBack({ kind, past, onDone, onClose }) {
     [t.count[kind], number(past.count ?? 0)],
     [t.sum, totalOf(past)],
   ];
-  return html`<${Confirm} isDanger title=${t.confirm} label=${t.confirm} text=${t.effect[kind]} sums=${sums} action=${action}
-    onClose=${onClose} texts=${{ IMPORT_IN_USE: [t.inUse, inUse] }} />`;
+  return html`<${Confirm} isDanger title=${t.confirm} label=${item ? t.confirmOne(item) : t.confirm} text=${t.effect[kind]}
+    sums=${item ? [] : sums} action=${action} onClose=${onClose} texts=${{ IMPORT_IN_USE: [t.inUse, inUse], RESOURCE_NOT_FOUND: t.unknown }}>
+      <${TextField} label=${t.only[kind]} hint=${t.onlyHint[kind]} maxlength=${20} value=${typed} onChange=${setTyped} />
+    <//>`;
 }
 
 /** @type {(kind: Kind, metadata: { uses: string, count: string }) => string} */

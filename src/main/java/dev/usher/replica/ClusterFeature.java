@@ -165,6 +165,8 @@ public enum ClusterFeature {
   STORED_SUBSCRIPTIONS(ClusterVersion.V9),
   /** A subscriber whose night is cancelled can take another one at the same price. */
   MAKE_UPS(ClusterVersion.V9),
+  /** One booking, subscriber or voucher of an import can be taken back alone. */
+  IMPORT_ITEMS(ClusterVersion.V9),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

@@ -53,6 +53,11 @@ class MovingInIT {
           .filter(new Locator.FilterOptions().setHasText("Woyzeck"))
           .getByText("Take back")
           .click();
+      page.getByLabel("Only this booking number").fill("0000-0000");
+      office.button("Take back only 0000-0000").click();
+      page.getByText("This import does not have that number").waitFor();
+      office.assertAccessible();
+      page.getByLabel("Only this booking number").clear();
       office.button("Take the import back").click();
       page.getByText("The file does not agree with the report").waitFor();
       chooseBarcode(page);

@@ -127,7 +127,7 @@ public record ErrorExplanation(
           Map.entry("VOUCHER_EXPIRED", "The box office can extend the voucher"),
           Map.entry(
               "IMPORT_IN_USE",
-              "Return the import's wrong tickets, or void its wrong vouchers, one by one"),
+              "Take back each wrong booking or voucher that is unused with --only NUMBER"),
           Map.entry("VOUCHER_BLOCKED", "Pay without the voucher"),
           Map.entry("ORDER_CURRENCY", "Make one order for each currency"),
           Map.entry("NOT_SOLD_ONLINE", "Ask the box office"),

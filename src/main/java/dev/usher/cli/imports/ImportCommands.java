@@ -12,7 +12,9 @@ import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
 import dev.usher.cli.term.Times;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code usher import}. */
@@ -64,7 +66,8 @@ public final class ImportCommands {
         "",
         "The import's seats become free, and its barcodes and codes invalid. Nothing is owed, and"
             + " no buyer is told. Refused once any of its tickets or vouchers has been used or"
-            + " changed. Requires the role operator for tickets, and finance for vouchers."
+            + " changed; --only then still takes back an unused one. Requires the role operator for"
+            + " tickets, and finance for vouchers."
       })
   static final class TakeBack extends ApiCommand {
     @Parameters(
@@ -72,13 +75,22 @@ public final class ImportCommands {
         description = "Id of the import, as `usher import list` shows it.")
     String id = "";
 
+    @Option(
+        names = "--only",
+        paramLabel = "NUMBER",
+        description =
+            "Take back only the booking or voucher with this number. A subscriber's booking"
+                + " stands for all of that subscriber's dates.")
+    @Nullable String only;
+
     TakeBack() {
       timeoutSeconds = 60;
     }
 
     @Override
     protected int run(UsherClient client) {
-      var request = TakeBackImportRequest.newBuilder().setName(ShortNames.expand("imports", id));
+      var name = ShortNames.expand("imports", id) + (only == null ? "" : "/items/" + only);
+      var request = TakeBackImportRequest.newBuilder().setName(name);
       var past =
           client.forUploads().call(ImportServiceGrpc.getTakeBackImportMethod(), request.build());
       return print(

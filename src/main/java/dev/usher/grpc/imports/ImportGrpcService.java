@@ -54,7 +54,7 @@ public record ImportGrpcService(
     rpcs.unary(ImportServiceGrpc.getImportTicketsMethod(), this::importTickets);
     rpcs.unary(ImportServiceGrpc.getReadSoldTicketsMethod(), this::read);
     rpcs.unary(ImportServiceGrpc.getListImportsMethod(), PastImports::list);
-    rpcs.unary(ImportServiceGrpc.getTakeBackImportMethod(), PastImports::takeBack);
+    rpcs.unary(ImportServiceGrpc.getTakeBackImportMethod(), ImportTakeBack::run);
   }
 
   private ReadSoldTicketsResponse read(ReadSoldTicketsRequest in, CallContext call) {

@@ -5,20 +5,13 @@ import com.google.protobuf.util.Timestamps;
 import dev.usher.api.imports.v1.ListImportsRequest;
 import dev.usher.api.imports.v1.ListImportsResponse;
 import dev.usher.api.imports.v1.PastImport;
-import dev.usher.api.imports.v1.TakeBackImportRequest;
 import dev.usher.auth.Role;
-import dev.usher.error.ErrorReason;
-import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.RequestIds;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.ImportPart;
-import dev.usher.seats.proto.EditSubscriptions;
-import dev.usher.seats.proto.SeatCommand;
-import dev.usher.seats.proto.TakeBackImport;
-import dev.usher.ticket.BookingName;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -28,7 +21,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Names imports, lists them and takes them back. An id is a letter for its kind, and a hash. */
+/** Names and lists imports. An id is a letter for its kind, and a hash. */
 public final class PastImports {
   private static final String PREFIX = "imports/";
   private static final int HASH_BYTES = 6;
@@ -38,7 +31,7 @@ public final class PastImports {
   /**
    * @param readMs the log time of its group when it was read
    */
-  private record Found(ImportPart part, String show, long readMs) {}
+  record Found(ImportPart part, String show, long readMs) {}
 
   private PastImports() {}
 
@@ -75,7 +68,7 @@ public final class PastImports {
     call.check();
   }
 
-  private static Role roleFor(String importId) {
+  static Role roleFor(String importId) {
     return importId.startsWith("v") ? Role.FINANCE : Role.OPERATOR;
   }
 
@@ -93,58 +86,8 @@ public final class PastImports {
     return response.build();
   }
 
-  /**
-   * The log decides about each event. All are checked first, so that only a use in between leaves
-   * an import taken back in part.
-   */
-  static PastImport takeBack(TakeBackImportRequest in, CallContext call) {
-    check(in.getName(), "tv", "name", call);
-    var id = idOf(in.getName());
-    if (!call.has(roleFor(id))) {
-      throw ApiErrors.of(
-          ErrorReason.ROLE_REQUIRED,
-          "Taking back an import of tickets requires the role OPERATOR, and an import of vouchers"
-              + " the role FINANCE.");
-    }
-    ApiErrors.requireSupported(ClusterFeature.NAMED_IMPORTS.isOn(call.seats().all()));
-    var parts = findAll(call).stream().filter(found -> found.part().importId().equals(id)).toList();
-    var commands = parts.stream().map(found -> command(found, call)).toList();
-    for (var command : commands) {
-      if (!command.getEventId().isEmpty()) {
-        var refusal =
-            call.read(command.getEventId(), view -> view.imports().checkTakeBack(command));
-        if (refusal.isPresent()) {
-          throw ApiErrors.refusal(refusal.get());
-        }
-      }
-    }
-    for (var command : commands) {
-      if (command.getEventId().isEmpty()) {
-        var vouchers = SeatCommand.newBuilder().setTakeBackVouchers(command).build();
-        call.propose(call.seats().groupOf(BookingName.ORDERS), "", vouchers);
-      } else {
-        call.propose("", SeatCommand.newBuilder().setTakeBackTickets(command).build());
-      }
-    }
-    if (id.startsWith("t") && ClusterFeature.STORED_SUBSCRIPTIONS.isOn(call.seats().all())) {
-      var edit = EditSubscriptions.newBuilder().setTakenBackImportId(id);
-      var command = SeatCommand.newBuilder().setEditSubscriptions(edit).build();
-      call.propose(call.seats().groupOf(BookingName.ORDERS), "", command);
-    }
-    return toProto(id, parts);
-  }
-
-  private static TakeBackImport command(Found found, CallContext call) {
-    return TakeBackImport.newBuilder()
-        .setImportId(found.part().importId())
-        .setEventId(found.part().eventId())
-        .setStaffUserId(call.userId())
-        .setUntilMillis(found.readMs())
-        .build();
-  }
-
   /** Oldest first. */
-  private static List<Found> findAll(CallContext call) {
+  static List<Found> findAll(CallContext call) {
     return call.readAll(
         view ->
             Stream.concat(view.imports().parts().stream(), view.orders().importParts().stream())
@@ -158,7 +101,7 @@ public final class PastImports {
     return view.event(part.eventId()).map(SeatGroupView.Event::displayName).orElse("");
   }
 
-  private static PastImport toProto(String id, List<Found> parts) {
+  static PastImport toProto(String id, List<Found> parts) {
     var message =
         PastImport.newBuilder()
             .setName(PREFIX + id)

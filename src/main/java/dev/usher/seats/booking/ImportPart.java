@@ -3,6 +3,7 @@ package dev.usher.seats.booking;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.RefusalDetail;
+import dev.usher.seats.proto.TakeBackImport;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +27,13 @@ public record ImportPart(
    * @param use such as {@code scanned} or {@code sent_on}
    */
   public record Use(String name, String number, String use) {}
+
+  /**
+   * Whether the command is about the booking or voucher with this id, which its import has made.
+   */
+  public static boolean covers(TakeBackImport command, String id) {
+    return command.getOnlyIdsCount() == 0 || command.getOnlyIdsList().contains(id);
+  }
 
   /** Refuses to take an import back, unless there is no use. */
   public static Optional<Refusal> inUse(String thing, List<Use> uses) {

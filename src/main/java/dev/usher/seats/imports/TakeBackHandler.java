@@ -63,6 +63,7 @@ record TakeBackHandler(SeatCore core, ImportedTicketTable tickets) {
     return tickets
         .ofEvent(command.getEventId())
         .filter(row -> row.getImportId().equals(command.getImportId()))
+        .filter(row -> ImportPart.covers(command, row.getBookingId()))
         .collect(
             Collectors.groupingBy(ImportedTicket::getBookingId, TreeMap::new, Collectors.toList()))
         .values()

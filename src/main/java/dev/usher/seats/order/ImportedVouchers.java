@@ -48,6 +48,7 @@ record ImportedVouchers(VoucherTable vouchers) {
     var found =
         all()
             .filter(each -> each.getImportId().equals(command.getImportId()))
+            .filter(each -> ImportPart.covers(command, each.getVoucherId()))
             .filter(each -> each.getCreateTimeMillis() <= command.getUntilMillis())
             .sorted(Comparator.comparingInt(VoucherRecord::getNumber))
             .map(vouchers::status)

@@ -173,15 +173,19 @@ public final class SubscriptionTable implements SubscriptionView {
               .ifPresent(guessed::put);
       case ERASED_USER_ID -> remove(byUser.find(command.getErasedUserId()));
       case TAKEN_BACK_IMPORT_ID ->
-          remove(
-              rows.all().stream()
-                  .filter(row -> !row.getImportId().isEmpty())
-                  .filter(row -> row.getImportId().equals(command.getTakenBackImportId())));
+          remove(rows.all().stream().filter(row -> isTakenBack(row, command)));
       case EDIT_NOT_SET -> {
         return SeatResults.refused(SeatResults.malformed("edit", "missing"));
       }
     }
     return SeatResults.done();
+  }
+
+  private static boolean isTakenBack(SubscriptionRow row, EditSubscriptions command) {
+    var userId = command.getTakenBackUserId();
+    return !row.getImportId().isEmpty()
+        && row.getImportId().equals(command.getTakenBackImportId())
+        && (userId.isEmpty() || row.getUserId().equals(userId));
   }
 
   /**

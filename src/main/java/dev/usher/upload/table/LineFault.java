@@ -35,8 +35,8 @@ public enum LineFault {
   QUANTITY("the quantity is not that of the line's seats; export one line for each ticket"),
   TEXT_INVALID("the text is too long, or has a broken character"),
   CHANGED(
-      "the ticket was imported with another seat or price; take that import back or return the"
-          + " ticket, then import it again"),
+      "the ticket was imported with another seat or price; take its booking back from that"
+          + " import, then import it again"),
   READ_DIFFERENTLY(
       "this file was imported with other columns or answers, so the line may be stored already;"
           + " take that import back first"),
@@ -58,8 +58,8 @@ public enum LineFault {
       "the ticket is cancelled in the file, but was imported earlier and still admits; return it in"
           + " Usher"),
   OTHER_BUYER(
-      "the ticket is stored for another buyer, and stays theirs; return it in Usher, then import it"
-          + " again"),
+      "the ticket is stored for another buyer, and stays theirs; take its booking back from that"
+          + " import, then import it again"),
   NOT_IN_FILE(
       "this ticket was imported earlier and still admits, but the file lacks it; return it in Usher"
           + " if it was refunded"),

@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.cli.TestCli;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.TestTerminal;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.TestAccounts;
 import dev.usher.seats.state.SeatGroupStateFixture;
+import dev.usher.ticket.BookingNumber;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -161,13 +165,49 @@ class ImportTicketsCommandTest {
   }
 
   @Test
+  void oneWrongBookingOfAnImportInUseIsTakenBackAndComesAgainWithoutAnyMoney() throws IOException {
+    var file = "Event,Seat,Buyer,Price,Barcode\none,A1,Ann,50,71\none,A2,Bo,90,72";
+    var id = run(file).out().replaceAll("(?s).*usher import take-back (\\w+).*", "$1");
+    var used = numberOf("71");
+    var wrong = numberOf("72");
+    assertThat(as(TestAccounts.BOX_OFFICE, "ticket", "reissue", bookingOf("71"), "A-1").code())
+        .isZero();
+
+    assertThat(takeBack(id).err()).contains("booking " + used + " was changed", "--only");
+    assertThat(takeBack(id, "--only", used).err()).contains("booking " + used + " was changed");
+    for (var unknown : List.of("", "0000-0000", "Bo")) {
+      assertThat(takeBack(id, "--only", unknown).err()).contains("has no booking with this number");
+    }
+    assertThat(takeBack(id, "--only", wrong.toLowerCase(Locale.ROOT).replace('-', ' ')).out())
+        .startsWith("Taken back: tickets 1, 90.00 EUR.");
+
+    assertThat(takeBack(id, "--only", wrong).err()).contains("taken back already");
+    assertThat(run(file.replace("90", "9")).out())
+        .contains("Imported tickets: 1, paid elsewhere: 9.00 EUR");
+    assertThat(as(TestAccounts.BOX_OFFICE, "counter", "owed", "--output", "json").out())
+        .doesNotContain("bookings/");
+  }
+
+  private TestCli.Result takeBack(String... arguments) throws IOException {
+    var all = Stream.concat(Stream.of("import", "take-back"), Stream.of(arguments));
+    return as(TestAccounts.OPERATOR, all.toArray(String[]::new));
+  }
+
+  private String bookingOf(String barcode) throws IOException {
+    return as(TestAccounts.BOX_OFFICE, "search", barcode, "--output", "json")
+        .out()
+        .replaceAll("(?s).*?\"(events/one/bookings/\\w+).*", "$1");
+  }
+
+  private String numberOf(String barcode) throws IOException {
+    return BookingNumber.of("one", ShortNames.id(bookingOf(barcode)));
+  }
+
+  @Test
   void whatTheOldSystemHasPaidBackNeedsNoTill() throws IOException {
     run("Event,Seat,Price,Barcode\none,A1,5,77");
     edge.propose(SeatGroupStateFixture.cancelEvent("one").build());
-    var booking =
-        as(TestAccounts.BOX_OFFICE, "search", "77", "--output", "json")
-            .out()
-            .replaceAll("(?s).*?\"(events/one/bookings/\\w+).*", "$1");
+    var booking = bookingOf("77");
 
     assertThat(
             as(

@@ -7,6 +7,9 @@ import dev.usher.api.customer.v1.CustomerFile;
 import dev.usher.api.customer.v1.CustomerRecord;
 import dev.usher.api.imports.v1.ListImportsResponse;
 import dev.usher.api.imports.v1.PastImport;
+import dev.usher.api.ledger.v1.ListEventBookingsResponse;
+import dev.usher.api.order.v1.ListSubscribersResponse;
+import dev.usher.api.order.v1.Subscriber;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.Interruption;
@@ -137,6 +140,71 @@ class TakeBackStepsTest {
     return scene.reason(caller, "TakeBackImport", "name: '$import'");
   }
 
+  @Test
+  void oneSubscriberIsTakenBackAtAllDatesWhereverTheCallBreaksOff() {
+    Interruption.atEachStep(
+        step -> {
+          var scene = withSeries();
+          scene.call(
+              "OPERATOR",
+              "ImportTickets",
+              "parent: 'series/s$n' import_name: '$import' tickets { line: 2 place: 'A-1'"
+                  + " display_name: 'Ida' } tickets { line: 3 place: 'A-2' display_name: 'Jo' }");
+          var first =
+              scene
+                  .call(
+                      ListEventBookingsResponse.class,
+                      "clerk",
+                      "ListEventBookings",
+                      "parent: '$event'")
+                  .getBookingsList()
+                  .stream()
+                  .map(each -> each.getBooking())
+                  .filter(booking -> booking.getSeats(0).endsWith("1"))
+                  .findFirst()
+                  .orElseThrow();
+          var item = "name: '$import/items/" + first.getNumber() + "'";
+
+          step.breakOffAndRepeat(
+              edge.groups(),
+              // The repetition of a call that has done everything finds nothing.
+              () ->
+                  scene
+                      .reason("OPERATOR", "TakeBackImport", item)
+                      .replace("RESOURCE_NOT_FOUND", ""));
+
+          assertThat(
+                  scene
+                      .call(
+                          ListSubscribersResponse.class,
+                          "clerk",
+                          "ListSubscribers",
+                          "name: 'series/s$n'")
+                      .getSubscribersList())
+              .map(Subscriber::getDisplayName)
+              .containsExactly("Jo");
+          assertThat(
+                  scene
+                      .call(ListImportsResponse.class, "OPERATOR", "ListImports", "")
+                      .getImportsList())
+              .filteredOn(each -> each.getName().equals(scene.get("$import")))
+              .map(PastImport::getCount)
+              .containsExactly(2);
+        });
+  }
+
+  /** Returns a scene with a series of two dates, and a name for its import. */
+  private static ApiScene withSeries() {
+    var scene = new ApiScene(edge).put("$other", new ApiScene(edge).get("$event"));
+    scene.put("$import", "imports/t%012d".formatted(Integer.parseInt(scene.get("$n"))));
+    scene.call(
+        "ORGANIZER",
+        "SaveSeries",
+        "series { name: 'series/s$n' display_name: 'Classics' same_seat: true events:"
+            + " ['$event', '$other'] prices { category: 'stalls' price { $euros } } }");
+    return scene;
+  }
+
   private static String importSubscriber(ApiScene scene, String street) {
     return scene.reason(
         "OPERATOR",
@@ -152,13 +220,7 @@ class TakeBackStepsTest {
   void aCorrectedImportChangesOnlyWhatWasCorrectedWhereverItBreaksOff(String breaksOff) {
     Interruption.atEachStep(
         step -> {
-          var scene = new ApiScene(edge).put("$other", new ApiScene(edge).get("$event"));
-          scene.put("$import", "imports/t%012d".formatted(Integer.parseInt(scene.get("$n"))));
-          scene.call(
-              "ORGANIZER",
-              "SaveSeries",
-              "series { name: 'series/s$n' display_name: 'Classics' same_seat: true events:"
-                  + " ['$event', '$other'] prices { category: 'stalls' price { $euros } } }");
+          var scene = withSeries();
           assertThat(importSubscriber(scene, "1 Mill Lane")).isEmpty();
           scene.put(
               "$ida",

@@ -333,6 +333,17 @@ class VoucherServiceTest {
     scene.call(Order.class, "clerk", "SellOrder", sale);
     assertThat(scene.refusal("FINANCE", "TakeBackImport", right)).isEqualTo("IMPORT_IN_USE");
     assertThat(scene.voucher("OLD-CODE-2").getBalance()).isEqualTo(eur(500));
+
+    var item = right.replaceFirst("'$", "/items/%d'");
+    assertThat(scene.refusal("FINANCE", "TakeBackImport", item.formatted(1)))
+        .isEqualTo("IMPORT_IN_USE");
+    assertThat(scene.call(PastImport.class, "FINANCE", "TakeBackImport", item.formatted(2)))
+        .returns(1, PastImport::getCount)
+        .returns(List.of(eur(500)), PastImport::getTotalsList);
+    assertThat(scene.refusal("FINANCE", "TakeBackImport", item.formatted(2)))
+        .isEqualTo("RESOURCE_NOT_FOUND");
+    assertThat(importFile("code,balance\nOLD-CODE-1,20\nOLD-CODE-2,50", "").getNewCount()).isOne();
+    assertThat(scene.voucher("OLD-CODE-2").getBalance()).isEqualTo(eur(5000));
   }
 
   @Test
