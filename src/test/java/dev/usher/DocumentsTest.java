@@ -45,7 +45,7 @@ class DocumentsTest {
       backups     | at each start, and keeps {ContinuousCopy.RETENTION}
       backups     | the copies of at most {CopyStore.MAX_PRUNED_DAYS} days
       backups     | keeps the last {CopyStore.MIN_KEPT_DAYS} days
-      backups     | a starting node waits {CopyWitness.MAX_FIRST_WAIT}
+      backups     | a starting node waits {StaleDataCheck.MAX_FIRST_WAIT}
       backups     | payment waits up to {EntryShipper.MAX_WAIT}
       buckets     | Keep it below {ContinuousCopy.RETENTION}
       buckets     | keeps trying for {BucketStore.PATIENCE}

@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps a copy of this node's replicas at a target. It begins a {@link Generation} at its start,
  * daily, after entries were dropped, and if the target has lost a part of it. Each generation is
- * read back from the target, and only then are old generations deleted. Its {@link CopyWitness}
+ * read back from the target, and only then are old generations deleted. Its {@link StaleDataCheck}
  * closes a node whose data is out of date. A target that fails stops no sale. Safe for any thread.
  */
 public final class ContinuousCopy implements AutoCloseable {
@@ -115,7 +115,7 @@ public final class ContinuousCopy implements AutoCloseable {
   private final ReadBack readBack;
   private final Environment environment;
   private final EntryShipper shipper;
-  private final CopyWitness witness;
+  private final StaleDataCheck staleDataCheck;
   private final BackgroundLoop loop;
 
   // The following times are on the monotonic clock.
@@ -142,7 +142,8 @@ public final class ContinuousCopy implements AutoCloseable {
     this.readBack = readBack;
     this.environment = environment;
     this.shipper = new EntryShipper(store, queue, original.groups(), environment);
-    this.witness = new CopyWitness(original, store, this::lastSent, this::beginAgain, environment);
+    this.staleDataCheck =
+        new StaleDataCheck(original, store, this::lastSent, this::beginAgain, environment);
     this.loop = new BackgroundLoop(environment, "copy-base");
   }
 
@@ -150,7 +151,7 @@ public final class ContinuousCopy implements AutoCloseable {
   public void start() {
     original.closure().whenOpen(this::startCopying);
     original.closure().whenClosedForGood(this::stopCopying);
-    witness.start();
+    staleDataCheck.start();
   }
 
   private void stopCopying() {
@@ -191,7 +192,7 @@ public final class ContinuousCopy implements AutoCloseable {
   public Optional<String> problem() {
     long nowMs = environment.monotonicMillis();
     var cause =
-        Stream.of(shipper.failure(), witness.failure(), baseFailure)
+        Stream.of(shipper.failure(), staleDataCheck.failure(), baseFailure)
             .filter(text -> !text.isEmpty())
             .findFirst()
             .orElse("");
@@ -213,9 +214,10 @@ public final class ContinuousCopy implements AutoCloseable {
                   ? "A new copy has been stored there"
                   : "A new copy is being stored there"));
     }
-    if (witness.hasFailedFor(MAX_TIME_WITHOUT_COMPARISON)) {
+    if (staleDataCheck.hasFailedFor(MAX_TIME_WITHOUT_COMPARISON)) {
       return Optional.of(
-          "the node cannot compare its data with the copy at the target: " + witness.failure());
+          "the node cannot compare its data with the copy at the target: "
+              + staleDataCheck.failure());
     }
     if (!pruningFailure.isEmpty()) {
       return Optional.of(pruningFailure);
@@ -232,7 +234,7 @@ public final class ContinuousCopy implements AutoCloseable {
 
   /** How many sales the node made on old data, because the target did not answer in time. */
   public long salesOnOldData() {
-    return witness.salesOnOldData();
+    return staleDataCheck.salesOnOldData();
   }
 
   /**
@@ -240,7 +242,7 @@ public final class ContinuousCopy implements AutoCloseable {
    * meanwhile. Blocks.
    */
   public Surplus changesBeyond(RestoreMarker marker) throws IOException {
-    return witness.changesBeyond(marker);
+    return staleDataCheck.changesBeyond(marker);
   }
 
   private Optional<EntryShipper.Shipped> lastSent() {
@@ -262,7 +264,7 @@ public final class ContinuousCopy implements AutoCloseable {
       hadBaseMs = nowMs;
     }
     var history = original.history().get();
-    if (!history.isKnown() || !shipper.failure().isEmpty() || !witness.agrees()) {
+    if (!history.isKnown() || !shipper.failure().isEmpty() || !staleDataCheck.agrees()) {
       return POLL_INTERVAL;
     }
     if (current != null && queue.hasBase() && nowMs < nextGenerationMs) {
@@ -367,7 +369,7 @@ public final class ContinuousCopy implements AutoCloseable {
 
   @Override
   public void close() {
-    witness.close();
+    staleDataCheck.close();
     stopCopying();
   }
 }

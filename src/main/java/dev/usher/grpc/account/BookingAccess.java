@@ -153,7 +153,7 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, 
   /**
    * Whether a caller who has opened one purchase also sees the money of another that has paid for
    * it. Credit belongs to whoever paid, so a link or an address reaches only what is mailed to the
-   * same address. {@link TheftReports} ends exactly those links when a code is replaced.
+   * same address. {@link LinkRevocation} ends exactly those links when a code is replaced.
    */
   public static boolean reachesPayer(BookingRef opened, BookingRef payer, CallContext call) {
     return !call.isByLink()

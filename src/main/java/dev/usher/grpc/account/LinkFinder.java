@@ -265,7 +265,7 @@ public final class LinkFinder {
   private static Stream<Listed> purchases(
       SeatGroupView view, User user, long fromMs, Set<BookingRef> ended) {
     var found = new ArrayList<>(upcoming(view, user, fromMs).toList());
-    TheftReports.unpaidOrders(view, user)
+    LinkRevocation.unpaidOrders(view, user)
         .forEach(each -> found.add(new Listed(user, each, Reason.UNPAID_ORDER)));
     var listed =
         found.stream().map(each -> Exchanges.refOf(each.booking())).collect(Collectors.toSet());

@@ -16,7 +16,7 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.account.BookingAccess;
 import dev.usher.grpc.account.BuyerRpcHandler;
 import dev.usher.grpc.account.LinkMailer;
-import dev.usher.grpc.account.TheftReports;
+import dev.usher.grpc.account.LinkRevocation;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.Exchanges;
@@ -157,7 +157,7 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
     if (!isNew && !wrong.equals(address.getEmail())) {
       return; // It goes on following its order.
     }
-    var ended = isNew ? TheftReports.endLinks(booking, call) : List.<BookingRecord>of();
+    var ended = isNew ? LinkRevocation.endLinks(booking, call) : List.<BookingRecord>of();
     var parts = booking.getOrder().getPartsList().stream().map(OrderPart::getBooking).toList();
     Predicate<BookingRecord> isOther =
         Predicate.not(

@@ -20,7 +20,7 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.account.BuyerRpcHandler;
 import dev.usher.grpc.account.LinkMailer;
-import dev.usher.grpc.account.TheftReports;
+import dev.usher.grpc.account.LinkRevocation;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.TicketHolders;
@@ -132,7 +132,7 @@ record TransferRpcHandler(LinkMailer mails, BuyerRules buyers) {
             : command.getSeatIdsList().stream()
                 .map(id -> TicketHolders.holderOf(booking, id))
                 .toList();
-    return TheftReports.endLinks(booking, holders, call);
+    return LinkRevocation.endLinks(booking, holders, call);
   }
 
   /** Sorted, so that a repeated request may name them in another order. */

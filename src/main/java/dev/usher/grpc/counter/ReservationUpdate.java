@@ -13,7 +13,7 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.account.BuyerRpcHandler;
 import dev.usher.grpc.account.LinkMailer;
-import dev.usher.grpc.account.TheftReports;
+import dev.usher.grpc.account.LinkRevocation;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.grpc.booking.ReservationLinks;
 import dev.usher.grpc.booking.SeatRequests;
@@ -163,7 +163,7 @@ record ReservationUpdate(
       command.getSetContactBuilder().setUserId(guest.userId()).setEmail(email).setByStaff(true);
     } else {
       if (!address.getEmail().equals(email)) {
-        ended = TheftReports.endLinks(reservation, call);
+        ended = LinkRevocation.endLinks(reservation, call);
       }
       command
           .getSetBookingAddressBuilder()

@@ -23,8 +23,8 @@ import dev.usher.grpc.account.BuyerLimits;
 import dev.usher.grpc.account.BuyerRpcHandler;
 import dev.usher.grpc.account.CustomerGrpcService;
 import dev.usher.grpc.account.LinkMailer;
+import dev.usher.grpc.account.LinkRevocation;
 import dev.usher.grpc.account.NewsletterGrpcService;
-import dev.usher.grpc.account.TheftReports;
 import dev.usher.grpc.admission.Admission;
 import dev.usher.grpc.bill.BillRpcHandler;
 import dev.usher.grpc.booking.BookingGrpcService;
@@ -161,7 +161,7 @@ final class ServiceHandlers {
     new WebhookGrpcService(deps.webhooks(), environment).register(rpcs);
     new CustomerGrpcService(directory, environment.random()).register(rpcs);
     new CustomerRpcHandler(links::isUnproved).register(rpcs, reportSources(), cards, environment);
-    rpcs.unary(CustomerServiceGrpc.getEndCustomerLinksMethod(), TheftReports::endAllLinks);
+    rpcs.unary(CustomerServiceGrpc.getEndCustomerLinksMethod(), LinkRevocation::endAllLinks);
     new NewsletterGrpcService(links, signers, clock).register(rpcs);
     CatalogGrpcService.register(rpcs, clock, ticketCodes, uploads);
     new HouseGrpcService(

@@ -24,7 +24,7 @@ import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.account.LinkMailer;
-import dev.usher.grpc.account.TheftReports;
+import dev.usher.grpc.account.LinkRevocation;
 import dev.usher.grpc.catalog.UploadCalls;
 import dev.usher.grpc.counter.TillPayment;
 import dev.usher.grpc.ledger.ScanPool;
@@ -205,14 +205,14 @@ public final class VoucherRpcHandler {
    */
   private Voucher endCode(ChangeVoucher.Builder change, CallContext call) {
     call.checkWithRequestId();
-    boolean endsLinks = TheftReports.areOn(call);
+    boolean endsLinks = LinkRevocation.isOn(call);
     var voucher = find(change.getVoucherId(), call);
     if (change.getVoided() && voucher.reservedMinor() > 0) {
       throw ApiErrors.refusal(voucher.spent());
     }
     var ended =
         call.readBooking(voucher.record().getSource())
-            .map(source -> TheftReports.endLinks(source, call))
+            .map(source -> LinkRevocation.endLinks(source, call))
             .orElse(List.of());
     mails.offerNewLinks(ended, call);
     return change(change.setLinksEnded(endsLinks), call);

@@ -34,13 +34,13 @@ import java.util.stream.Stream;
  * new codes has the new links, and a call that breaks off has ended either all links or none. A
  * repeated call ends nothing again.
  */
-public final class TheftReports {
+public final class LinkRevocation {
   /** This many bytes of a request key's hash make the key of the command that ends links. */
   private static final int KEY_BYTES = 16;
 
-  private TheftReports() {}
+  private LinkRevocation() {}
 
-  public static boolean areOn(CallContext call) {
+  public static boolean isOn(CallContext call) {
     return ClusterFeature.ENDED_LINKS.isOn(call.directory().replica())
         && ClusterFeature.ENDED_LINKS.isOn(call.seats().all());
   }
@@ -48,7 +48,7 @@ public final class TheftReports {
   public static Empty endAllLinks(EndCustomerLinksRequest in, CallContext call) {
     var userId = ResourceNames.parse(in.getName(), "users", "name", call.fields());
     call.checkWithRequestId();
-    ApiErrors.requireSupported(areOn(call));
+    ApiErrors.requireSupported(isOn(call));
     if (call.readDirectory(view -> view.user(userId).filter(User::mayBeCustomer)).isEmpty()) {
       throw ApiErrors.notFound(in.getName());
     }
@@ -59,8 +59,8 @@ public final class TheftReports {
   }
 
   /** As {@link #endLinks(BookingRecord, Collection, CallContext)}, for the buyer's mail. */
-  public static List<BookingRecord> endLinks(BookingRecord stolen, CallContext call) {
-    return endLinks(stolen, List.of(stolen.getUserId()), call);
+  public static List<BookingRecord> endLinks(BookingRecord named, CallContext call) {
+    return endLinks(named, List.of(named.getUserId()), call);
   }
 
   /**
@@ -68,20 +68,20 @@ public final class TheftReports {
    * person. The link of an open reservation pays too, and so ends as well. Does nothing while some
    * nodes run an older version.
    *
-   * @param readerIds whose mail is stolen: the buyer, or users to whom tickets were sent
+   * @param readerIds whose links end: the buyer, or users to whom tickets were sent
    * @return the bookings and orders whose buyers' links have ended
    */
   public static List<BookingRecord> endLinks(
-      BookingRecord stolen, Collection<String> readerIds, CallContext call) {
-    if (!areOn(call)) {
+      BookingRecord named, Collection<String> readerIds, CallContext call) {
+    if (!isOn(call)) {
       return List.of();
     }
     var users = usersOf(readerIds, call);
     var ended = new ArrayList<>(reservationsOf(users, call));
     users.stream()
         .filter(
-            user -> user.userId().equals(stolen.getUserId()) && readerIds.contains(user.userId()))
-        .forEach(buyer -> ended.addAll(purchaseOf(stolen, buyer, call)));
+            user -> user.userId().equals(named.getUserId()) && readerIds.contains(user.userId()))
+        .forEach(buyer -> ended.addAll(purchaseOf(named, buyer, call)));
     var command = DirectoryCommand.newBuilder();
     var links = command.getEndPurchaseLinksBuilder().setKeptSessionId(call.principal().sessionId());
     for (var user : users) {
@@ -95,7 +95,7 @@ public final class TheftReports {
     var request = HexFormat.of().formatHex(RequestIds.sha256(call.requestKey()), 0, KEY_BYTES);
     call.propose(
         RequestIds.idempotencyKey(call.userId(), "EndLinks", request),
-        Bytes.wrap(RequestIds.sha256(stolen.getEventId(), stolen.getBookingId())),
+        Bytes.wrap(RequestIds.sha256(named.getEventId(), named.getBookingId())),
         command.build());
     return ended;
   }
@@ -145,10 +145,9 @@ public final class TheftReports {
    * BookingAccess#reachesPayer}). Parts without any address are included, since the order's link
    * may lead to them.
    */
-  private static List<BookingRecord> purchaseOf(
-      BookingRecord stolen, User buyer, CallContext call) {
-    var found = new ArrayList<>(List.of(stolen));
-    var seen = new HashSet<>(List.of(Exchanges.refOf(stolen)));
+  private static List<BookingRecord> purchaseOf(BookingRecord named, User buyer, CallContext call) {
+    var found = new ArrayList<>(List.of(named));
+    var seen = new HashSet<>(List.of(Exchanges.refOf(named)));
     for (int i = 0; i < found.size() && found.size() <= LinkCounts.MAX_BOOKINGS; i++) {
       for (var ref : neighbours(found.get(i))) {
         if (seen.add(ref)) {
@@ -158,7 +157,7 @@ public final class TheftReports {
         }
       }
     }
-    var email = buyer.addressOf(stolen.getEventId(), stolen.getBookingId()).getEmail();
+    var email = buyer.addressOf(named.getEventId(), named.getBookingId()).getEmail();
     return found.stream()
         .filter(
             each ->

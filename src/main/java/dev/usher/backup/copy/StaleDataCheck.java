@@ -35,8 +35,8 @@ import org.slf4j.LoggerFactory;
  * replaced this one. A healthy cluster meets neither: nodes copy only committed entries, and only
  * an operator's opening replaces a history. Safe for any thread.
  */
-final class CopyWitness implements AutoCloseable {
-  private static final Logger log = LoggerFactory.getLogger(CopyWitness.class);
+final class StaleDataCheck implements AutoCloseable {
+  private static final Logger log = LoggerFactory.getLogger(StaleDataCheck.class);
 
   /** A starting node waits this long for a target that does not answer, and then sells. */
   private static final Duration MAX_FIRST_WAIT = Duration.ofSeconds(20);
@@ -83,7 +83,7 @@ final class CopyWitness implements AutoCloseable {
    * @param sent returns the last stored object of the current generation, if that has its base
    * @param onLoss runs if the target has lost a part of that generation
    */
-  CopyWitness(
+  StaleDataCheck(
       ContinuousCopy.Original original,
       CopyStore store,
       Supplier<Optional<Shipped>> sent,
