@@ -78,7 +78,7 @@ public final class PasswordHasher {
    * response times do not reveal which accounts exist. Fails with {@link BusyException}.
    */
   public CompletableFuture<Boolean> matches(Secret password, @Nullable String encoded) {
-    // A report of theft leaves an account with an empty hash, which no password matches.
+    // Ending all links leaves an account with an empty hash, which no password matches.
     var hash = encoded == null || encoded.isEmpty() ? dummyHash : encoded;
     if (fresh.take(password, hash)) {
       return CompletableFuture.completedFuture(true);

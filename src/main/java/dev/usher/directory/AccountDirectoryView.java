@@ -224,7 +224,7 @@ public interface AccountDirectoryView {
 
   /**
    * @param email empty for a guest who has not given one
-   * @param passwordHash Argon2id, encoded; empty for a guest, and after a report of theft
+   * @param passwordHash Argon2id, encoded; empty for a guest, and after all links were ended
    * @param roles names without the prefix, for example CUSTOMER
    * @param loginFailures always 0 from {@code ClusterVersion.V3} on
    * @param lockedUntilMs log time before which no login succeeds; 0 when not locked

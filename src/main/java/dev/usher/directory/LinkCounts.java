@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Ends links by raising the counts that their tokens sign. Every report of a stolen or misdirected
- * mail comes here, and ends all its links in one entry of the log.
+ * Ends links by raising the counts that their tokens sign. Every revocation comes here, and ends
+ * all its links in one entry of the log.
  */
 public final class LinkCounts {
   /** A user who would have more bookings with ended links has all links ended instead. */

@@ -121,10 +121,10 @@ public enum ClusterFeature {
    * and one order pays their reservations.
    */
   ONE_CONTACT(ClusterVersion.V8),
-  /** A report of theft ends links in the system group, and a reservation knows when it closed. */
+  /** Links are revoked in the system group, and a reservation knows when it closed. */
   ENDED_LINKS(ClusterVersion.V8),
   /**
-   * An account's new address waits for its confirmation, a report of theft ends its password, a
+   * An account's new address waits for its confirmation, ending all links ends its password, a
    * buyer's correction corrects the guest, and a merge lends no address.
    */
   KEPT_ADDRESSES(ClusterVersion.V9),

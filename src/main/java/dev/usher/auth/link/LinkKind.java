@@ -16,8 +16,8 @@ public enum LinkKind {
   /**
    * Scope: the user's tickets of one booking, with its receipts and credit. For a reservation also
    * its {@link #PAY} link while it is open, and the booking that replaces it. End: the lifetime
-   * after the booking was last of use. Version: the booking's address, its reissues, and the thefts
-   * reported of its purchase.
+   * after the booking was last of use. Version: the booking's address, its reissues, and each
+   * revocation of its purchase's links.
    */
   TICKETS("BOOKING", Duration.ofDays(400)),
 
@@ -31,8 +31,8 @@ public enum LinkKind {
    * Scope: shows and pays the user's reservations at one address that were made before the link's
    * own reservation was paid or ended. It says what has become of them, and gets the {@link #ORDER}
    * link of only the payments that it has made. End: the lifetime after the last of those
-   * reservations, or later with the link of such an order. Version: the address, and every theft
-   * that was reported of the person.
+   * reservations, or later with the link of such an order. Version: the address, and each
+   * revocation of any of the person's links.
    */
   PAY("BILL", Duration.ofDays(30)),
 
@@ -56,7 +56,7 @@ public enum LinkKind {
 
   /**
    * Scope: shows and leaves one wish. While a guest has an offer, it gives that guest's session.
-   * End: with the wish. Version: the owner's address, and for a guest every reported theft.
+   * End: with the wish. Version: the owner's address, and for a guest each revocation.
    */
   WISH("WISH", Duration.ZERO),
 
@@ -87,7 +87,7 @@ public enum LinkKind {
   }
 
   /**
-   * The part of the version that reports of theft raise.
+   * The part of the version that a revocation raises.
    *
    * @param booking as {@link User#bookingKey}; only tickets and orders need it
    */

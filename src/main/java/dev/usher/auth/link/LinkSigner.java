@@ -157,8 +157,8 @@ public final class LinkSigner {
   /**
    * Returns the MAC of a token. Every kind of link is signed here.
    *
-   * @param endedCounts from {@link LinkKind#endedCounts}. It is empty until a theft is reported,
-   *     and is then left out, so that the tokens of earlier releases stay valid.
+   * @param endedCounts from {@link LinkKind#endedCounts}. It is empty until links are revoked, and
+   *     is then left out, so that the tokens of earlier releases stay valid.
    */
   String sign(LinkKind kind, String endedCounts, String... parts) {
     var input = new ArrayList<>(List.of(parts));

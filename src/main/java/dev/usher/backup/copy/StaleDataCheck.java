@@ -96,7 +96,7 @@ final class StaleDataCheck implements AutoCloseable {
     this.past = original.queue().past();
     this.store = store;
     this.environment = environment;
-    this.loop = new BackgroundLoop(environment, "copy-witness");
+    this.loop = new BackgroundLoop(environment, "stale-data-check");
     try {
       this.note =
           WitnessNote.parseFrom(

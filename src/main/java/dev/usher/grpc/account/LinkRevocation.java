@@ -101,8 +101,8 @@ public final class LinkRevocation {
   }
 
   /**
-   * Returns the users whose links end. A merged guest may be a stranger, so only a report by staff
-   * also reaches the other users of the same customer.
+   * Returns the users whose links end. A merged guest may be a stranger, so only a revocation by
+   * staff also reaches the other users of the same customer.
    */
   private static List<User> usersOf(Collection<String> readerIds, CallContext call) {
     boolean isStaff = call.has(Role.BOX_OFFICE) || call.has(Role.FINANCE);

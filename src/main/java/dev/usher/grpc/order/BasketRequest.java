@@ -111,7 +111,7 @@ public record BasketRequest(
       fields.add(
           "items.kept_extras",
           "needs items.reservations: name the reservations with which the gifts or the donation"
-              + " were kept");
+              + " were asked for");
     }
   }
 

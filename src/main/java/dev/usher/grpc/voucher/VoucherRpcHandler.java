@@ -200,8 +200,8 @@ public final class VoucherRpcHandler {
   }
 
   /**
-   * Replaces or voids a code after the links that show it have ended. A void counts as a theft too,
-   * because a later refund gives the voucher a new code.
+   * Replaces or voids a code after the links that show it have ended. A void ends them too, because
+   * a later refund gives the voucher a new code.
    */
   private Voucher endCode(ChangeVoucher.Builder change, CallContext call) {
     call.checkWithRequestId();

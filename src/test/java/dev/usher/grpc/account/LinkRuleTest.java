@@ -417,8 +417,7 @@ class LinkRuleTest {
         "UpdateReservation | name: '$kept' email: 'right@example.org' request_id: 'u' |",
         "EndCustomerLinks | name: '$buyer' |"
       })
-  void aReportOfTheftEndsThePurchasesLinksAndAllThatPay(
-      String method, String request, String left) {
+  void aRevocationEndsThePurchasesLinksAndAllThatPay(String method, String request, String left) {
     sellToACustomer();
     var stolen = new ArrayList<>(mailedTo(scene.get("$address")));
     Stream.of("$kept", "$kept/bill", "$keptToo", "$keptToo/bill")
@@ -444,7 +443,7 @@ class LinkRuleTest {
   }
 
   @Test
-  void aReportOfTheftEndsTheLinkOfAnUnpaidOrderAndMailsTheNewOne() {
+  void aRevocationEndsTheLinkOfAnUnpaidOrderAndMailsTheNewOne() {
     sellToACustomer();
     var order =
         scene.field(
