@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.api.ledger.v1.ListReceiptsResponse;
 import dev.usher.api.ledger.v1.Receipt;
-import dev.usher.api.order.v1.Order;
+import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.PurchaseScene;
 import dev.usher.grpc.testing.StaffScene;
 import dev.usher.mail.outbox.TestOutbox;
@@ -76,16 +76,17 @@ class ReceiptBuyersTest {
   }
 
   @Test
-  void aStrangerWhoOffersTheTicketsDoesNotLearnTheirBuyer() {
+  void aStrangerWhoOffersTheTicketsGetsNoCopyOfTheirBuyer() {
     buyForSchool("card");
     var stranger = new PurchaseScene(house, new TestOutbox(house.edge));
     var order =
-        "items { holds: '" + hold(stranger) + "' %s } payment_method: '$card' request_id: 'a'";
-    var offer = "exchange: '" + scene.things.get("$it") + "'";
+        "items { holds: '%s' exchange: '%s' } payment_method: '$card' request_id: 'a'"
+            .formatted(hold(stranger), scene.things.get("$it"));
 
-    assertThat(stranger.things.reason("owner", "CreateOrder", order.formatted(offer))).isNotEmpty();
+    assertThat(stranger.things.reason("owner", "CreateOrder", order))
+        .isEqualTo("RESOURCE_NOT_FOUND");
 
-    var bought = stranger.things.call(Order.class, "owner", "CreateOrder", order.formatted(""));
-    assertThat(buyersOn(bought.getParts(0).getBooking())).containsExactly("");
+    var names = house.edge.system.readStale(view -> view.receiptBuyersOf(scene.userId));
+    assertThat(EdgeFixture.await(names.toCompletableFuture())).hasSize(1);
   }
 }
