@@ -1,6 +1,6 @@
 /** Puts an order together: seats of several performances, gift vouchers and a donation, and the vouchers that pay. */
 
-import { exactMoney } from '../office/amounts.js';
+import { exactMoney, negated } from '../office/amounts.js';
 import { o } from '../office/order-words.js';
 import { findVoucher } from '../office/voucher-parts.js';
 import { v } from '../office/voucher-words.js';
@@ -138,7 +138,7 @@ function Line({ hold, event, subscription, gift, donation, voucher, quote, onRem
         ${(gift || donation) && html`<strong>${gift ? o.gift : o.donation}</strong>`}
         ${voucher && html`<strong><a href=${inArea(voucher.name)}>${v.title(voucher.number)}</a></strong><p class="hint">${o.left(exactMoney(left))}</p>`}
       </div>
-      <span>${voucher ? spent && `−${exactMoney(spent.amount)}` : exactMoney(hold?.total ?? subscription?.quote.total ?? gift ?? donation)}</span>
+      <span>${voucher ? spent && exactMoney(negated(spent.amount)) : exactMoney(hold?.total ?? subscription?.quote.total ?? gift ?? donation)}</span>
       <button class="link" onClick=${onRemove}>${o.remove}</button>
     </li>`;
 }

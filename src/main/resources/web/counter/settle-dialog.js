@@ -1,6 +1,6 @@
 /** Settle's form for a basket, reservations, or both: at the till, by transfer, later by link, or on invoice. */
 
-import { exactMoney } from '../office/amounts.js';
+import { exactMoney, negated } from '../office/amounts.js';
 import { CustomerField } from '../office/customer-field.js';
 import { useInvoiceTerms } from '../office/invoice-dialogs.js';
 import { t as invoiceWords } from '../office/invoice-words.js';
@@ -188,7 +188,10 @@ function Settling({ bill: name, about, way: firstWay, loaded: bill, state, onDon
   };
   const sums = quote && [
     [t.total, isNow && quote.spentVouchers?.length ? exactMoney(quote.total) : ''],
-    ...(quote.spentVouchers ?? []).map(({ voucher, amount }) => [v.title(voucher?.number), `−${exactMoney(amount)}`]),
+    ...(quote.spentVouchers ?? []).map(({ voucher, amount }) => [
+      v.title(voucher?.number),
+      exactMoney(negated(amount)),
+    ]),
     [leavesGifts ? t.withoutGifts : o.toPay, exactMoney(quote.money)],
   ];
   const label = { later: items.length > 0 ? t.reserve : t.saveAndSend, invoice: invoiceWords.sell };

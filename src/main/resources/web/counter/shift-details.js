@@ -1,11 +1,11 @@
 /** What has happened in a shift: its sales, cash for the safe, and notes. */
-import { exactMoney } from '../office/amounts.js';
+import { exactMoney, negated } from '../office/amounts.js';
 import { b } from '../office/booking-words.js';
 import { SCAN } from '../office/report-parts.js';
 import { methodName } from '../office/report-words.js';
 import { html, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
-import { difference, nanos } from '../shared/words.js';
+import { nanos } from '../shared/words.js';
 import { api, useRequestId } from '../staff/api.js';
 import { inArea } from '../staff/area.js';
 import { Confirm } from '../staff/dialog.js';
@@ -29,8 +29,6 @@ import { t } from './words.js';
  */
 
 const PAGE_SIZE = 1000;
-
-const negated = (/** @type {Money} */ amount) => difference({ currencyCode: amount.currencyCode }, amount);
 
 /** @param {string} name */
 async function load(name) {

@@ -1,5 +1,5 @@
 /** Amounts as the books show them. */
-import { language, nanos } from '../shared/words.js';
+import { difference, language, nanos } from '../shared/words.js';
 
 /** @import { Money } from '../shared/words.js' */
 
@@ -19,3 +19,6 @@ export function exactMoney(amount) {
 
 /** Returns a dash for an amount that the server has not sent. @param {Money} [amount] */
 export const moneyOrDash = (amount) => (amount ? exactMoney(amount) : '–');
+
+/** @param {Money} [amount] */
+export const negated = (amount) => difference({ currencyCode: amount?.currencyCode }, amount);

@@ -21,7 +21,7 @@ import { Badge, Card, Facts, Loaded, PageHeader } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
 import { Table } from '../staff/table.js';
 import { houseZone, when } from '../staff/words.js';
-import { exactMoney } from './amounts.js';
+import { exactMoney, negated } from './amounts.js';
 import { BalanceBar } from './balance-parts.js';
 import { CreditDialog, ReissueDialog, ResendDialog, ReturnDialog, WriteOffDialog } from './booking-dialogs.js';
 import { History } from './booking-history.js';
@@ -200,7 +200,7 @@ function Money({ booking }) {
   const payments = booking.wayToPay ? booking.payments : counter.payments;
   const documents = receipts.map(({ number, creditNote, amount }) => [
     `${creditNote ? b.creditNote : counter.invoiceDueTime ? invoiceWords.invoice : b.receipt} ${number}`,
-    `${creditNote ? '−' : ''}${exactMoney(amount)}`,
+    exactMoney(creditNote ? negated(amount) : amount),
   ]);
   return html`
     <${Card} title=${b.money}>

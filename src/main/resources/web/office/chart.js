@@ -7,6 +7,8 @@ import uPlot from '../vendor/uplot.js';
 
 const HEIGHT = 220;
 const MAX_BAR_WIDTH = 40;
+const MIN_TICK_SPACE = 70;
+const CHARACTER_WIDTH = 7.5;
 const WHOLE_STEPS = [1, 2, 3, 4, 6, 7, 14, 28, 56, 112, 365, 730];
 
 /**
@@ -69,7 +71,7 @@ function optionsOf(element, { points, currency, isLine }, onPoint) {
       {
         ...axis,
         size: 28,
-        space: 70,
+        space: Math.max(MIN_TICK_SPACE, ...points.map(({ tick }) => (tick.length + 2) * CHARACTER_WIDTH)),
         incrs: WHOLE_STEPS,
         grid: { show: false },
         values: (/** @type {uPlot} */ _, /** @type {number[]} */ ticks) => ticks.map((i) => points[i]?.tick),

@@ -78,7 +78,10 @@ const t = ownWords({
       vouchers: 'Für den ganzen Import leer lassen.',
     },
     confirmOne: (item = '') => `Nur ${item} zurücknehmen`,
-    unknown: ['Dieser Import hat diese Nummer nicht', 'Prüfen Sie die Nummer. Vielleicht ist sie schon zurückgenommen.'],
+    unknown: [
+      'Dieser Import hat diese Nummer nicht',
+      'Prüfen Sie die Nummer. Vielleicht ist sie schon zurückgenommen.',
+    ],
     done: 'Der Import ist zurückgenommen.',
     doneOne: (item = '') => `${item} ist zurückgenommen.`,
     inUse: 'Der Import wird schon benutzt',
@@ -142,10 +145,13 @@ function TakeBack({ kind, past, onDone, onClose }) {
   const item = typed.trim();
   const name = item ? `${past.name}/items/${item}` : past.name;
   const action = () =>
-    api(IMPORTS, 'TakeBackImport', { name }, UPLOAD).then(() => onDone(item), (error) => {
-      if (error.reason === 'IMPORT_IN_USE') setInUse(usesText(kind, error.metadata));
-      throw error;
-    });
+    api(IMPORTS, 'TakeBackImport', { name }, UPLOAD).then(
+      () => onDone(item),
+      (error) => {
+        if (error.reason === 'IMPORT_IN_USE') setInUse(usesText(kind, error.metadata));
+        throw error;
+      },
+    );
   const sums = [
     [t.count[kind], number(past.count ?? 0)],
     [t.sum, totalOf(past)],
