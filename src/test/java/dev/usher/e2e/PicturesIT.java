@@ -54,7 +54,7 @@ class PicturesIT {
   }
 
   private static void shop(Page page, String event) {
-    page.setViewportSize(1280, 1080);
+    page.setViewportSize(1280, 1120);
     page.locator(".feature").waitFor();
     page.waitForLoadState(LoadState.NETWORKIDLE);
     page.screenshot(new Page.ScreenshotOptions().setPath(DIRECTORY.resolve("programme.png")));
