@@ -121,10 +121,10 @@ public enum ClusterFeature {
    * and one order pays their reservations.
    */
   ONE_CONTACT(ClusterVersion.V8),
-  /** A report of theft ends links in the system group, and a reservation knows when it closed. */
+  /** Links are revoked in the system group, and a reservation knows when it closed. */
   ENDED_LINKS(ClusterVersion.V8),
   /**
-   * An account's new address waits for its confirmation, a report of theft ends its password, a
+   * An account's new address waits for its confirmation, ending all links ends its password, a
    * buyer's correction corrects the guest, and a merge lends no address.
    */
   KEPT_ADDRESSES(ClusterVersion.V9),
@@ -165,6 +165,8 @@ public enum ClusterFeature {
   STORED_SUBSCRIPTIONS(ClusterVersion.V9),
   /** A subscriber whose night is cancelled can take another one at the same price. */
   MAKE_UPS(ClusterVersion.V9),
+  /** One booking, subscriber or voucher of an import can be taken back alone. */
+  IMPORT_ITEMS(ClusterVersion.V9),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 
