@@ -4,7 +4,9 @@ import dev.usher.auth.Role;
 import dev.usher.directory.AccountDirectoryLimits;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.ReceiptBuyer;
+import dev.usher.error.ErrorReason;
 import dev.usher.error.ViolationCode;
+import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Violations;
 import dev.usher.raft.Bytes;
@@ -85,11 +87,18 @@ public final class ReceiptBuyers {
                     .setUserId(buyer.getUserId())
                     .setDisplayName(buyer.getDisplayName())
                     .setPostalAddress(buyer.getPostalAddress()))
-        .ifPresent(
-            buyer ->
-                call.propose(
-                    "",
-                    Bytes.EMPTY,
-                    DirectoryCommand.newBuilder().setSetReceiptBuyer(buyer).build()));
+        .ifPresent(buyer -> storeIfThereIsRoom(buyer, call));
+  }
+
+  /** Nobody has asked for the name, so a full table must not refuse the exchange. */
+  private static void storeIfThereIsRoom(ReceiptBuyer.Builder buyer, CallContext call) {
+    try {
+      call.propose(
+          "", Bytes.EMPTY, DirectoryCommand.newBuilder().setSetReceiptBuyer(buyer).build());
+    } catch (ApiErrors.CallException refused) {
+      if (refused.reason() != ErrorReason.DIRECTORY_FULL) {
+        throw refused;
+      }
+    }
   }
 }
