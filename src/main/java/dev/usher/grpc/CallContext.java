@@ -289,6 +289,14 @@ public final class CallContext {
     return await(seats().groupOf(id).readStale(query));
   }
 
+  /**
+   * As {@link #readStale}, but what this node's replica lacks is read again linearizably. So a node
+   * that is behind never says that something does not exist.
+   */
+  public <R> Optional<R> findStale(String id, Function<SeatGroupView, Optional<R>> query) {
+    return readStale(id, query).or(() -> read(id, query));
+  }
+
   /** As {@link #readStale}, of all seat groups as one list. */
   public <R> List<R> readAllStale(Function<SeatGroupView, List<R>> query) {
     var reads = seats().all().stream().map(group -> group.readStale(query)).toList();

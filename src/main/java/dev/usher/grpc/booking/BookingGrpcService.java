@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.BiFunction;
@@ -135,7 +136,17 @@ public final class BookingGrpcService {
                 .filter(event -> event.published() || withDrafts)
                 .map(event -> read.apply(view, event));
     var group = call.seats().groupOf(eventId);
-    var found = in.getAllowStale() ? group.readStale(query) : group.read(query, call.timeout());
+    // A replica that is behind may lack the event.
+    var found =
+        in.getAllowStale()
+            ? group
+                .readStale(query)
+                .thenCompose(
+                    local ->
+                        local.isPresent()
+                            ? CompletableFuture.completedStage(local)
+                            : group.read(query, call.timeout()))
+            : group.read(query, call.timeout());
     return found.thenApply(result -> result.orElseThrow(() -> ApiErrors.notFound(in.getParent())));
   }
 

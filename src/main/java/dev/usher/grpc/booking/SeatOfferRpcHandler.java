@@ -58,7 +58,7 @@ record SeatOfferRpcHandler(Parties parties) {
     }
     boolean withDrafts = call.canSeeDrafts();
     var read =
-        call.readStale(
+        call.findStale(
             eventId,
             view ->
                 view.event(eventId)
@@ -86,7 +86,7 @@ record SeatOfferRpcHandler(Parties parties) {
     boolean byStaff = call.has(Role.BOX_OFFICE);
     var to =
         Destination.require(
-            call.readStale(
+            call.findStale(
                 eventId,
                 view -> Destination.of(eventId, party, byStaff, parties.nowMs(view), view)),
             eventId,
