@@ -221,7 +221,7 @@ public final class ApplicationActors implements AutoCloseable {
                         settlementTiming(),
                         settings.self(),
                         replication::liveNodes),
-                    new ExchangeRecovery(seats, environment::millis),
+                    new ExchangeRecovery(seats),
                     new OrderRecovery(seats),
                     new PassOnRecovery(seats),
                     new SetOffRecovery(seats),

@@ -24,7 +24,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -146,19 +146,20 @@ class ExchangeCrashMatrixTest {
   }
 
   @Test
-  void aLockIsLeftAloneForAMinuteAndNoLongerWhateverTheClockSays() {
+  void aLockIsLeftAloneForAMinuteOfLogTime() {
     stoppingNode.run(ORDER);
     stopAfter(1, EXCHANGE);
-    var nowMs = new AtomicLong();
-    var recovery = new ExchangeRecovery(fixture.seats, nowMs::get);
-    var lock = await(recovery.find(Set.of())).getFirst();
+    var recovery = new ExchangeRecovery(fixture.seats);
+    Supplier<ExchangeRecovery.Item> lock = () -> await(recovery.find(Set.of())).getFirst();
 
-    assertThat(recovery.grace(lock)).isEqualTo(Duration.ofSeconds(60));
-    nowMs.set(lock.getTimeMillis() + 45_000);
-    assertThat(recovery.grace(lock)).isEqualTo(Duration.ofSeconds(15));
-    nowMs.set(lock.getTimeMillis() + 61_000);
-    assertThat(recovery.grace(lock)).isZero();
-    assertThat(await(recovery.find(Set.of(recovery.key(lock))))).isEmpty();
+    assertThat(recovery.grace(lock.get())).isEqualTo(Duration.ofSeconds(60));
+    fixture.seatLog.advanceTime(Duration.ofSeconds(45));
+    fixture.hold("bob", "h1", "a-3");
+    assertThat(recovery.grace(lock.get())).isEqualTo(Duration.ofSeconds(15));
+    fixture.seatLog.advanceTime(Duration.ofSeconds(16));
+    fixture.hold("bob", "h2", "a-4");
+    assertThat(recovery.grace(lock.get())).isZero();
+    assertThat(await(recovery.find(Set.of(recovery.key(lock.get()))))).isEmpty();
   }
 
   /** Fails unless the node has made the plot's first steps, and waits at its next one. */
@@ -178,7 +179,7 @@ class ExchangeCrashMatrixTest {
   }
 
   private void recover() {
-    var recovery = new ExchangeRecovery(fixture.seats, () -> 0);
+    var recovery = new ExchangeRecovery(fixture.seats);
     await(recovery.find(Set.of())).forEach(lock -> await(recovery.complete(lock)));
     assertThat(await(recovery.find(Set.of()))).isEmpty();
   }

@@ -1,5 +1,6 @@
 package dev.usher.booking.recovery;
 
+import com.google.common.collect.Comparators;
 import dev.usher.booking.tender.ClaimRecovery;
 import dev.usher.booking.tender.SeatSteps;
 import dev.usher.booking.tender.TicketTender;
@@ -13,13 +14,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.function.LongSupplier;
 
 /**
  * Finds the tickets that an exchange has left locked, and passes them to {@link ClaimRecovery}. It
  * runs on the leader of those tickets' group.
  */
-public final class ExchangeRecovery implements RecoveryTask<ExchangeLock> {
+public record ExchangeRecovery(SeatGroups seats) implements RecoveryTask<ExchangeRecovery.Item> {
   /** How long a lock is left alone, so that a repeated call can still make the sale. */
   public static final Duration MAX_LOCK_AGE = Duration.ofSeconds(60);
 
@@ -31,17 +31,10 @@ public final class ExchangeRecovery implements RecoveryTask<ExchangeLock> {
           new Backoff(Duration.ofSeconds(1), Duration.ofSeconds(30)),
           32);
 
-  private final SeatGroups seats;
-  private final LongSupplier nowMs;
-
   /**
-   * @param nowMs milliseconds since 1970. If this clock is behind, a lock's age counts from when
-   *     this node first sees the lock
+   * @param age by log time, which no single wrong clock moves. A quiet log only makes it too small
    */
-  public ExchangeRecovery(SeatGroups seats, LongSupplier nowMs) {
-    this.seats = seats;
-    this.nowMs = nowMs;
-  }
+  public record Item(ExchangeLock lock, Duration age) {}
 
   @Override
   public Timing timing() {
@@ -49,30 +42,32 @@ public final class ExchangeRecovery implements RecoveryTask<ExchangeLock> {
   }
 
   @Override
-  public Duration grace(ExchangeLock lock) {
-    long ageMs = Math.clamp(nowMs.getAsLong() - lock.getTimeMillis(), 0, MAX_LOCK_AGE.toMillis());
-    return MAX_LOCK_AGE.minusMillis(ageMs);
+  public Duration grace(Item item) {
+    return Comparators.max(Duration.ZERO, MAX_LOCK_AGE.minus(item.age()));
   }
 
   @Override
-  public CompletionStage<List<ExchangeLock>> find(Set<String> waiting) {
+  public CompletionStage<List<Item>> find(Set<String> waiting) {
     return SettlementRecovery.readLed(
         seats,
         view ->
             view.exchanges().locks().stream()
                 // OrderRecovery ends the locks of orders, since an order may stay open for longer.
                 .filter(lock -> !Orders.isOrder(lock.getNewBooking().getEventId()))
-                .filter(lock -> !waiting.contains(key(lock)))
+                .map(
+                    lock -> new Item(lock, Duration.ofMillis(view.timeMs() - lock.getTimeMillis())))
+                .filter(item -> !waiting.contains(key(item)))
                 .toList());
   }
 
   @Override
-  public String key(ExchangeLock lock) {
-    return ExchangeLocks.key(lock.getOldBooking(), lock.getNewBooking());
+  public String key(Item item) {
+    return ExchangeLocks.key(item.lock().getOldBooking(), item.lock().getNewBooking());
   }
 
   @Override
-  public CompletionStage<Boolean> complete(ExchangeLock lock) {
+  public CompletionStage<Boolean> complete(Item item) {
+    var lock = item.lock();
     var log = new SeatSteps(seats, TIMEOUT);
     return new ClaimRecovery(new TicketTender(log), log)
         .fenceAndEnd(lock.getNewBooking(), Exchanges.name(lock.getOldBooking()))

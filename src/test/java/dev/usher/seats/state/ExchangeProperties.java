@@ -126,7 +126,7 @@ class ExchangeProperties {
     private final SeatGroups seats = new SeatGroups(List.copyOf(logs));
     private final HeldProposals network = new HeldProposals(seats);
     private final ExchangeSaga saga = new ExchangeSaga(network.seats, TIMEOUT);
-    private final ExchangeRecovery recovery = new ExchangeRecovery(network.seats, () -> 0);
+    private final ExchangeRecovery recovery = new ExchangeRecovery(network.seats);
     private final List<ExchangeOrder> orders = new ArrayList<>();
     private int requests;
 
