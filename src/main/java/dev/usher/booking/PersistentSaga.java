@@ -3,6 +3,7 @@ package dev.usher.booking;
 import com.typesafe.config.ConfigFactory;
 import dev.usher.booking.SagaStore.SavedSaga;
 import dev.usher.environment.Environment;
+import dev.usher.environment.Supervision;
 import dev.usher.journal.ReplicatedJournal;
 import dev.usher.raft.NodeId;
 import dev.usher.sharding.CborSerializable;
@@ -15,7 +16,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -61,7 +61,6 @@ public final class PersistentSaga
   record Stored(Optional<SavedSaga> saga) implements CborSerializable {}
 
   private static final Duration FIRST_BACKOFF = Duration.ofMillis(100);
-  private static final Duration MAX_BACKOFF = Duration.ofSeconds(5);
 
   /** How long repetitions of a declined booking get the same result (G7). */
   private static final Duration DECLINE_RETENTION = Duration.ofHours(24);
@@ -77,8 +76,7 @@ public final class PersistentSaga
       ActorContext<Command> context, ActorRef<ShardCommand> shard, String bookingId, NodeId home) {
     super(
         PersistenceId.ofUniqueId(PendingSagaReader.PERSISTENCE_ID_PREFIX + bookingId),
-        // Pekko draws its jitter from the JDK, so a simulation could not repeat it.
-        SupervisorStrategy.restartWithBackoff(FIRST_BACKOFF, MAX_BACKOFF, 0));
+        Supervision.afterJournalFailure(FIRST_BACKOFF));
     this.context = context;
     this.shard = shard;
     this.home = home;

@@ -6,6 +6,7 @@ import dev.usher.chat.conversation.DialogueAction;
 import dev.usher.chat.conversation.Purchases;
 import dev.usher.chat.conversation.TurnFacts;
 import dev.usher.chat.language.ReplyId;
+import dev.usher.environment.Supervision;
 import dev.usher.journal.ReplicatedJournal;
 import dev.usher.sharding.CborSerializable;
 import dev.usher.sharding.ShardedEntities;
@@ -21,7 +22,6 @@ import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.BackoffSupervisorStrategy;
 import org.apache.pekko.actor.typed.Behavior;
-import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
@@ -124,9 +124,8 @@ public final class ChatbotActor
   /** The journal keeps at most twice as many events of a conversation, and two snapshots. */
   private static final int SNAPSHOT_EVERY = 10;
 
-  /** Pekko draws its jitter from the JDK, so a simulation could not repeat it. */
   private static final BackoffSupervisorStrategy ON_FAILURE =
-      SupervisorStrategy.restartWithBackoff(Duration.ofMillis(200), Duration.ofSeconds(5), 0);
+      Supervision.afterJournalFailure(Duration.ofMillis(200));
 
   private final ActorContext<Command> context;
   private final String id;

@@ -1,9 +1,11 @@
 package dev.usher.environment;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.actor.typed.BackoffSupervisorStrategy;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.ChildFailed;
 import org.apache.pekko.actor.typed.Props;
@@ -12,6 +14,7 @@ import org.apache.pekko.actor.typed.Terminated;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.BehaviorBuilder;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.slf4j.event.Level;
 
 /**
  * Decides what happens when an actor throws. A long-lived actor has a {@linkplain #watchChildren
@@ -20,6 +23,9 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
  * {@linkplain #stoppingAlone stops alone}. docs/internals/architecture.md lists the actors.
  */
 public final class Supervision {
+  private static final Duration MAX_PAUSE = Duration.ofSeconds(5);
+  private static final int MAX_JOURNAL_WARNINGS = 5;
+
   private Supervision() {}
 
   /**
@@ -39,6 +45,18 @@ public final class Supervision {
    */
   public static <T> Behavior<T> stoppingAlone(Behavior<T> behavior) {
     return Behaviors.supervise(behavior).onFailure(SupervisorStrategy.stop());
+  }
+
+  /**
+   * Restarts a persistent actor after a failure of the journal. A few such failures are normal:
+   * another node has written first, or a leader is being elected. So only one that keeps coming is
+   * logged as an error.
+   */
+  public static BackoffSupervisorStrategy afterJournalFailure(Duration firstPause) {
+    // Pekko draws its jitter from the JDK, so a simulation could not repeat it.
+    return SupervisorStrategy.restartWithBackoff(firstPause, MAX_PAUSE, 0)
+        .withLogLevel(Level.WARN)
+        .withCriticalLogLevel(Level.ERROR, MAX_JOURNAL_WARNINGS);
   }
 
   /**

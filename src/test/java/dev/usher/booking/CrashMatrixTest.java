@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.booking.CrashScenario.FailingPart;
 import dev.usher.booking.CrashScenario.Plot;
 import dev.usher.booking.SimulatedBookingNode.When;
+import dev.usher.payment.PaymentProvider.CardUse;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -102,6 +105,30 @@ class CrashMatrixTest {
     assertThat(run.answers())
         .isNotEmpty()
         .allMatch(answer -> BookingFixture.reasonOf(answer).equals("SEAT_UNAVAILABLE"));
+  }
+
+  /** The simulator fails at any error in a node's log. */
+  @Test
+  void twoNodesThatSaveOneSagaLogNoError() {
+    var order =
+        BookingFixture.paying("ann", "r1", FakePaymentProvider.THREE_D_SECURE_CARD, "", "a-1");
+    var logs = new StringBuilder();
+    for (int seed = 1; seed <= 20; seed++) {
+      var system = new SimulatedBookingSystem(seed);
+      var answers = new ArrayList<BookingCoordinator.Result>();
+
+      system.run(
+          () -> {
+            for (var node : List.of(system.startNode(), system.startNode())) {
+              node.book(order.order(), CardUse.SAVED, answers::add);
+            }
+            system.network.sleep(Duration.ofSeconds(10));
+          });
+
+      assertThat(answers).hasSize(2).hasOnlyElementsOfType(BookingCoordinator.Authorizing.class);
+      logs.append(system.network.loop().story().logs());
+    }
+    assertThat(logs).as("the journal has refused a write").contains("logs WARN Supervisor");
   }
 
   /** Fails when no plot reaches a new step. */
