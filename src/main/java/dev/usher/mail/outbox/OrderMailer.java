@@ -22,7 +22,6 @@ import dev.usher.mail.outbox.JobMailer.Addressee;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.booking.Exchanges;
-import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.booking.RefundTrail.Destination;
@@ -103,7 +102,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
 
   private OptionalLong exchangeUnderWaySinceMs() {
     return booking()
-        .filter(booking -> booking.getCounter().hasOrigin() && Invoices.has(booking))
+        .filter(booking -> booking.getCounter().hasOrigin())
         .map(booking -> purchaseOf(booking).exchangingSinceMs())
         .orElse(OptionalLong.empty());
   }
@@ -338,7 +337,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
 
   /** Reads nothing for a booking that stands alone. */
   private Purchase purchaseOf(BookingRecord member) {
-    return mailer.await(PurchaseReader.read(member, seats, TIMEOUT));
+    return mailer.await(PurchaseReader.readAtOnce(List.of(member), seats, TIMEOUT)).of(member);
   }
 
   /** Reads the booking's purchase only for a mail that tells its buyer about money. */

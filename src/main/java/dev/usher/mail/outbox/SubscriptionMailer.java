@@ -55,7 +55,7 @@ record SubscriptionMailer(OrderMailer orders) {
   }
 
   private PurchaseReader purchasesOf(List<BookingRecord> dates) {
-    return orders.mailer().await(PurchaseReader.read(dates, orders.seats(), TIMEOUT));
+    return orders.mailer().await(PurchaseReader.readAtOnce(dates, orders.seats(), TIMEOUT));
   }
 
   /** Since when a refund of one of the dates waits for its order to take it over. */

@@ -95,16 +95,14 @@ public final class Purchase {
    */
   public static List<BookingRecord> unfinishedExchanges(Collection<BookingRecord> members) {
     return members.stream()
-        .filter(
-            sold ->
-                sold.getCounter().getOrigin().getTraced()
-                    && members.stream()
-                        .anyMatch(
-                            old ->
-                                Exchanges.find(old, Exchanges.refOf(sold))
-                                    .filter(ExchangeRecord::getLocked)
-                                    .isPresent()))
+        .filter(sold -> sold.getCounter().getOrigin().getTraced() && hasLockedPayer(sold, members))
         .toList();
+  }
+
+  private static boolean hasLockedPayer(BookingRecord sold, Collection<BookingRecord> members) {
+    return members.stream()
+        .flatMap(old -> Exchanges.find(old, Exchanges.refOf(sold)).stream())
+        .anyMatch(ExchangeRecord::getLocked);
   }
 
   private static Map<BookingRef, BookingRecord> afterExchanges(
@@ -224,12 +222,13 @@ public final class Purchase {
   }
 
   /**
-   * Returns since when, in log time, an exchange has invoiced its new tickets and has yet to write
-   * the credit note for the old ones.
+   * Returns since when, in log time, an exchange at the counter has sold its new tickets and has
+   * yet to write the credit note for the old ones. It is empty if that changes no sum.
    */
   public OptionalLong exchangingSinceMs() {
-    return unfinishedExchanges(stored.values()).stream()
-        .filter(Invoices::has)
+    return stored.values().stream()
+        .filter(sold -> sold.getCounter().hasOrigin() && hasLockedPayer(sold, stored.values()))
+        .filter(sold -> Invoices.has(sold) || !sold.getCounter().getOrigin().getTraced())
         .mapToLong(BookingRecord::getCreateTimeMillis)
         .max();
   }

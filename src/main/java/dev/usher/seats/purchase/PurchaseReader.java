@@ -12,6 +12,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,10 +35,13 @@ public final class PurchaseReader {
   /** Bounds the work. Only a chain of hundreds of exchanges has members beyond these steps. */
   private static final int MAX_STEPS = 500;
 
+  /** A purchase that keeps changing is taken as it was read last. */
+  private static final int MAX_REPEATS = 5;
+
   private final SeatGroups seats;
   private final Duration timeout;
   private final Map<BookingRef, BookingRecord> found = new HashMap<>();
-  private final Set<BookingRef> named = new HashSet<>();
+  private final Set<BookingRef> named = new LinkedHashSet<>();
   private final Map<Replica<SeatGroupView>, Queue<BookingRef>> unread = new LinkedHashMap<>();
   private final Set<Replica<SeatGroupView>> caughtUp = new HashSet<>();
   private final Map<BookingRef, Purchase> byMember = new HashMap<>();
@@ -68,6 +72,28 @@ public final class PurchaseReader {
     var purchases = new PurchaseReader(seats, timeout);
     members.forEach(purchases::want);
     return purchases.readOn(MAX_STEPS);
+  }
+
+  /**
+   * Reads these members' purchases as they were at one instant, for a text that lasts. Otherwise an
+   * amount that passes from one member to another during the read counts twice, or not at all.
+   */
+  public static CompletionStage<PurchaseReader> readAtOnce(
+      Collection<BookingRecord> members, SeatGroups seats, Duration timeout) {
+    return read(members, seats, timeout).thenCompose(first -> first.untilUnchanged(MAX_REPEATS));
+  }
+
+  private CompletionStage<PurchaseReader> untilUnchanged(int repeatsLeft) {
+    if (found.size() <= 1 || repeatsLeft == 0) {
+      return CompletableFuture.completedStage(this);
+    }
+    return readNamed(List.copyOf(named), seats, timeout)
+        .thenCompose(
+            again ->
+                // A preview, or an order that is still open, is not found again.
+                again.found.equals(found) || !again.found.keySet().containsAll(found.keySet())
+                    ? CompletableFuture.completedStage(this)
+                    : again.untilUnchanged(repeatsLeft - 1));
   }
 
   private void add(BookingRecord member) {

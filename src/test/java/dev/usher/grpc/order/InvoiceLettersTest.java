@@ -13,6 +13,7 @@ import dev.usher.mail.transport.Mail;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,47 @@ class InvoiceLettersTest {
         .things
         .call(BookingPdf.class, caller, "GetBookingPdf", "name: '$it' content: CONTENT_RECEIPTS")
         .getContent();
+  }
+
+  @Test
+  void aMailThatIsWrittenDuringAPayoutHasTheBalanceBeforeOrAfterIt() {
+    var outbox = new TestOutbox(house.edge);
+    Interruption.atEachStep(
+        step -> {
+          var own = new PurchaseScene(house, outbox).buy("cash");
+          var added =
+              own.act(
+                  "clerk",
+                  "ExchangeTickets new_booking.name",
+                  "name: '$it' new_event: '$event' add: true choice { best_available { count: 1 } }"
+                      + " $cash");
+          for (var name : List.of("$it", added)) {
+            own.act(
+                "FINANCE",
+                "CreditTickets booking.name",
+                "name: '%s' reason: 'Noise' amount %s".formatted(name, PurchaseScene.eur(10)));
+          }
+          own.mails();
+          own.things.call("clerk", "ResendTickets", "name: '" + added + "'");
+          var payout =
+              "name: '$it' $cash request_id: 'p$n' expected_balance" + PurchaseScene.eur(-30);
+
+          var outcome =
+              step.raceAtReads(
+                  house.edge.groups(),
+                  // Steps count only on a thread outside the pool that runs the tests.
+                  () ->
+                      CompletableFuture.supplyAsync(own::mails, Thread::startVirtualThread)
+                          .join()
+                          .getFirst()
+                          .text(),
+                  () -> own.things.reason("clerk", "Settle", payout));
+
+          assertThat(outcome.rival()).isEmpty();
+          assertThat(outcome.procedure())
+              .containsOnlyOnce("€30.00")
+              .doesNotContain("€10.00", "€20.00");
+        });
   }
 
   @Test

@@ -18,11 +18,13 @@ import dev.usher.api.mail.v1.MessageHoldersResponse;
 import dev.usher.api.mail.v1.ResendTicketsRequest;
 import dev.usher.api.mail.v1.ResendTicketsResponse;
 import dev.usher.document.TestPdfs;
+import dev.usher.grpc.testing.Interruption;
 import dev.usher.mail.TestInbox;
 import dev.usher.mail.transport.Mail;
 import dev.usher.seats.proto.CancelEvent;
 import dev.usher.seats.proto.SeatCommand;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -188,6 +190,43 @@ class TransferMailTest {
     assertThat(only(BUYER, "refund").text())
         .containsIgnoringWhitespaces("has exchanged these tickets")
         .contains(exchanged.getNewBooking().getNumber());
+  }
+
+  @Test
+  void cheaperTicketsAreMailedWithTheBalanceAfterTheirExchange() {
+    var seats = new AtomicInteger(10);
+    Interruption.atEachStep(
+        at -> {
+          int seat = seats.addAndGet(2);
+          box.sell(ALICE, seat);
+          drain(sender);
+          var exchange =
+              ExchangeTicketsRequest.newBuilder()
+                  .setName(OutboxFixture.name(seat))
+                  .setNewEvent("events/hamlet")
+                  .setRequestId("exchange" + seat);
+          exchange
+              .getChoiceBuilder()
+              .addSeats("events/hamlet/seats/F-" + (seat + 1))
+              .addKindIds("reduced");
+
+          at.race(
+              List.of(box.group),
+              () -> {
+                box.call(
+                    "exchange.v1.ExchangeService/ExchangeTickets",
+                    exchange,
+                    ExchangeTicketsResponse.getDefaultInstance(),
+                    BOX_OFFICE);
+                return "";
+              },
+              () -> {
+                drain(sender);
+                return "";
+              });
+
+          assertThat(all(BUYER, "tickets").getLast().text()).contains("€23.50", "€10.00");
+        });
   }
 
   @Test
