@@ -456,6 +456,8 @@ declines:
   incorrect_number: "Die Kartennummer stimmt nicht."
   processing_error: "Der Herausgeber der Karte hatte eine technische Störung; dieselbe Karte geht vielleicht etwas später."
   authentication_required: "Die Zahlung wurde bei Ihrer Bank nicht bestätigt."
+  attempt_failed: "Der Zahlungsdienst hatte eine Störung; dieselbe Karte geht jetzt vielleicht."
+  attempt_too_old: "Die Zahlung war zu lange unterbrochen; dieselbe Karte geht jetzt vielleicht."
   OTHER: "Die Bank hat Nein gesagt, ohne uns den Grund zu nennen."
 
 # Nachrichten, die der Benutzer als Nächstes senden kann.

@@ -456,6 +456,8 @@ declines:
   incorrect_number: "the card number is not right."
   processing_error: "the card's issuer had a technical fault; the same card may work in a while."
   authentication_required: "the payment was not confirmed at your bank."
+  attempt_failed: "the payment service had a fault; the same card may work now."
+  attempt_too_old: "the payment was interrupted for too long; the same card may work now."
   OTHER: "the bank said no, without telling us why."
 
 # Messages that the user may send next.
