@@ -22,6 +22,7 @@ import dev.usher.seats.proto.SeatShare;
 import dev.usher.seats.proto.SellTickets;
 import dev.usher.ticket.BookingName;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * Moves a reservation to another event, which may be in another group: makes the new one, then ends
@@ -46,11 +47,19 @@ record ReservationMove(BookingRecord old, ChangeReservation change, CallContext 
       next.setKeeping(old.getCounter().getKeeping());
     }
     var sale = CounterSaleRpcHandler.withDigest(next).build();
-    boolean isRepeated = call.read(eventId, view -> view.booking(eventId, bookingId).isPresent());
-    if (!isRepeated) {
-      prepare(sale);
-      if (staysInSubscription(old, eventId, call)) {
-        sale = asDateOfSubscription(sale.toBuilder()).build();
+    BooleanSupplier isMade =
+        () -> call.read(eventId, view -> view.booking(eventId, bookingId).isPresent());
+    if (!isMade.getAsBoolean()) {
+      try {
+        prepare(sale);
+        if (staysInSubscription(old, eventId, call)) {
+          sale = asDateOfSubscription(sale.toBuilder()).build();
+        }
+      } catch (ApiErrors.CallException refused) {
+        // A copy of this call may have taken the seats meanwhile.
+        if (!isMade.getAsBoolean()) {
+          throw refused;
+        }
       }
     }
     return finish(reserve(sale));

@@ -11,6 +11,7 @@ import dev.usher.seats.proto.ExchangeRecord;
 import dev.usher.seats.proto.SubscriptionRef;
 import dev.usher.seats.proto.SubscriptionRow;
 import dev.usher.seats.proto.SubscriptionWrite;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -201,11 +202,25 @@ public record SeriesHolder(
 
   /**
    * Adds a new subscription of this holder to a write. It replaces the rows that count for nothing,
-   * because the new tickets would otherwise make them count again.
+   * because the new tickets would otherwise make them count again. A row that answers the renewal
+   * of another subscriber, such as a duplicate, stays, or that subscriber would be invited again.
    */
   public void add(SubscriptionRow row, SubscriptionWrite.Builder write) {
-    var ended = rows.stream().filter(each -> !counts(each)).toList();
-    remove(ended, write);
+    var gone = new ArrayList<SubscriptionRow>();
+    for (var ended : rows.stream().filter(each -> !counts(each)).toList()) {
+      if (renewedBy(row).containsAll(renewedBy(ended))) {
+        gone.add(ended);
+      } else if (isSold(ended) && !ended.getDeclined()) {
+        // Only a declined row does not count again.
+        gone.add(ended);
+        write.addRows(ended.toBuilder().setDeclined(true));
+      }
+    }
+    remove(gone, write);
     write.addRows(row.toBuilder().setSeriesId(seriesId).setUserId(userId));
+  }
+
+  private List<String> renewedBy(SubscriptionRow row) {
+    return row.getRenewedUserIdsCount() == 0 ? List.of(userId) : row.getRenewedUserIdsList();
   }
 }

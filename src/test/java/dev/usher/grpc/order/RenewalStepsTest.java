@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -341,6 +342,25 @@ class RenewalStepsTest {
   }
 
   @Test
+  void aNightThatIsMovedByTwoCopiesOfOneRequestIsRefusedToNeither() {
+    Interruption.atEachStep(
+        step -> {
+          var scene = subscribe();
+          scene.call("clerk", "RenewSeries", FIRST_CALL + " subscriber: '$Bob'");
+          var move =
+              scene.fill(
+                  "name: '%s' new_event: '$event' choice { seats: '$event/seats/A-2' } request_id: 'm$n'"
+                      .formatted(reservations(scene, "$Bob").getFirst().getName()));
+          Supplier<String> copy = () -> scene.reason("clerk", "UpdateReservation", move);
+
+          var reasons = step.raceAtReads(edge.groups(), copy, copy);
+
+          assertThat(reasons.procedure() + reasons.rival()).isEmpty();
+          assertThat(reservations(scene, "$Bob")).hasSize(2);
+        });
+  }
+
+  @Test
   void aLapsedSubscriberWhoLogsInTakesTheSeatsWhileTheBlockLasts() {
     var scene = subscribe();
     save(scene, stored(scene, "old").toBuilder().setPublished(true));
@@ -642,6 +662,39 @@ class RenewalStepsTest {
         .map(each -> each.getDisplayName() + " " + each.getEmail() + " " + each.getRenewal())
         .containsExactlyInAnyOrder(
             scene.fill("Robert $email RENEWAL_OPEN"), scene.fill("Robert $email RENEWAL_ENDED"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anInvitationForACustomerLeavesWhatItsDuplicateHasGivenUp(boolean wasPaid) {
+    var scene = subscribe();
+    scene.put(
+        "$stays",
+        scene.field(
+            "clerk", "SaveCustomer name", "customer { name: '$Bob' display_name: 'Robert' }"));
+    scene.call("clerk", "MergeCustomer", "name: '$stays' other: '$Ann'");
+    scene.call("clerk", "RenewSeries", FIRST_CALL + " subscriber: '$Ann'");
+    var dates = reservations(scene, "$stays");
+    if (wasPaid) {
+      scene.call(
+          "FINANCE",
+          "Settle",
+          "name: '%s' other_names: '%s' bank_transfer {} expected_balance { currency_code: 'EUR' units: 6 } request_id: 'p$n'"
+              .formatted(dates.getFirst().getName(), dates.getLast().getName()));
+    }
+    dates.forEach(
+        each ->
+            scene.call(
+                "clerk", "CancelBooking", "name: '" + each.getName() + "' reason: 'Moves away'"));
+
+    scene.call("clerk", "RenewSeries", FIRST_CALL + " subscriber: '$Bob'");
+    scene.call("clerk", "RenewSeries", RENEW + "renew_end_time { $later }");
+
+    assertThat(terms(scene, "$stays")).containsExactly("full5", "full5");
+    assertThat(subscribers(scene))
+        .map(Subscriber::getRenewal)
+        .containsExactlyInAnyOrder(
+            Subscriber.Renewal.RENEWAL_OPEN, Subscriber.Renewal.RENEWAL_ENDED);
   }
 
   /** As a buyer's own correction leaves it, and that of staff in earlier releases. */
