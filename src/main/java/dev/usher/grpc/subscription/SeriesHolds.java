@@ -365,6 +365,9 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
     var series = offer.series();
     var skipped = in.getDatesLeft() ? gone(in, series, call) : List.<String>of();
     var eventIds = new ArrayList<>(chosen(in.getEventsList(), series, call));
+    if (in.getEventsCount() > 0) {
+      eventIds.stream().filter(skipped::contains).forEach(id -> requireNotCancelled(id, call));
+    }
     // A date may have begun since the caller has named it.
     boolean namesSkipped = eventIds.removeAll(skipped) && in.getEventsCount() > 0;
     int count = Subscriptions.dateCount(series) - skipped.size();
@@ -440,6 +443,16 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
                             .isPresent())
                 .toList(),
         Comparator.naturalOrder());
+  }
+
+  private static void requireNotCancelled(String eventId, CallContext call) {
+    if (call.read(
+            eventId, view -> view.event(eventId).filter(event -> event.row().hasCancellation()))
+        .isPresent()) {
+      var name = ResourceNames.event(eventId);
+      throw ApiErrors.of(
+          ErrorReason.EVENT_CANCELLED, name + " is cancelled; leave it out.", Map.of("name", name));
+    }
   }
 
   /** Fails outside the series' sale, unless all wanted seats are kept for the caller's renewal. */

@@ -21,6 +21,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -69,6 +70,20 @@ class StoredSubscriptionTest {
 
     assertThat(office.renew()).isEqualTo("B a-1 a-2");
     office.assertBooksAgree();
+  }
+
+  @Test
+  void whoJoinsLateIsToldOfADateThatWasCancelledMeanwhile() {
+    office.play("begin 1; cancel 2");
+    var dates = Stream.of("2", "3", "4").map(each -> "'" + office.event(each) + "'").toList();
+
+    assertThat(
+            office.scene.reason(
+                "clerk",
+                "HoldSeries",
+                "name: 'series/s$n' at_counter: true dates_left: true events: %s choices { seats: '%s/seats/hall-a-1' }"
+                    .formatted(dates, office.event("2"))))
+        .isEqualTo("EVENT_CANCELLED");
   }
 
   @Test
