@@ -14,7 +14,7 @@ import { AmountField, SelectField, TextField, useValues } from '../staff/fields.
 import { Facts, Loaded } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
 import { FULL } from './kind-counts.js';
-import { useSurcharge, withChange } from './money-form.js';
+import { refundRows, useSurcharge, withChange } from './money-form.js';
 import { ReasonField, useTender } from './parts.js';
 import { ShiftField } from './shift.js';
 import { COUNTER, send } from './till.js';
@@ -127,6 +127,7 @@ export function KindDialog({ booking, event, onDone, onClose }) {
   const paying = useSurcharge(more, {
     ways: booking.counter?.paymentDue && ['later'],
     usual: Boolean(booking.balance?.toSettle) && 'later',
+    covered: preview.value,
   });
   const correct = async () => {
     await send('CorrectKind', {
@@ -143,7 +144,7 @@ export function KindDialog({ booking, event, onDone, onClose }) {
       <${TicketChoice} booking=${booking} seats=${seats} ...${field('seats')} />
       <${SelectField} label=${t.really} options=${[['', ''], [FULL, w.fullPrice], ...kinds]} ...${field('kindId')} />
       <${Problem} error=${listed.error ?? preview.error} texts=${{ ...t.problems, KIND_NOT_SOLD: t.noOtherPrice }} />
-      ${more && html`<${Facts} kind="sums" rows=${[[t.difference, exactMoney(more)]]} />`}
+      ${more && html`<${Facts} kind="sums" rows=${[[t.difference, exactMoney(more)], ...(refundRows(preview.value ?? {}) ?? [])]} />`}
       ${paying.fields}
       <${ReasonField} name="reason" value=${reason} onChange=${setReason} />
     <//>

@@ -4,6 +4,7 @@ import com.google.protobuf.util.Timestamps;
 import com.google.type.Money;
 import dev.usher.api.booking.v1.PurchaseBalance;
 import dev.usher.auth.Role;
+import dev.usher.environment.Waiting;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.account.BookingAccess;
@@ -14,6 +15,7 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.purchase.Balance;
 import dev.usher.seats.purchase.Balance.Line;
 import dev.usher.seats.purchase.Purchase;
+import dev.usher.seats.purchase.PurchaseReader;
 import dev.usher.ticket.BookingNumber;
 import java.util.HashSet;
 import java.util.Optional;
@@ -119,5 +121,20 @@ public final class BalanceMessages {
     return member ->
         (owners.contains(member.getUserId()) || member.getUserId().equals(call.userId()))
             && BookingAccess.reachesPayer(openedRef, Exchanges.refOf(member), call);
+  }
+
+  /**
+   * Returns how much of a further price a waiting refund of a member's purchase pays. It is 0 for a
+   * caller who may not see the whole purchase.
+   */
+  public static long paidByRefund(BookingRecord member, long priceMinor, CallContext call) {
+    if (priceMinor <= 0) {
+      return 0;
+    }
+    var purchase = Waiting.await(PurchaseReader.read(member, call.seats(), call.timeout()));
+    var inScope = call.eventsInScope();
+    return purchase.isVisible(each -> inScope.test(each.getEventId()))
+        ? purchase.balance().paidByRefund(priceMinor)
+        : 0;
   }
 }

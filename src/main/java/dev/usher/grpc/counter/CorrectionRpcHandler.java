@@ -15,6 +15,7 @@ import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.booking.BalanceMessages;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.grpc.ledger.ShiftName;
 import dev.usher.replica.ClusterFeature;
@@ -158,12 +159,20 @@ record CorrectionRpcHandler(CounterLog log, BookingCoordinator bookings, Environ
       throw ApiErrors.refusal(result.getRefusal());
     }
     var after = result.getDone().getBooking();
-    long moreMinor = after.getTotalMinor() - read.before().orElseThrow().getTotalMinor();
+    var before = read.before().orElseThrow();
+    long moreMinor = after.getTotalMinor() - before.getTotalMinor();
     // The preview has new prices and old payments, so it gets the present balance instead.
-    return BookingProtoMapper.booking(after).orElseThrow().toBuilder()
-        .setPriceDifference(MoneyCodec.toProto(moreMinor, after.getCurrency()))
-        .clearBalance()
-        .build();
+    var preview =
+        BookingProtoMapper.booking(after).orElseThrow().toBuilder()
+            .setPriceDifference(MoneyCodec.toProto(moreMinor, after.getCurrency()))
+            .clearBalance();
+    long paidMinor = BalanceMessages.paidByRefund(before, moreMinor, call);
+    if (paidMinor > 0) {
+      preview
+          .setPaidByRefund(MoneyCodec.toProto(paidMinor, after.getCurrency()))
+          .setLeftToPay(MoneyCodec.toProto(moreMinor - paidMinor, after.getCurrency()));
+    }
+    return preview.build();
   }
 
   private static Correction.Builder parseName(String booking, CallContext call) {

@@ -56,7 +56,6 @@ import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.SellTickets;
 import dev.usher.seats.proto.TicketLine;
 import dev.usher.seats.purchase.Balance;
-import dev.usher.seats.purchase.PurchaseReader;
 import dev.usher.ticket.BookingName;
 import java.util.Collections;
 import java.util.HexFormat;
@@ -314,13 +313,8 @@ public record ExchangeRpcHandler(
   private static ExchangeSums withRefund(
       ExchangeSums sums, ExchangePrice price, BookingRecord old, CallContext call) {
     long payment = price.paymentMinor();
-    if (payment == 0) {
-      return sums;
-    }
-    var purchase = await(PurchaseReader.read(old, call.seats(), call.timeout()));
-    long paid = purchase.balance().paidByRefund(payment);
-    var inScope = call.eventsInScope();
-    return paid == 0 || !purchase.isVisible(member -> inScope.test(member.getEventId()))
+    long paid = BalanceMessages.paidByRefund(old, payment, call);
+    return paid == 0
         ? sums
         : sums.toBuilder()
             .setPaidByRefund(MoneyCodec.toProto(paid, old.getCurrency()))

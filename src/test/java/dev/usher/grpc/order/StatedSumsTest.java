@@ -79,11 +79,38 @@ class StatedSumsTest {
     assertThat(difference(ticket + " kind_id: 'full'")).isEqualTo(10);
   }
 
+  @Test
+  void thePreviewOfACorrectedKindSaysWhatAWaitingRefundPays() {
+    scene.buy("cash");
+    var ticket =
+        "name: '$it' seats: '"
+            + scene.things.field("clerk", "GetBooking seats", "name: '$it'")
+            + "'";
+    var asChild = ticket + " kind_id: 'child' reason: 'Mistake'";
+    assertThat(preview(asChild).hasPaidByRefund()).isFalse();
+    scene.act("clerk", "CorrectKind name", asChild);
+
+    var back = preview(ticket + " kind_id: 'full'");
+    scene.act(
+        "clerk", "CorrectKind name", ticket + " kind_id: 'full' reason: 'Right' pay_later: true");
+
+    assertThat(back.getPaidByRefund().getUnits()).isEqualTo(10);
+    assertThat(back.getLeftToPay().getUnits()).isZero();
+    assertThat(
+            scene
+                .things
+                .call(Booking.class, "clerk", "GetBooking", "name: '$it'")
+                .getBalance()
+                .hasToSettle())
+        .isFalse();
+  }
+
   private long difference(String request) {
-    return scene
-        .things
-        .call(Booking.class, "clerk", "CorrectKind", request + " validate_only: true")
-        .getPriceDifference()
-        .getUnits();
+    return preview(request).getPriceDifference().getUnits();
+  }
+
+  private Booking preview(String request) {
+    return scene.things.call(
+        Booking.class, "clerk", "CorrectKind", request + " validate_only: true");
   }
 }
