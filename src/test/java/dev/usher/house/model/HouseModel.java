@@ -132,7 +132,7 @@ public final class HouseModel {
     var counts = new TreeMap<String, Long>();
     bookingsOf(user).stream()
         .flatMap(each -> each.agreement.stream())
-        .filter(ModelAgreement::isSold)
+        .filter(each -> each.isSold() && !each.hasLostItsSeats())
         .collect(Collectors.groupingBy(each -> each.series))
         .forEach(
             (series, sold) -> {

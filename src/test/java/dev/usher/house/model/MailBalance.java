@@ -148,11 +148,10 @@ record MailBalance(HouseModel house, ModelPayer subject, ModelMail.Delivered mai
   }
 
   private boolean mayBeTheCause(Step step) {
-    // Cheaper tickets are issued, and so mailed, an entry before the old ones are credited.
     // Neither a payout nor the end of a booking sends its tickets.
-    var sums = step.changes().values().stream().reduce(Sums.NONE, Sums::plus);
     if (mail.kind().equals("tickets")
-        && (sums.value() < 0 || sums.back() > 0 || step.of(subject).value() < 0)) {
+        && (step.changes().values().stream().anyMatch(sums -> sums.back() > 0)
+            || step.of(subject).value() < 0)) {
       return false;
     }
     var moved = new Sums(0, mail.text().sum(Figure.RECEIVED), mail.text().sum(Figure.PAID_OUT));

@@ -6,12 +6,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * What a sale, an invitation, an import or a change has agreed with a subscriber. Nothing that
  * happens to one date alters it.
  */
 public final class ModelAgreement {
+  private final HouseModel house;
   final String series;
   final List<ModelShow> shows;
 
@@ -26,7 +28,9 @@ public final class ModelAgreement {
 
   boolean isDeclined;
 
-  ModelAgreement(String series, List<ModelShow> shows, SortedMap<String, String> seats) {
+  ModelAgreement(
+      HouseModel house, String series, List<ModelShow> shows, SortedMap<String, String> seats) {
+    this.house = house;
     this.series = series;
     this.shows = shows;
     this.seats = new TreeMap<>(seats);
@@ -37,11 +41,18 @@ public final class ModelAgreement {
     var first = dates.getFirst();
     var agreed =
         new ModelAgreement(
+            house,
             first.series(),
             dates.stream().map(ModelBooking::show).toList(),
             ModelShow.hasSameSeats(first.series()) ? first.kindsBySeat() : new TreeMap<>());
+    // New tickets do not revive what the holder has given back.
+    agreed
+        .ofHolder(first.owner())
+        .filter(old -> old.wasPaid() && !old.isSold())
+        .toList()
+        .forEach(old -> old.isDeclined = true);
     dates.forEach(agreed::add);
-    agreed.takeSeats(house);
+    agreed.takeSeats();
     return agreed;
   }
 
@@ -51,7 +62,7 @@ public final class ModelAgreement {
   }
 
   /** Earlier subscribers, who must have given these seats back date by date, lose them. */
-  void takeSeats(HouseModel house) {
+  void takeSeats() {
     if (stands() && ModelShow.hasSameSeats(series)) {
       house.agreements(series).stream()
           .filter(other -> !other.equals(this) && other.stands())
@@ -64,8 +75,30 @@ public final class ModelAgreement {
     return bookings.getFirst().owner();
   }
 
+  /** All that a holder has bought of a series is one subscription, which lasts with any ticket. */
   boolean isSold() {
-    return !isDeclined && bookings.stream().anyMatch(ModelBooking::hasPaidTickets);
+    return !isDeclined
+        && wasPaid()
+        && (hasTickets() || ofHolder(holder()).anyMatch(ModelAgreement::hasTickets));
+  }
+
+  boolean hasLostItsSeats() {
+    return ModelShow.hasSameSeats(series) && seats.isEmpty();
+  }
+
+  private boolean hasTickets() {
+    return bookings.stream().anyMatch(ModelBooking::hasPaidTickets);
+  }
+
+  private boolean wasPaid() {
+    return bookings.stream().anyMatch(ModelBooking::isPaid);
+  }
+
+  private Stream<ModelAgreement> ofHolder(String user) {
+    return house.bookingsOf(user).stream()
+        .flatMap(each -> each.agreement.stream())
+        .filter(each -> !user.isEmpty() && each.series.equals(series) && !each.isDeclined)
+        .distinct();
   }
 
   boolean isReserved() {

@@ -107,6 +107,11 @@ public final class ModelOrder extends ModelPayer {
     this.way = way;
   }
 
+  public boolean isFor(ModelShow show) {
+    return choice.purchases.stream().anyMatch(each -> each.show.equals(show))
+        || choice.reservations.stream().anyMatch(each -> each.show.equals(show));
+  }
+
   public String user() {
     return user;
   }

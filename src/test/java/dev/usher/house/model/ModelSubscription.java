@@ -103,7 +103,7 @@ public final class ModelSubscription {
   /** One agreement takes the place of all that the subscription had. */
   private void agree(Wish wish) {
     var shows = agreements.stream().flatMap(each -> each.shows.stream()).distinct().toList();
-    var next = new ModelAgreement(agreements.getFirst().series, shows, agreed);
+    var next = new ModelAgreement(house, agreements.getFirst().series, shows, agreed);
     next.seats.remove(wish.oldSeat());
     if (!wish.newSeat().isEmpty()) {
       next.seats.put(wish.newSeat(), wish.kind());
@@ -112,7 +112,7 @@ public final class ModelSubscription {
       old.bookings.forEach(next::add);
       next.invited.addAll(old.invited);
     }
-    next.takeSeats(house);
+    next.takeSeats();
   }
 
   /** Whether they were bought or reserved together, as dates of one series. */

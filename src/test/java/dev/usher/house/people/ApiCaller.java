@@ -256,7 +256,7 @@ final class ApiCaller {
       house.limits.judge(call, refused);
       Expect.that(
           refused.code != Code.INTERNAL
-              && (refused.code != Code.INVALID_ARGUMENT || hasLapsed(request)),
+              && (refused.code != Code.INVALID_ARGUMENT || hasLapsed(call)),
           "%s gets %s for %s",
           name,
           refused.getMessage(),
@@ -268,12 +268,12 @@ final class ApiCaller {
   }
 
   /** An outage can outlast the time in a request. */
-  private boolean hasLapsed(Message request) {
-    return switch (request) {
+  private boolean hasLapsed(Call call) {
+    return switch (call.request) {
       case ReserveTicketsRequest one ->
-          Timestamps.toMillis(one.getPayByTime()) <= house.loop.millis();
+          house.circumstances.isPast(Timestamps.toMillis(one.getPayByTime()), call);
       case ReserveOrderRequest several ->
-          house.circumstances.mayBePast(Timestamps.toMillis(several.getPayByTime()));
+          house.circumstances.isPast(Timestamps.toMillis(several.getPayByTime()), call);
       default -> false;
     };
   }
@@ -297,7 +297,7 @@ final class ApiCaller {
     node.process()
         .receive(
             () -> {
-              call.metAStaleNode |= !house.cluster.isCurrent(node);
+              call.noteClock(node.process());
               call.metAClosedCluster |= house.cluster.hasAClosedNode();
               house.faults.beforeCall(node, policy);
               node.port()
@@ -305,6 +305,7 @@ final class ApiCaller {
                   .whenCompleteAsync(
                       (result, failure) -> {
                         forget.run();
+                        call.noteClock(node.process());
                         reply.accept(failure == null ? result : refusal(failure));
                       },
                       node.process());

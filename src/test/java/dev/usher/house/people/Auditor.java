@@ -77,7 +77,8 @@ final class Auditor {
   boolean writeOff(LostPayment lost) {
     return mayBeLost.contains(lost.getPurchase())
         && cents(lost.getAmount()) > 0
-        && lostPayments.add(idOf(lost.getName()));
+        && lostPayments.add(idOf(lost.getName()))
+        && house.story.excuses(Excuse.LOST_DISKS);
   }
 
   /** A buyer has a receipt with this number, which the log has lost. */

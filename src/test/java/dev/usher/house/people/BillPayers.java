@@ -162,12 +162,7 @@ record BillPayers(
             .setRequestId("r" + house.nextNumber())
             .setWithoutMail(house.chance(20))
             .setCustomer(visitor.customer());
-    counter
-        .clerk()
-        .callExpecting(
-            request,
-            refused ->
-                refused.reason.equals("FIELD_INVALID") && house.circumstances.mayBePast(payByMs));
+    counter.clerk().call(request);
 
     // The answer lacks those that have lapsed, or whose show was cancelled.
     User clerk = counter.clerk().call(GetUserRequest.newBuilder().setName("users/me"));
@@ -363,10 +358,7 @@ record BillPayers(
         if (tries == 0 && !hasRivals) {
           untilRefused(() -> telephone.interfereWithBill(cart.choice().reservations));
         }
-        house
-            .cluster
-            .provider()
-            .call("POST", bank, house.chance(85) ? "answer=approve" : "answer=fail");
+        house.answerAtTheBank(tab, bank, 85);
       }
       house.sleep(Duration.ofSeconds(3));
       answer = ask.get();

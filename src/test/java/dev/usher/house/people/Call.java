@@ -2,6 +2,7 @@ package dev.usher.house.people;
 
 import com.google.protobuf.Message;
 import dev.usher.house.model.ModelShow;
+import dev.usher.house.world.SimulatedProcess;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,13 +33,12 @@ final class Call {
   final String method;
   final long begunAt;
   final long begunMs;
-  final long earlierProviderFailures;
 
   /** How often it was sent to a node. */
   int copies;
 
-  /** A node that got it had not applied all that was committed. */
-  boolean metAStaleNode;
+  /** The largest error of the clock of a node that was serving it. */
+  long clockErrorMs;
 
   /** A node got it before all nodes had opened after a restore. */
   boolean metAClosedCluster;
@@ -58,7 +58,6 @@ final class Call {
     this.method = method;
     this.begunAt = house.model.nextMoment();
     this.begunMs = house.loop.millis();
-    this.earlierProviderFailures = house.faults.providerFailures();
   }
 
   private Map<String, List<Object>> values() {
@@ -80,6 +79,10 @@ final class Call {
                 }
               }
             });
+  }
+
+  void noteClock(SimulatedProcess node) {
+    clockErrorMs = Math.max(clockErrorMs, Math.abs(node.millis() - node.loop().millis()));
   }
 
   boolean has(String field) {

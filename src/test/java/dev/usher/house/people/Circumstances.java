@@ -27,6 +27,7 @@ import dev.usher.house.model.ModelShow;
 import dev.usher.house.model.ModelShow.Deadline;
 import dev.usher.house.model.ModelShow.Kind;
 import dev.usher.house.model.ModelTicket;
+import dev.usher.house.world.Excuse;
 import dev.usher.house.world.SeatHistory;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -51,6 +52,7 @@ final class Circumstances {
   private final Map<String, Voucher> vouchersByCode = new HashMap<>();
   private final Map<String, List<String>> datesByEtag = new HashMap<>();
   private final Set<String> badCards = new HashSet<>();
+  private final Map<ApiCaller, Long> refusedAtTheBankMs = new HashMap<>();
 
   /**
    * For a booking, or for a user's pay links: every link that was given out from this time on must
@@ -116,8 +118,17 @@ final class Circumstances {
     badCards.add(paymentMethod);
   }
 
+  void noteRefusalAtTheBank(ApiCaller buyer) {
+    refusedAtTheBankMs.put(buyer, house.loop.millis());
+  }
+
   void noteEndedLinks(ModelBooking booking) {
     linksAreNewMs.put(booking.name(), Long.MAX_VALUE);
+  }
+
+  /** Also those of purchases that the model does not know yet. */
+  void noteAllLinksEnded(List<String> users) {
+    users.forEach(user -> linksAreNewMs.put("all of " + user, Long.MAX_VALUE));
   }
 
   /** The pay links of these users have ended. */
@@ -194,8 +205,16 @@ final class Circumstances {
 
   /** All, if it names none. */
   Stream<ModelShow> shows(Call call) {
-    var named = model.shows().stream().filter(call::isAbout).toList();
+    var named = namedShows(call).toList();
     return (named.isEmpty() ? model.shows() : named).stream();
+  }
+
+  /** An order names the shows of its parts. */
+  Stream<ModelShow> namedShows(Call call) {
+    var orders =
+        model.orders().stream().filter(each -> call.names().contains(each.name())).toList();
+    return model.shows().stream()
+        .filter(show -> call.isAbout(show) || orders.stream().anyMatch(each -> each.isFor(show)));
   }
 
   Stream<ModelBooking> booking(Call call) {
@@ -240,15 +259,20 @@ final class Circumstances {
     return house.loop.millis() + house.faults.largestClockError().toMillis() >= timeMs;
   }
 
-  boolean mayBePast(Deadline deadline, Call call) {
-    return shows(call).anyMatch(show -> mayBePast(show.earliestMs(deadline, call.begunAt)));
+  /** A node judges some reads and fields by its own clock. */
+  boolean isPast(long timeMs, Call call) {
+    return house.loop.millis() >= timeMs
+        || (house.loop.millis() + call.clockErrorMs >= timeMs
+            && house.story.excuses(Excuse.WRONG_CLOCK));
   }
 
-  /** It was told so just before, by a node that cannot have been ahead of this one. */
+  boolean mayBePast(Deadline deadline, Call call) {
+    return shows(call).anyMatch(show -> isPast(show.earliestMs(deadline, call.begunAt), call));
+  }
+
+  /** It was told so just before. */
   boolean hasTurn(Call call) {
     return call.is("CreateHold")
-        && !call.metAStaleNode
-        && house.faults.largestClockError().isZero()
         && today(call, "GetRoomEntry")
             .filter(
                 poll ->
@@ -376,7 +400,8 @@ final class Circumstances {
         .anyMatch(
             told ->
                 told.getName().equals(hold)
-                    && (told.getOffer() || mayBePast(Timestamps.toMillis(told.getExpireTime()))));
+                    && (told.getOffer()
+                        || isPast(Timestamps.toMillis(told.getExpireTime()), call)));
   }
 
   Stream<String> vouchers(Call call) {
@@ -430,7 +455,9 @@ final class Circumstances {
     return booking(call)
             .anyMatch(
                 each ->
-                    isOlder.test(each.name()) || (each.wasReserved() && isOlder.test(each.user())))
+                    isOlder.test(each.name())
+                        || isOlder.test("all of " + each.user())
+                        || (each.wasReserved() && isOlder.test(each.user())))
         || booking(call)
             .map(each -> house.customers.get(each.user()))
             .anyMatch(buyer -> buyer != null && recovered.contains(buyer.caller.name));
@@ -446,8 +473,9 @@ final class Circumstances {
                     && linksAreNewMs.containsKey(each.user));
   }
 
-  boolean hasABadCard(Call call) {
-    return badCards.contains(call.text("provider_payment_method"));
+  boolean isRefusedByTheBank(Call call) {
+    return badCards.contains(call.text("provider_payment_method"))
+        || refusedAtTheBankMs.getOrDefault(call.caller, 0L) >= call.begunMs;
   }
 
   /** An order locks reservations until a moment after its end. */

@@ -298,6 +298,7 @@ record CustomerClerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, Ap
                                   ? Stream.empty()
                                   : house.model.bookingsOf(each.user()).stream()));
           var all = Stream.concat(own.stream(), guests).distinct().toList();
+          house.circumstances.noteAllLinksEnded(users);
           change(
               person, () -> house.endLinks(users, all, List.of(), () -> endLinks(customer, own)));
         });

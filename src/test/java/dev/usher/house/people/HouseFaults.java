@@ -178,13 +178,6 @@ public final class HouseFaults {
     }
   }
 
-  /** How many of its faults have taken effect so far. */
-  long providerFailures() {
-    return loop.story().effects().subMap("fault: provider ", "fault: provider!").values().stream()
-        .mapToLong(count -> count)
-        .sum();
-  }
-
   /** Of any node, since the faults last began. */
   Duration largestClockError() {
     return largestClockError;
@@ -265,7 +258,7 @@ public final class HouseFaults {
     if (loop.chance(50)) {
       node.takeSnapshots();
     }
-    on(node, "crash", Duration.ZERO, node.process()::crash);
+    node.process().crash();
   }
 
   private void on(HouseNode node, String fault, Duration time, Runnable action) {

@@ -153,10 +153,7 @@ record OrderBuyers(SimulatedHouse house, Patrons patrons, OrderBook book) {
       }
       if (!bank.isEmpty() && house.chance(85)) {
         house.faults.maybeAtTheBank("processing", 15);
-        house
-            .cluster
-            .provider()
-            .call("POST", bank, house.chance(88) ? "answer=approve" : "answer=fail");
+        house.answerAtTheBank(buyer.caller, bank, 88);
       }
       if (mayLeave && (tries > 4 || house.chance(15))) {
         return order;

@@ -235,8 +235,7 @@ final class Patrons {
           .ifPresent(
               token ->
                   visitor.attempt(
-                      RecoverAccountRequest.newBuilder().setToken(token).setNewPassword(next),
-                      "LINK_INVALID"));
+                      RecoverAccountRequest.newBuilder().setToken(token).setNewPassword(next)));
     }
     // The repetition of a change that took effect is refused, so only a login tells.
     if (visitor

@@ -12,10 +12,8 @@ import static dev.usher.house.people.Call.RETURNS;
 import static dev.usher.house.people.Call.WISHES;
 import static dev.usher.house.people.SimulatedHouse.cents;
 
-import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.CreditTicketsRequest;
-import dev.usher.api.counter.v1.ReserveTicketsRequest;
-import dev.usher.booking.recovery.ExchangeRecovery;
+import dev.usher.grpc.ValidCallsTest;
 import dev.usher.house.model.HouseModel;
 import dev.usher.house.model.ModelBooking;
 import dev.usher.house.model.ModelOrder;
@@ -25,6 +23,8 @@ import dev.usher.house.model.ModelShow.Deadline;
 import dev.usher.house.model.ModelShow.Kind;
 import dev.usher.house.model.ModelTicket;
 import dev.usher.house.world.Excuse;
+import dev.usher.house.world.Story;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -39,13 +39,17 @@ final class RefusalJudge {
 
   private static final String ANY = "";
 
-  /** What a node says that is behind, or that finds a call's own earlier effect. */
-  private static final String OUT_OF_STEP =
-      "RESOURCE_NOT_FOUND|.*_(UNKNOWN|EXISTS)|(LINK|CREDENTIALS|API_KEY)_INVALID"
-          + "|(SESSION|EMAIL|TOTP)_.*|ETAG_MISMATCH|ROOM_STATE";
+  /** Recovery leaves an unfinished purchase alone for this time. */
+  private static final long PATIENCE_MS = 60_000;
 
-  /** A call that takes longer may have met a fault. */
-  private static final long UNDISTURBED_MS = 1_000;
+  /** A one-time code is accepted for at least this time. */
+  private static final long CODE_MS = 30_000;
+
+  /** A buyer has this time to answer the bank. */
+  private static final long AT_THE_BANK_MS = 900_000;
+
+  /** The shortest life of a link, which two wrong clocks can use up between them. */
+  private static final Duration LINK_LIFE = Duration.ofHours(1);
 
   /** The people of one simulated day have all left after this time. */
   private static final long BUSY_TIME_MS = 1_200_000;
@@ -82,10 +86,14 @@ final class RefusalJudge {
 
   private void addSaleRules() {
     allow(
-        "EVENT_CANCELLED|EVENT_CLOSED|TICKET_CANCELLED|HOLD_EXPIRED|NOT_RESERVED"
-            + "|ETAG_MISMATCH|CREDIT_EXCEEDS_PRICE|CORRECTION_REFUSED|BANK_TRANSFER_REFUSED",
+        "EVENT_CANCELLED|EVENT_CLOSED",
         ANY,
         call -> known.shows(call).anyMatch(show -> show.wasAsked(Kind.CANCEL)));
+    allow(
+        "TICKET_CANCELLED|HOLD_EXPIRED|NOT_RESERVED|ETAG_MISMATCH|CREDIT_EXCEEDS_PRICE"
+            + "|CORRECTION_REFUSED|BANK_TRANSFER_REFUSED",
+        ANY,
+        call -> known.namedShows(call).anyMatch(show -> show.wasAsked(Kind.CANCEL)));
     allow(
         "SALE_NOT_STARTED",
         "CreateHold CreateBooking " + WISHES,
@@ -127,6 +135,14 @@ final class RefusalJudge {
         ONLINE + COUNTER,
         call ->
             known.inHall(call, places -> Circumstances.freeFor(call, places) < call.seatCount()));
+    allow(
+        "SOLD_OUT",
+        "Settle",
+        call ->
+            known.inHall(
+                call,
+                places ->
+                    places.noneMatch(place -> place.isFree() && place.category().equals("Yard"))));
     allow(
         "NOT_ENOUGH_ADJACENT_SEATS",
         HOLDS,
@@ -202,17 +218,14 @@ final class RefusalJudge {
         ANY,
         call -> call.holds().stream().anyMatch(hold -> known.mayHaveEnded(call, hold)));
     allow(
-        "HOLD_EXPIRED",
-        ANY,
-        call -> !call.holds().isEmpty() && house.loop.millis() - house.holdsEndedMs < BUSY_TIME_MS);
-    allow(
         "HOLD_PAYING",
         ANY,
         call ->
             known
                 .today(call, PAYMENTS)
                 .anyMatch(other -> !Collections.disjoint(call.holds(), other.holds())));
-    allow("PAYMENT_DECLINED", PAYMENTS, call -> call.has("way_to_pay") || known.hasABadCard(call));
+    allow("PAYMENT_DECLINED", PAYMENTS, known::isRefusedByTheBank);
+    allow("PAYMENT_DECLINED|PAYMENT_TIMED_OUT", PAYMENTS, call -> lasted(call, AT_THE_BANK_MS));
     allow(
         "PAYMENT_CANCELLED",
         PAYMENTS,
@@ -222,8 +235,6 @@ final class RefusalJudge {
                     .anyMatch(other -> other.caller.equals(call.caller))
                 || known.hasRival(
                     call, "PayReservation PayBooking UpdateReservation CancelBooking"));
-    allow(
-        "PAYMENT_.*", ANY, call -> house.faults.providerFailures() > call.earlierProviderFailures);
     allow("IMPORT_IN_USE", "TakeBackImport", known::mayBeInUse);
     allow(
         "TICKET_CANCELLED|VOUCHER_(UNKNOWN|SPENT)|RESOURCE_NOT_FOUND", ANY, known::mayBeTakenBack);
@@ -336,8 +347,9 @@ final class RefusalJudge {
                     .anyMatch(
                         each ->
                             !each.isExchangeOnly()
-                                && known.mayBePast(
-                                    each.show().earliestMs(Deadline.RETURN_END, call.begunAt))));
+                                && known.isPast(
+                                    each.show().earliestMs(Deadline.RETURN_END, call.begunAt),
+                                    call)));
     allow(
         "TRANSFER_LIMIT",
         CHANGES + "RedirectBooking",
@@ -380,6 +392,7 @@ final class RefusalJudge {
             known
                 .others(call, "CloseShift")
                 .anyMatch(close -> call.texts("shift", "name").contains(close.text("name"))));
+    // Clerks name a cash part before they know whether that much is due.
     allow("PRICE_CHANGED", ANY, call -> call.has("cash_part"));
     // Recovery ends the lock a moment after its order, and each evening sees that it has.
     allow("HOLD_PAYING", ANY, known::mayBeLockedByAnOrder);
@@ -388,16 +401,12 @@ final class RefusalJudge {
         ANY,
         call ->
             (!call.is("Settle")
-                    && known.booking(call).anyMatch(each -> known.mayBePast(each.payByMs())))
+                    && known.booking(call).anyMatch(each -> known.isPast(each.payByMs(), call)))
                 || known.hasRival(call, "PayBooking PayReservation PayOrder CancelOrder")
                 || (call.is("PayReservation")
                     && known.hasRival(call, "UpdateReservation CancelBooking")));
-    allow(
-        "FIELD_INVALID",
-        "ReserveTickets",
-        call ->
-            known.mayBePast(
-                Timestamps.toMillis(((ReserveTicketsRequest) call.request).getPayByTime())));
+    // The ApiCaller has checked that the time to pay by is over.
+    allow("FIELD_INVALID", "ReserveTickets ReserveOrder", call -> true);
     // A scan, a refund, a dispute or a renewal's extension gives a date another revision.
     allow(
         "ETAG_MISMATCH",
@@ -483,29 +492,41 @@ final class RefusalJudge {
   }
 
   private void addExcuses() {
-    excuse(Excuse.REPEATED_CALL, OUT_OF_STEP, ANY, call -> call.copies > 1);
-    excuse(Excuse.STALE_NODE, OUT_OF_STEP, ANY, call -> call.metAStaleNode);
+    ValidCallsTest.REFUSED_AGAIN.forEach(
+        (method, reason) -> excuse(Excuse.LOST_ANSWER, reason, method, call -> call.copies > 1));
+    excuse(Excuse.LOST_ANSWER, "TOTP_CODE_REQUIRED", "EnableTotp", call -> call.copies > 1);
+    excuse(Excuse.OUTAGE, "BOOKING_FENCED", ANY, call -> metAnOutage(call, PATIENCE_MS));
+    excuse(Excuse.OUTAGE, "TOTP_CODE_INVALID", "EnableTotp", call -> metAnOutage(call, CODE_MS));
     excuse(
-        Excuse.STALE_NODE,
-        "SALE_.*|QUEUE_TURN_REQUIRED|SEATS_AVAILABLE|PROMO_CODE_.*",
-        WISHES + "CheckPromoCode SuggestSeats",
-        call -> call.metAStaleNode);
-    excuse(
-        Excuse.SLOW_PAYMENT,
-        "PAYMENT_(TIMED_OUT|DECLINED|STATE)|BOOKING_FENCED|JOURNAL_CONFLICT|TOTP_CODE_INVALID",
+        Excuse.FAILING_PROVIDER,
+        "PAYMENT_DECLINED|PAYMENT_REJECTED",
         ANY,
-        call -> call.copies > 1 || house.loop.millis() - call.begunMs > UNDISTURBED_MS);
+        call -> house.story.hadFaultSince(call.begunMs, "provider error-500-kept"));
+    excuse(Excuse.WRONG_CLOCK, "TOTP_CODE_INVALID", "EnableTotp", call -> call.clockErrorMs > 0);
     excuse(
         Excuse.WRONG_CLOCK,
-        "TOTP_CODE_INVALID|LINK_INVALID",
-        ANY,
-        call -> !house.faults.largestClockError().isZero());
-    // A leader whose clock is ahead takes a new lock for an abandoned one.
+        "LINK_INVALID",
+        "RecoverAccount OpenWaitlistLink",
+        call -> house.faults.largestClockError().multipliedBy(2).compareTo(LINK_LIFE) >= 0);
+    // While the log stands still, only a clock tells how old an authorization is.
     excuse(
         Excuse.WRONG_CLOCK,
         "BOOKING_FENCED",
-        "ExchangeTickets",
-        call -> house.faults.largestClockError().compareTo(ExchangeRecovery.MAX_LOCK_AGE) >= 0);
+        PAYMENTS,
+        call -> house.faults.largestClockError().toMillis() >= PATIENCE_MS);
+    excuse(
+        Excuse.LOST_DISKS,
+        "HOLD_EXPIRED",
+        ANY,
+        call -> !call.holds().isEmpty() && house.loop.millis() - house.holdsEndedMs < BUSY_TIME_MS);
+  }
+
+  private boolean lasted(Call call, long timeMs) {
+    return house.loop.millis() - call.begunMs >= timeMs;
+  }
+
+  private boolean metAnOutage(Call call, long timeMs) {
+    return lasted(call, timeMs) && house.story.hadFaultSince(call.begunMs, Story.NODE_FAULTS);
   }
 
   boolean allows(Call call, String reason) {

@@ -404,19 +404,20 @@ final class RenewalClerks {
           var seats = old.agreedWith(user).keySet();
           Expect.equal(
               told.getSeatIdsList(), List.copyOf(seats), "the seats of the subscriber %s", user);
-          Expect.that(
-              house.model.isErased(user)
-                  ? told.getEmail().isEmpty()
-                  : told.getEmail()
-                      .equals(
-                          house
-                              .model
-                              .customer(user)
-                              .map(saved -> saved.renewsAs(saved.root()).address)
-                              .orElseGet(() -> old.addressOf(user))),
-              "the subscriber %s is listed with the address '%s'",
-              user,
-              told.getEmail());
+          // An erasure deletes what was agreed with the subscriber, and who its duplicates were.
+          if (house.model.isErased(user)) {
+            Expect.equal(told.getEmail(), "", "the address of the erased %s", user);
+            return;
+          }
+          Expect.equal(
+              told.getEmail(),
+              house
+                  .model
+                  .customer(user)
+                  .map(saved -> saved.renewsAs(saved.root()).address)
+                  .orElseGet(() -> old.addressOf(user)),
+              "the address of the subscriber %s",
+              user);
           var states = next.statesOf(user, old);
           Expect.that(
               states.contains(told.getRenewal().name().replace("RENEWAL_", "")),

@@ -187,9 +187,6 @@ record SeriesBuyers(
                 switch (refused.reason) {
                   case "SALE_ENDED" -> hasEnded;
                   case "SEAT_UNAVAILABLE" -> isLate && house.model.isAgreed(series, seats);
-                  case "FIELD_INVALID" ->
-                      isLate
-                          && shows.stream().anyMatch(show -> show.wasAsked(ModelShow.Kind.CANCEL));
                   default -> false;
                 });
     Expect.that(!hasEnded, "%s is sold after its end", series);

@@ -297,13 +297,7 @@ final class Shoppers {
                 "RESOURCE_NOT_FOUND")
             .ifPresent(any -> house.count(Reached.UNFINISHED_PAYMENT_IS_CANCELLED));
       } else if (!answer.get().getNextActionUri().isEmpty()) {
-        house
-            .cluster
-            .provider()
-            .call(
-                "POST",
-                answer.get().getNextActionUri(),
-                house.chance(85) ? "answer=approve" : "answer=fail");
+        house.answerAtTheBank(buyer.caller, answer.get().getNextActionUri(), 85);
         house.count(Reached.BUYER_AUTHENTICATES);
         house.hesitate();
       }

@@ -260,6 +260,14 @@ final class SimulatedHouse {
     return id;
   }
 
+  void answerAtTheBank(ApiCaller buyer, String uri, int approvalPercent) {
+    boolean approves = chance(approvalPercent);
+    if (!approves) {
+      circumstances.noteRefusalAtTheBank(buyer);
+    }
+    cluster.provider().call("POST", uri, approves ? "answer=approve" : "answer=fail");
+  }
+
   ModelBooking sold(ModelPurchase purchase, Booking booking) {
     return model.sold(purchase, booking.getName(), told(booking));
   }

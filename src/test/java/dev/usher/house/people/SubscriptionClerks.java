@@ -176,7 +176,9 @@ record SubscriptionClerks(
           .callExpecting(
               DeclineSubscriptionRequest.newBuilder()
                   .setName(named.name())
-                  .setAllowEnded(house.chance(30))
+                  // The flag also declines an invitation, which another errand may be paying.
+                  .setAllowEnded(
+                      house.chance(30) && !named.markedSeries().equals(SeriesBuyers.FIRST))
                   .setEtag(shown.getEtag()),
               refused -> isOutdated(refused, named.name(), shown));
       subscription.declined();

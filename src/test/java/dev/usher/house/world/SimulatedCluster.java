@@ -381,11 +381,6 @@ public final class SimulatedCluster implements AutoCloseable {
     loop.anyOf(groups()).deposeLeader();
   }
 
-  /** Whether the node's stale reads see all that is committed. */
-  public boolean isCurrent(HouseNode node) {
-    return groups().stream().allMatch(group -> group.isAppliedAt(node.id()));
-  }
-
   /** Whether all nodes serve and hear each other. */
   public boolean isWhole() {
     return nodes().stream().allMatch(node -> node.isListening() && node.isConnected());

@@ -151,10 +151,6 @@ public final class SimulatedGroup<V> {
     watchers.add(watcher);
   }
 
-  boolean isAppliedAt(NodeId node) {
-    return members.get(node).host.appliedIndex() == log.size();
-  }
-
   /** As a transfer of the leadership, or an election without a crash. */
   void deposeLeader() {
     leader = null;

@@ -6,6 +6,8 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 import org.slf4j.helpers.MessageFormatter;
@@ -13,12 +15,7 @@ import org.slf4j.helpers.NormalizedParameters;
 
 /** Puts what simulated nodes log into their story. An error ends the run. */
 final class SimulatedLogs extends TurboFilter {
-  /** Pekko's report of a write that the journal refused; the entity then recovers and goes on. */
-  private static final String JOURNAL_FAILURE =
-      "org.apache.pekko.persistence.typed.internal.JournalFailureException";
-
-  /** Random crashes sometimes hit the same mail. */
-  private static final String QUARANTINE = "quarantined";
+  private static final Pattern QUARANTINE = Pattern.compile("(mail=\\S+ booking=\\S+) quarantined");
 
   private static boolean isInstalled;
 
@@ -52,7 +49,7 @@ final class SimulatedLogs extends TurboFilter {
       Supplier<String> text = () -> MessageFormatter.arrayFormat(format, arguments).getMessage();
       loop.story().log(loop.running().name(), () -> "logs " + level + " " + text.get());
       var thrown = cause == null ? NormalizedParameters.getThrowableCandidate(arguments) : cause;
-      if (level.equals(Level.ERROR) && !isExcused(format, thrown, loop.story())) {
+      if (level.equals(Level.ERROR) && !isExcused(text.get(), loop.story())) {
         loop.fail(
             new AssertionError(loop.running().name() + " logs an error: " + text.get(), thrown));
       }
@@ -60,10 +57,20 @@ final class SimulatedLogs extends TurboFilter {
     return FilterReply.DENY;
   }
 
-  private static boolean isExcused(String format, Throwable thrown, Story story) {
-    return (format.contains(QUARANTINE) && story.excuses(Excuse.QUARANTINED_MAIL))
-        || (thrown != null
-            && thrown.getClass().getName().equals(JOURNAL_FAILURE)
-            && story.excuses(Excuse.REFUSED_JOURNAL_WRITE));
+  /** Each beginning of the mail must have been followed by a fault, before the next one. */
+  private static boolean isExcused(String error, Story story) {
+    var mail = QUARANTINE.matcher(error);
+    return mail.find()
+        && story.lines().stream()
+            .map(
+                line ->
+                    line.endsWith("leader: " + mail.group(1))
+                        ? "b"
+                        : line.matches(".* (CRASHES|FAULT +(%s) .*)".formatted(Story.NODE_FAULTS))
+                            ? "f"
+                            : "")
+            .collect(Collectors.joining())
+            .matches(".*bf+b+f+")
+        && story.excuses(Excuse.QUARANTINED_MAIL);
   }
 }

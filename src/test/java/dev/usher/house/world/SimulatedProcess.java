@@ -73,6 +73,7 @@ public final class SimulatedProcess implements Environment, Executor {
     if (isAlive) {
       isAlive = false;
       loop.story().tell(name, "CRASHES");
+      loop.story().count("fault: crash");
       List.copyOf(onCrash).forEach(Runnable::run);
     }
   }

@@ -7,14 +7,19 @@ import dev.usher.mail.transport.MailTransport.RelayException;
 import dev.usher.mail.transport.MailTransport.Verdict;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** A mail relay that keeps what it accepts, and fails on demand. */
 public final class SimulatedRelay {
   /** The relay refuses addresses in this domain for good. */
   public static final String UNKNOWN_DOMAIN = "@nowhere.example";
+
+  /** A node stands still or is cut off for at most this time. */
+  private static final long MAX_FAULT_MS = 15_000;
 
   /** How it fails. */
   public enum Trouble {
@@ -32,6 +37,7 @@ public final class SimulatedRelay {
   /** A repeated mail may equal the first, and people delete the mails of lost sales. */
   private final IdentityHashMap<Mail, Long> acceptedMs = new IdentityHashMap<>();
 
+  private final Map<String, Long> lastMsById = new HashMap<>();
   private Trouble trouble = Trouble.DOWN;
   private long troubleEndsMs;
 
@@ -89,6 +95,12 @@ public final class SimulatedRelay {
     if (mail.to().endsWith(UNKNOWN_DOMAIN)) {
       story.count("fault: relay refuses an address");
       return new Delivery(Verdict.REFUSED, "550 5.1.1");
+    }
+    var earlierMs = lastMsById.put(mail.id() + " to " + mail.to(), process.millis());
+    if (earlierMs != null
+        && !(story.hadFaultSince(earlierMs - MAX_FAULT_MS, Story.NODE_FAULTS + "|relay [A-Z_]+")
+            && story.excuses(Excuse.REPEATED_MAIL))) {
+      process.loop().fail(new AssertionError("the mail " + mail.id() + " comes twice"));
     }
     accepted.add(mail);
     acceptedMs.putIfAbsent(mail, process.millis());

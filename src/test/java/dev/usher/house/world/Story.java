@@ -4,8 +4,10 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
@@ -14,6 +16,9 @@ import java.util.stream.Collectors;
 
 /** What happened in a simulation: as lines for a person to read, and counted by kind. */
 public final class Story {
+  /** The faults by which a node's work stops or changes hands; see {@link #hadFaultSince}. */
+  public static final String NODE_FAULTS = "crash|pause|partition|election";
+
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("MMM dd HH:mm:ss.SSS", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -23,6 +28,7 @@ public final class Story {
   private final List<Line> lines = new ArrayList<>();
   private final List<Supplier<String>> logs = new ArrayList<>();
   private final SortedMap<String, Long> effects = new TreeMap<>();
+  private final Map<String, Long> lastEffectMs = new HashMap<>();
   private final LongSupplier clock;
 
   Story(LongSupplier clock) {
@@ -40,6 +46,14 @@ public final class Story {
   /** An action or a fault has taken effect. */
   public void count(String effect) {
     effects.merge(effect, 1L, Long::sum);
+    lastEffectMs.put(effect, clock.getAsLong());
+  }
+
+  /** Whether a fault whose name matches this pattern has taken effect at or after that time. */
+  public boolean hadFaultSince(long timeMs, String faults) {
+    return lastEffectMs.entrySet().stream()
+        .anyMatch(
+            last -> last.getValue() >= timeMs && last.getKey().matches("fault: (" + faults + ")"));
   }
 
   /** Counts a use of the excuse. Returns true, so that it can end the condition that allows it. */
