@@ -10,10 +10,12 @@ import { followOutcome } from './outcome.js';
 
 const t = ownWords({
   en: {
+    returned: 'Back from your bank',
     returnedText: 'Your purchase goes on where you began it, and shows there whether the payment was made.',
     toPurchase: 'Go to your purchase',
   },
   de: {
+    returned: 'Zurück von Ihrer Bank',
     returnedText: 'Ihr Kauf geht dort weiter, wo Sie ihn begonnen haben. Dort sehen Sie, ob die Zahlung gelungen ist.',
     toPurchase: 'Zu Ihrem Kauf',
   },
@@ -26,7 +28,7 @@ for (const element of document.querySelectorAll('[data-word]')) {
   const key = element.getAttribute('data-word') ?? '';
   element.textContent = Reflect.get(key in t ? t : w, key);
 }
-document.title = `${w.returned} · ${siteName()}`;
+document.title = `${t.returned} · ${siteName()}`;
 document.body.classList.toggle('framed', isFramed);
 
 const query = new URLSearchParams(location.search);

@@ -202,7 +202,6 @@ export const de = {
   bankPage: 'Seite Ihrer Bank',
   bankHint: 'Diese Seite geht von selbst weiter, sobald Sie bestätigt haben.',
   openBank: 'Seite Ihrer Bank in einem neuen Tab öffnen',
-  returned: 'Zurück von Ihrer Bank',
   paymentFailed: 'Die Zahlung ist fehlgeschlagen',
   paymentFailedText:
     'Das Geld ließ sich nicht einziehen, darum wurden die Plätze freigegeben. Es wurde nichts abgebucht.',

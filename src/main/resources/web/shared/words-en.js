@@ -201,7 +201,6 @@ export const en = {
   bankPage: 'Your bank’s page',
   bankHint: 'This page continues by itself as soon as you have confirmed.',
   openBank: 'Open your bank’s page in a new tab',
-  returned: 'Back from your bank',
   paymentFailed: 'The payment failed',
   paymentFailedText: 'The money could not be collected, so the seats were released. Nothing was charged.',
   beingCharged: (price) => `The seats are yours. We are collecting ${price}; your tickets appear here after that.`,

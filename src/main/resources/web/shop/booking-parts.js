@@ -46,7 +46,6 @@ export function MoneyFacts({ booking, zone }) {
     ${others.length > 0 && html`<p class="hint">${refundWords.covers} ${others.map((each) => `${t.number} ${each.number}`).join(', ')}</p>`}
     ${soleOrder && html`<${OrderExtras} ...${soleOrder} />`}
     ${owed && opensOrder && html`<p class="no-print"><a href="/${owed.payer}">${refundWords.takeVoucher}</a></p>`}
-    ${owed?.state === 'STATE_FAILED' && !opensOrder && !owed.payerElsewhere && html`<p class="hint no-print">${refundWords.voucherByMail}</p>`}
     ${number && html`<p class="hint">${t.number} <b class="booking-number">${number}</b></p>`}
     ${series && !received && html`<${Subscription} name=${series} />`}
     ${order && opensOrder && !received && (!soleOrder || soleOrder.giftCount || booking.orderUnpaid) && html`<p class="hint"><a href="/${order}">${t.openOrder}</a></p>`}`;

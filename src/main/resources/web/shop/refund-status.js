@@ -29,7 +29,6 @@ export const refundWords = ownWords({
     checking: 'The box office is checking an earlier refund of this order.',
     credited: (amount = '') => `${amount} of it has been taken back.`,
     takeVoucher: 'Take a voucher instead',
-    voucherByMail: 'To take a voucher instead, use the link in our email about this refund.',
     planned: {
       card: (amount = '') => `${amount} goes back to your card.`,
       through: (amount = '', way = '') => `${amount} goes back through ${way}.`,
@@ -61,7 +60,6 @@ export const refundWords = ownWords({
     checking: 'Die Theaterkasse prüft eine frühere Erstattung dieser Bestellung.',
     credited: (amount = '') => `Davon wurden ${amount} zurückgenommen.`,
     takeVoucher: 'Stattdessen einen Gutschein nehmen',
-    voucherByMail: 'Mit dem Link in unserer E-Mail zur Erstattung erhalten Sie stattdessen einen Gutschein.',
     planned: {
       card: (amount = '') => `${amount} gehen auf Ihre Karte zurück.`,
       through: (amount = '', way = '') => `${amount} gehen über ${way} zurück.`,
