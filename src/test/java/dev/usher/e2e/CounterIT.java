@@ -376,6 +376,10 @@ class CounterIT {
     page.locator("[name=reason]").fill("age");
     page.locator("dialog[open] .primary").click();
     page.getByText("Full price → Child").waitFor();
+    counter.more("Correct the kind of ticket");
+    page.locator("[name=kindId]").selectOption("full");
+    page.getByText("Paid by the refund").waitFor();
+    counter.press("Escape");
     counter.more("Correct a payment");
     page.locator("[name=slip]").fill("18");
     page.locator("[name=reason]").fill("two cards");

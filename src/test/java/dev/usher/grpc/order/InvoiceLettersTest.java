@@ -63,7 +63,10 @@ class InvoiceLettersTest {
                   () ->
                       CompletableFuture.supplyAsync(own::mails, Thread::startVirtualThread)
                           .join()
-                          .getFirst()
+                          .stream()
+                          .filter(mail -> mail.id().startsWith("tickets."))
+                          .findAny()
+                          .orElseThrow()
                           .text(),
                   () -> own.things.reason("clerk", "Settle", payout));
 

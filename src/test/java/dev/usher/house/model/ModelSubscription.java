@@ -312,7 +312,8 @@ public final class ModelSubscription {
     var own = dates.stream().map(this::eveningOf).distinct().toList();
     return Stream.of(
             own.stream(),
-            agreements.stream().flatMap(each -> each.shows.stream()),
+            seriesShows.stream()
+                .filter(show -> agreements.stream().anyMatch(each -> each.shows.contains(show))),
             seriesShows.stream())
         .flatMap(Function.identity())
         .distinct()
