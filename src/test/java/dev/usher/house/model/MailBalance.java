@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -59,7 +60,7 @@ record MailBalance(HouseModel house, ModelPayer subject, ModelMail.Delivered mai
         mail.id());
     var own = house.chainOf(subject).toList();
     Expect.that(
-        subsetsOf(otherPurchases()).stream()
+        subsetsOf(otherPurchases(), (one, other) -> false).stream()
             .map(
                 others ->
                     Stream.concat(own.stream(), others.stream().flatMap(house::chainOf)).toList())
@@ -139,7 +140,7 @@ record MailBalance(HouseModel house, ModelPayer subject, ModelMail.Delivered mai
     }
     var causes = meanwhile.stream().filter(this::mayBeTheCause).toList();
     var states = new LinkedHashSet<Sums>();
-    for (var some : subsetsOf(meanwhile)) {
+    for (var some : subsetsOf(meanwhile, (one, other) -> one.untilMs() < other.fromMs())) {
       if (causes.isEmpty() || !Collections.disjoint(some, causes)) {
         states.addAll(after(Stream.concat(earlier.stream(), some.stream()).toList(), members));
       }
@@ -182,11 +183,14 @@ record MailBalance(HouseModel house, ModelPayer subject, ModelMail.Delivered mai
         .toList();
   }
 
-  private static <T> List<List<T>> subsetsOf(Set<T> all) {
+  /** Returns those subsets in which no element lacks one that precedes it. */
+  private static <T> List<List<T>> subsetsOf(Set<T> all, BiPredicate<T, T> precedes) {
     var subsets = new ArrayList<List<T>>(List.of(List.of()));
     for (var each : all) {
+      var earlier = all.stream().filter(other -> precedes.test(other, each)).toList();
       subsets.addAll(
           subsets.stream()
+              .filter(some -> some.containsAll(earlier))
               .map(some -> Stream.concat(some.stream(), Stream.of(each)).toList())
               .toList());
     }

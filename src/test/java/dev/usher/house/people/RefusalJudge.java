@@ -152,6 +152,14 @@ final class RefusalJudge {
         "BlockSeats",
         call -> known.inHall(call, places -> Circumstances.freeFor(call, places) == 0));
 
+    allow(
+        "RESOURCE_NOT_FOUND",
+        "LeaveWaitlistByLink",
+        call ->
+            known
+                .today(call, "RemoveWish")
+                .anyMatch(
+                    other -> call.text("token").contains(SimulatedHouse.idOf(other.text("name")))));
     allow("SEATS_AVAILABLE", WISHES, known::wasAWishMet);
     allow(
         "WISH_EXISTS",
