@@ -1,6 +1,7 @@
 /** Puts an order together: seats of several performances, gift vouchers and a donation, and the vouchers that pay. */
 
 import { exactMoney, negated } from '../office/amounts.js';
+import { seatsOf } from '../office/lost-payments.js';
 import { o } from '../office/order-words.js';
 import { findVoucher } from '../office/voucher-parts.js';
 import { v } from '../office/voucher-words.js';
@@ -20,6 +21,7 @@ import { Card, Empty, Facts } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
 import { houseZone, when } from '../staff/words.js';
 import { CounterFrame } from './frame.js';
+import { SellAgain } from './sell-again.js';
 import { Settle } from './settle-dialog.js';
 import { basket, COUNTER, COUNTER_ORDERS, eventsOf, toRequest } from './till.js';
 import { t } from './words.js';
@@ -80,7 +82,8 @@ function Basket({ shift }) {
   useLayoutEffect(() => {
     if (items.at(-1)?.voucher) ways.current?.querySelector('button')?.focus();
   }, [basket.value]);
-  const buys = items.some(({ voucher }) => !voucher);
+  const buys = items.some(({ voucher, lost }) => !voucher && !lost);
+  const lost = items.find((item) => item.lost)?.lost;
   const { value: quote, error } = useLoaded(
     async () => (buys ? api(COUNTER_ORDERS, 'QuoteCounterOrder', { items: toRequest(items) }) : undefined),
     [basket.value],
@@ -101,7 +104,8 @@ function Basket({ shift }) {
         <${Problem} error=${error} texts=${{ ...t.problems, ...o.problems }} labels=${{ items: o.items }} />
         <div role="status">${quote && html`<${Facts} kind="sums" rows=${sumsOf(quote)} />`}</div>
         <div class="ways" ref=${ways}>
-          ${WAYS.map(
+          ${lost && html`<button class="primary" disabled=${!quote || Boolean(error || code.trim())} onClick=${() => setWay('lost')}>${o.sellAgain}</button>`}
+          ${(lost ? [] : WAYS).map(
             ([name, key], i) => html`
             <button class=${name === 'cash' ? 'primary' : 'quiet'} disabled=${!buys || Boolean(error || code.trim()) || (i > 1 && eventsOf(items).length === 0)} aria-keyshortcuts=${key} onClick=${() => setWay(name)}>
               ${t.ways[name]}<kbd aria-hidden="true">${key}</kbd>
@@ -109,7 +113,8 @@ function Basket({ shift }) {
           )}
         </div>
       <//>
-      ${way && html`<${Settle} way=${way} onClose=${() => setWay('')} />`}
+      ${way && way !== 'lost' && html`<${Settle} way=${way} onClose=${() => setWay('')} />`}
+      ${way && lost && quote && html`<${SellAgain} ...${{ lost, items, quote }} onClose=${() => setWay('')} />`}
     </div>`;
 }
 
@@ -120,7 +125,7 @@ const sumsOf = ({ total, money }) => [
 ];
 
 /** @param {Item & { quote?: OrderJson, onRemove: () => void }} props */
-function Line({ hold, event, subscription, gift, donation, voucher, quote, onRemove }) {
+function Line({ hold, event, subscription, gift, donation, voucher, lost, quote, onRemove }) {
   const [part] = subscription?.quote.parts ?? [];
   const spent = quote?.spentVouchers?.find((each) => each.voucher?.name === voucher?.name);
   const left = spent ? difference(spent.voucher?.balance, spent.amount) : voucher?.balance;
@@ -136,9 +141,10 @@ function Line({ hold, event, subscription, gift, donation, voucher, quote, onRem
         }
         ${subscription && html`<strong>${part.ticketCount} × ${o.subscription(part.seriesDisplayName)}</strong><p>${subscription.seats.join('; ')}</p>`}
         ${(gift || donation) && html`<strong>${gift ? o.gift : o.donation}</strong>`}
+        ${lost && html`<strong>${o.byLostPayment(lost.number ?? '')}</strong><div class="hint">${seatsOf(lost)}</div>`}
         ${voucher && html`<strong><a href=${inArea(voucher.name)}>${v.title(voucher.number)}</a></strong><p class="hint">${o.left(exactMoney(left))}</p>`}
       </div>
-      <span>${voucher ? spent && exactMoney(negated(spent.amount)) : exactMoney(hold?.total ?? subscription?.quote.total ?? gift ?? donation)}</span>
+      <span>${voucher ? spent && exactMoney(negated(spent.amount)) : exactMoney(hold?.total ?? subscription?.quote.total ?? gift ?? donation ?? negated(lost?.amount))}</span>
       <button class="link" onClick=${onRemove}>${o.remove}</button>
     </li>`;
 }

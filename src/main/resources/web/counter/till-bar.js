@@ -25,10 +25,10 @@ function Pending() {
   const items = useStore(basket) ?? [];
   const customer = useStore(caller);
   const titles = items.map(
-    ({ event, subscription, gift, donation }) =>
+    ({ event, subscription, gift, donation, lost }) =>
       event?.displayName ??
       subscription?.quote.parts?.[0].seriesDisplayName ??
-      (gift ? o.gift : donation ? o.donation : t.voucher),
+      (lost ? o.byLostPayment(lost.number ?? '') : gift ? o.gift : donation ? o.donation : t.voucher),
   );
   if (!customer && items.length === 0) return null;
   return html`

@@ -11,13 +11,14 @@ import { api, staff } from '../staff/api.js';
 /** @import { ShiftJson } from '@api/counter/v1/counter_service_pb.js' */
 /** @import { CustomerRecordJson } from '@api/customer/v1/customer_service_pb.js' */
 /** @import { OrderItemsJson, OrderJson, VoucherJson } from '@api/order/v1/order_service_pb.js' */
+/** @import { LostPaymentJson } from '@api/restore/v1/restore_service_pb.js' */
 /** @import { CallError } from '../shared/rpc.js' */
 /** @import { Money } from '../shared/words.js' */
 
 /** @typedef {{ method: 'SellTickets' | 'ReserveTickets' | 'UpdateReservation' | 'PayBooking' | 'Settle' | 'CorrectKind' | 'ExchangeTickets' | 'SellOrder' | 'PayOrder' | 'ReserveOrder' | 'UpdateBill' | 'ChangeSubscription' | 'DeclineSubscription', request: { requestId: string, name?: string, items?: OrderItemsJson, customer?: object } }} MoneyCall */
 /** @typedef {BookingJson & { names?: string[] }} Sent of an order only the name, of a subscription that of its page; `names` are those of new reservations */
 /** @typedef {{ quote: OrderJson, dates: EventJson[], seats: string[]}} Subscription */
-/** @typedef {{ hold?: HoldJson, event?: EventJson, subscription?: Subscription, gift?: Money, donation?: Money, voucher?: VoucherJson }} Item a hold with its event, or one of the others */
+/** @typedef {{ hold?: HoldJson, event?: EventJson, subscription?: Subscription, gift?: Money, donation?: Money, voucher?: VoucherJson, lost?: LostPaymentJson }} Item a hold with its event, or one of the others */
 
 export const COUNTER = 'counter.CounterService';
 export const COUNTER_ORDERS = 'order.CounterOrderService';
@@ -108,6 +109,13 @@ export const caller = storeOf(keptInTab('customer'));
 export function beginSale(customer) {
   caller.set(customer);
   navigate('/counter');
+}
+
+/** Begins an order that a lost payment pays. @param {LostPaymentJson} lost */
+export function beginResale(lost) {
+  basket.set([...(basket.value ?? []).filter((item) => !item.lost), { lost }]);
+  caller.set(null);
+  navigate(lost.seats ? `/counter/${lost.seats[0].split('/seats/')[0]}` : '/counter/order');
 }
 
 /** @type {(items: Item[]) => OrderItemsJson} */

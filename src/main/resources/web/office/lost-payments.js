@@ -1,4 +1,5 @@
 /** What was paid after the backup from which the cluster was restored. Shows nothing if there is none. */
+import { beginResale } from '../counter/till.js';
 import { ownWords } from '../shared/own-words.js';
 import { html, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
@@ -10,11 +11,12 @@ import { Table, usePaged } from '../staff/table.js';
 import { houseZone, when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
 import { b } from './booking-words.js';
+import { o } from './order-words.js';
 
 /** @import { LostPaymentJson } from '@api/restore/v1/restore_service_pb.js' */
 /** @import { Column } from '../staff/table.js' */
 
-/** @typedef {{ payment: LostPaymentJson, refunds: boolean }} Choice */
+/** @typedef {{ payment: LostPaymentJson, way: 'sell' | 'refund' | 'done' }} Choice */
 
 const RESTORE = 'restore.RestoreService';
 
@@ -25,13 +27,13 @@ const t = ownWords({
     seats: 'Seats',
     noSeats: 'Vouchers, or seats unknown',
     taken: 'not free',
-    amount: 'Paid and not refunded',
+    amount: 'Amount left',
     unknown: 'Unknown',
     refund: 'Refund',
     refundText: 'The buyer gets no email, so please write to them. The seats stay blocked until you release them.',
     done: 'Done',
-    doneText:
-      'First sell the buyer these seats at the counter, as paid by terminal, with this number as the slip. Charge nothing. The house then keeps this payment.',
+    sellText: 'Choose the seats or vouchers at the counter. This payment pays for them, and then leaves the list.',
+    doneText: 'The house keeps this money, and it can pay no order. The statement does not show it.',
     refundedText: 'The buyer has got their money back. The seats stay blocked until you release them.',
   },
   de: {
@@ -40,20 +42,20 @@ const t = ownWords({
     seats: 'Plätze',
     noSeats: 'Gutscheine oder unbekannte Plätze',
     taken: 'nicht frei',
-    amount: 'Bezahlt und nicht erstattet',
+    amount: 'Restbetrag',
     unknown: 'Unbekannt',
     refund: 'Erstatten',
     refundText:
       'Es wird keine E-Mail versandt; bitte schreiben Sie selbst. Die Plätze bleiben gesperrt, bis Sie sie freigeben.',
     done: 'Erledigt',
-    doneText:
-      'Verkaufen Sie diese Plätze zuerst an der Kasse als per Terminal bezahlt, mit dieser Nummer als Beleg. Kassieren Sie nichts. Das Haus behält dann diese Zahlung.',
+    sellText: 'Wählen Sie an der Kasse die Plätze oder Gutscheine. Diese Zahlung bezahlt sie und verlässt dann die Liste.',
+    doneText: 'Das Haus behält dieses Geld, und es kann keine Bestellung mehr bezahlen. Die Abrechnung zeigt es nicht.',
     refundedText: 'Das Geld ist erstattet. Die Plätze bleiben gesperrt, bis Sie sie freigeben.',
   },
 });
 
 /** @param {LostPaymentJson} payment */
-function seatsOf({ seats, unavailableSeats = [] }) {
+export function seatsOf({ seats, unavailableSeats = [] }) {
   return (
     seats?.map((seat) => {
       const [, event, , id] = seat.split('/');
@@ -69,7 +71,11 @@ export function LostPayments() {
     return { rows: lostPayments, nextPageToken };
   }, []);
   if (!lost.rows?.length) return null;
-  /** @type {(Column<LostPaymentJson> | false)[]} */
+  const ways = /** @type {[Choice['way'], string][]} */ ([
+    ...(hasRole('BOX_OFFICE') ? [['sell', o.sellAgain]] : []),
+    ...(hasRole('FINANCE') ? [['refund', t.refund], ['done', t.done]] : []),
+  ]);
+  /** @type {Column<LostPaymentJson>[]} */
   const columns = [
     {
       title: b.number,
@@ -78,12 +84,11 @@ export function LostPayments() {
     },
     { title: t.seats, cell: seatsOf },
     { title: t.amount, kind: 'number', isMinor: true, cell: (each) => exactMoney(each.amount) },
-    hasRole('FINANCE') && {
+    {
       title: t.title,
       kind: 'actions',
-      cell: (payment) => html`
-        <button class="quiet" onClick=${() => choose({ payment, refunds: true })}>${t.refund}…</button>
-        <button class="quiet" onClick=${() => choose({ payment, refunds: false })}>${t.done}…</button>`,
+      cell: (payment) =>
+        ways.map(([way, label]) => html`<button class="quiet" onClick=${() => choose({ payment, way })}>${label}…</button>`),
     },
   ];
   return html`
@@ -92,12 +97,15 @@ export function LostPayments() {
 }
 
 /** @param {Choice & { onDone: () => Promise<void>, onClose: () => void }} props */
-function Resolve({ payment: { name, number }, refunds, onDone, onClose }) {
+function Resolve({ payment: { name, number }, way, onDone, onClose }) {
   const state = useLoaded(() => api(RESTORE, 'GetLostPayment', { name }), [name]);
   const once = useRequestId();
   const amount = state.value?.amount;
-  const sendsMoney = refunds && !(amount && isFree(amount));
+  const isEmpty = Boolean(amount) && isFree(amount);
+  const sendsMoney = way === 'refund' && !isEmpty;
+  const sells = way === 'sell';
   const resolve = async () => {
+    if (sells) return beginResale(state.value);
     if (sendsMoney) await once({ parent: name, amount }, (sent) => api('payment.PaymentService', 'CreateRefund', sent));
     await api(RESTORE, 'ResolveLostPayment', { name });
     await onDone();
@@ -109,9 +117,9 @@ function Resolve({ payment: { name, number }, refunds, onDone, onClose }) {
       [t.seats, seatsOf(now)],
       [t.amount, exactMoney(now.amount)],
     ]} />
-    <p>${isFree(now.amount) ? t.refundedText : refunds ? t.refundText : t.doneText}</p>`;
+    <p>${isEmpty ? t.refundedText : t[`${way}Text`]}</p>`;
   return html`
-    <${Confirm} title=${number} label=${sendsMoney ? t.refund : t.done} disabled=${!amount} action=${resolve} onClose=${onClose}>
+    <${Confirm} title=${number} label=${sells ? o.sellAgain : sendsMoney ? t.refund : t.done} disabled=${!amount || (sells && isEmpty)} action=${resolve} onClose=${onClose}>
       <${Loaded} state=${state}>${show}<//>
     <//>`;
 }

@@ -262,8 +262,8 @@ public record OrderPapers(
    */
   public static String paidWith(Wording words, MoneyMovement payment, WayToPay way) {
     return switch (payment.getMethod()) {
-      case METHOD_CARD ->
-          way == WayToPay.CARD ? words.say("paid.card") : words.say("paid.way", way.displayName());
+      case METHOD_CARD -> paidOnline(words, way);
+      case METHOD_LOST_PAYMENT -> paidOnline(words, WayToPay.ofField(payment.getWayToPay()));
       case METHOD_TERMINAL -> words.say("paid.terminal", payment.getReference());
       case METHOD_CASH -> words.say("paid.cash");
       case METHOD_EXCHANGE -> words.say("paid.exchange");
@@ -273,6 +273,10 @@ public record OrderPapers(
       case METHOD_OTHER, METHOD_SET_OFF, METHOD_ELSEWHERE, METHOD_UNSPECIFIED, UNRECOGNIZED ->
           words.say("paid");
     };
+  }
+
+  private static String paidOnline(Wording words, WayToPay way) {
+    return way == WayToPay.CARD ? words.say("paid.card") : words.say("paid.way", way.displayName());
   }
 
   /** For an open order: how much to pay, by when, and where. */

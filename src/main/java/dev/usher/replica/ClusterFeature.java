@@ -167,6 +167,8 @@ public enum ClusterFeature {
   MAKE_UPS(ClusterVersion.V9),
   /** One booking, subscriber or voucher of an import can be taken back alone. */
   IMPORT_ITEMS(ClusterVersion.V9),
+  /** A lost payment can pay an order of the counter, so the log also knows of its refunds. */
+  SPENT_LOST_PAYMENTS(ClusterVersion.V9),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

@@ -148,7 +148,10 @@ public final class LatePaymentRecovery implements RecoveryTask<LatePaymentRecove
   @Override
   public CompletionStage<Boolean> complete(Paid paid) {
     return orders()
-        .read(view -> view.orders().find(paid.order().bookingId()), backend.timeout())
+        .read(
+            view ->
+                view.orders().find(paid.order().bookingId()).filter(order -> !isSpent(paid, view)),
+            backend.timeout())
         .thenCompose(
             order ->
                 order
@@ -170,6 +173,14 @@ public final class LatePaymentRecovery implements RecoveryTask<LatePaymentRecove
               }
               return isDone;
             });
+  }
+
+  /** Whether a restore has lost the payment, and it has paid another order since. */
+  private static boolean isSpent(Paid paid, SeatGroupView view) {
+    return view.restores()
+        .lostPayment(paid.paymentId())
+        .filter(lost -> lost.getSpentMinor() > 0)
+        .isPresent();
   }
 
   private Replica<SeatGroupView> orders() {

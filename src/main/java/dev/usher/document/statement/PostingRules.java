@@ -139,7 +139,8 @@ public final class PostingRules {
 
   private static LedgerAccount accountOf(MoneyMovement money, Type type) {
     return switch (money.getMethod()) {
-      case METHOD_CARD -> new LedgerAccount(Kind.PROVIDER, movementAtProvider(money, type));
+      case METHOD_CARD, METHOD_LOST_PAYMENT ->
+          new LedgerAccount(Kind.PROVIDER, movementAtProvider(money, type));
       case METHOD_CASH -> new LedgerAccount(Kind.CASH, money.getTillId());
       case METHOD_TERMINAL -> Kind.TERMINAL.whole();
       case METHOD_BANK_TRANSFER -> Kind.TRANSFERS.whole();

@@ -32,6 +32,7 @@ import dev.usher.grpc.counter.CounterCustomer;
 import dev.usher.grpc.counter.NewInvoice;
 import dev.usher.grpc.counter.ReservationFields;
 import dev.usher.grpc.counter.TillPayment;
+import dev.usher.grpc.payment.LostPayments;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.Exchanges;
@@ -63,11 +64,13 @@ public final class CounterOrderRpcHandler {
 
   private final OrderReads reads;
   private final Predicate<User> isUnproved;
+  private final LostPayments lost;
 
   public CounterOrderRpcHandler(
-      VoucherLookup vouchers, Predicate<User> isUnproved, InstantSource clock) {
+      VoucherLookup vouchers, Predicate<User> isUnproved, LostPayments lost, InstantSource clock) {
     this.reads = new OrderReads(vouchers, clock);
     this.isUnproved = isUnproved;
+    this.lost = lost;
   }
 
   public void register(RpcRegistry rpcs) {
@@ -181,11 +184,19 @@ public final class CounterOrderRpcHandler {
     var expected = TillPayment.expected(in.getExpectedMoney(), "expected_money", call.fields());
     long payByMs =
         in.hasPayByTime() ? ReservationFields.deadlineMs(in.getPayByTime(), call.fields()) : 0;
-    if (Stream.of(in.hasTender(), in.hasBankTransfer(), in.hasInvoice(), in.hasPayByTime())
+    boolean isByLostPayment = !in.getLostPayment().isEmpty();
+    if (Stream.of(
+                in.hasTender(),
+                in.hasBankTransfer(),
+                in.hasInvoice(),
+                in.hasPayByTime(),
+                isByLostPayment)
             .filter(has -> has)
             .count()
         != 1) {
-      call.fields().add("tender", "give one of tender, bank_transfer, invoice and pay_by_time");
+      call.fields()
+          .add(
+              "tender", "give one of tender, bank_transfer, invoice, pay_by_time and lost_payment");
     }
     if (in.hasPayByTime() && !items.reservations().isEmpty()) {
       call.fields()
@@ -193,7 +204,7 @@ public final class CounterOrderRpcHandler {
               "pay_by_time",
               "must be empty when items has reservations; call UpdateBill to extend them");
     }
-    if (in.hasReceived() && (in.hasInvoice() || in.hasPayByTime())) {
+    if (in.hasReceived() && (in.hasInvoice() || in.hasPayByTime() || isByLostPayment)) {
       call.fields().add("received", "is only for tender and bank_transfer");
     }
     var withoutCodes =
@@ -202,6 +213,8 @@ public final class CounterOrderRpcHandler {
     var invoice = in.hasInvoice() ? parseInvoice(in, customer, call) : null;
     if (invoice != null) {
       payment.setInvoiceDays(invoice.days());
+    } else if (isByLostPayment) {
+      payment.setLostPayment(lost.toSpend(in.getLostPayment(), "lost_payment", call));
     } else if (!in.hasPayByTime()) {
       addMoney(
           in.hasTender() ? in.getTender() : null,

@@ -24,8 +24,6 @@ import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.PaymentProvider.AuthorizationRequest;
 import dev.usher.payment.PaymentProvider.SettlementOutcome;
 import dev.usher.payment.PaymentSetupCheck;
-import dev.usher.seats.booking.BookingPayments;
-import dev.usher.ticket.BookingName;
 import java.nio.ByteBuffer;
 import java.time.InstantSource;
 import java.util.HexFormat;
@@ -183,35 +181,16 @@ public final class NonBookingPaymentRpcHandler {
     call.check();
     int number = ByteBuffer.wrap(digest(call, requestId)).getInt() & Integer.MAX_VALUE;
     var payment = find(id, call);
-    if (!isLost(payment, call)) {
-      requireStandalone(payment);
-    }
-    requireWithin(amount, payment);
+    boolean isLost = LostPayments.isLost(payment, call);
+    requireWithin(amount, isLost ? payment : requireStandalone(payment));
     var outcome =
-        await(
-            payments
-                .withTimeout(call.timeout())
-                .refund(id, idempotencyKey(payment), amount.minor(), number));
+        isLost
+            ? new LostPayments(payments).refund(payment, amount.minor(), number, call)
+            : await(
+                payments
+                    .withTimeout(call.timeout())
+                    .refund(id, idempotencyKey(payment), amount.minor(), number));
     return PaymentGrpcService.PaymentMessages.of(requireSettled(outcome));
-  }
-
-  /** Whether money was taken for a booking, and the log knows nothing of it, as after a restore. */
-  private static boolean isLost(PaymentProvider.Payment payment, CallContext call) {
-    return payment.capturedMinor() > 0
-        && BookingName.parse(payment.bookingName())
-            .filter(
-                name ->
-                    call.read(
-                        name.eventId(),
-                        view ->
-                            view.attempt(name.eventId(), name.bookingId()).isEmpty()
-                                && view.booking(name.eventId(), name.bookingId())
-                                    .filter(
-                                        found ->
-                                            BookingPayments.idAtProvider(found)
-                                                .equals(payment.paymentId()))
-                                    .isEmpty()))
-            .isPresent();
   }
 
   /** Throws PAYMENT_OF_BOOKING for the payment of a booking. */
@@ -253,7 +232,7 @@ public final class NonBookingPaymentRpcHandler {
    * Returns the id from which the provider's idempotency keys are derived: the booking's id, or the
    * payment's own for a payment that Usher did not make.
    */
-  private static String idempotencyKey(PaymentProvider.Payment payment) {
+  static String idempotencyKey(PaymentProvider.Payment payment) {
     return payment.bookingId().isEmpty() ? payment.paymentId() : payment.bookingId();
   }
 

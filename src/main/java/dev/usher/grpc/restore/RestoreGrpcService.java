@@ -298,7 +298,9 @@ public final class RestoreGrpcService {
         .setBuyerEmail(email.orElse(payment.label().email()))
         .setAmount(
             MoneyCodec.toProto(
-                payment.capturedMinor() - payment.refundedMinor(), payment.currency()))
+                Math.max(
+                    0, payment.capturedMinor() - payment.refundedMinor() - row.getSpentMinor()),
+                payment.currency()))
         .build();
   }
 
@@ -307,7 +309,8 @@ public final class RestoreGrpcService {
         .setName(ResourceNames.payment(row.getPaymentId()))
         .setPurchase(row.getPurchase())
         .setNumber(row.getNumber())
-        .setAmount(MoneyCodec.toProto(row.getAmountMinor(), row.getCurrency()))
+        .setAmount(
+            MoneyCodec.toProto(row.getAmountMinor() - row.getSpentMinor(), row.getCurrency()))
         .setCreateTime(Timestamps.fromMillis(row.getCreateTimeMillis()))
         .addAllSeats(row.getSeatsList())
         .addAllUnavailableSeats(row.getUnavailableSeatsList());

@@ -58,6 +58,7 @@ import dev.usher.grpc.order.OrderReads;
 import dev.usher.grpc.order.OrderRpcHandler;
 import dev.usher.grpc.order.VoucherLookup;
 import dev.usher.grpc.party.Parties;
+import dev.usher.grpc.payment.LostPayments;
 import dev.usher.grpc.payment.NonBookingPaymentRpcHandler;
 import dev.usher.grpc.payment.PaymentGrpcService;
 import dev.usher.grpc.payment.PaymentMethodRpcHandler;
@@ -176,7 +177,9 @@ final class ServiceHandlers {
 
     var vouchers = new VoucherLookup(signers, limits);
     var reads = new OrderReads(vouchers, environment);
-    var counterOrders = new CounterOrderRpcHandler(vouchers, links::isUnproved, environment);
+    var counterOrders =
+        new CounterOrderRpcHandler(
+            vouchers, links::isUnproved, new LostPayments(deps.payments().client()), environment);
     counterOrders.register(rpcs);
     new BillRpcHandler(reads, links::isUnproved).register(rpcs, counterOrders);
     new OwnVoucherRpcHandler(reads, access, environment).register(rpcs);

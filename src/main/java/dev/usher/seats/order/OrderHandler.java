@@ -30,6 +30,7 @@ import dev.usher.seats.proto.RecordDelivery;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.StaffAction;
+import dev.usher.seats.restore.LostPaymentTable;
 import dev.usher.seats.sale.AttemptHandler;
 import dev.usher.seats.sale.OrderCommit;
 import dev.usher.seats.sale.SaleModule;
@@ -55,7 +56,8 @@ record OrderHandler(
     SeatCore core,
     TillMoney till,
     MailTables mail,
-    SubscriptionTable subscriptions) {
+    SubscriptionTable subscriptions,
+    LostPaymentTable lost) {
   private Bookkeeper books() {
     return core.books();
   }
@@ -218,8 +220,10 @@ record OrderHandler(
     }
     var due = order.attempt().orElseThrow().getOrder();
     boolean isOtherAmount =
-        TillMoney.checkExpected(command.getReceived(), due.getTotalMinor(), due.getCurrency())
-            .isPresent();
+        !command.hasLostPayment()
+            && TillMoney.checkExpected(
+                    command.getReceived(), due.getTotalMinor(), due.getCurrency())
+                .isPresent();
     var refusal =
         SeatCommandChecks.ids(
                 "staff_user_id", command.getStaffUserId(), "request_id", command.getRequestId())
@@ -235,6 +239,11 @@ record OrderHandler(
         .setNoCustomer(order.terms().getNoCustomer())
         .setRequestId(command.getRequestId());
     var commit = new OrderCommit(sale.attempts(), sale.rejections(), books());
+    if (command.hasLostPayment()) {
+      var money = lost.spend(command.getLostPayment(), due.getTotalMinor());
+      return SeatResults.done(
+          commit.sell(index, timeMs, draft, money, by(command.getStaffUserId())));
+    }
     if (!isOtherAmount) {
       TillMoney.invoice(timeMs, draft, command.getInvoiceDays());
       var money = till.take(due.getTotalMinor(), command.getPaymentsList(), command.getShift());
@@ -270,6 +279,13 @@ record OrderHandler(
   }
 
   private Optional<Refusal> checkPrice(StoredOrder order, PayOrderAtCounter command) {
+    if (command.hasLostPayment()) {
+      var payment = command.getLostPayment();
+      boolean isLate =
+          orders.find(payment.getLateOrderId()).filter(late -> !late.isOpen()).isPresent();
+      return lost.check(
+          payment, isLate, order.record().getTotalMinor(), order.record().getCurrency());
+    }
     return command.getInvoiceDays() != 0
         ? checkInvoice(order.terms(), command)
         : till.check(

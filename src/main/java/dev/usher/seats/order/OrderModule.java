@@ -2,7 +2,6 @@ package dev.usher.seats.order;
 
 import dev.usher.seats.ExchangeView;
 import dev.usher.seats.OrderView;
-import dev.usher.seats.RestoreView;
 import dev.usher.seats.core.EntryHandlers;
 import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatCore;
@@ -15,6 +14,7 @@ import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatCommand.CommandCase;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.refund.RefundModule;
+import dev.usher.seats.restore.RestoreModule;
 import dev.usher.seats.sale.SaleModule;
 import dev.usher.seats.subscription.SeriesTable;
 import dev.usher.seats.subscription.SubscriptionTable;
@@ -30,7 +30,7 @@ public record OrderModule(OrderView view) {
       ExchangeView exchanges,
       CounterModule counter,
       MailTables mail,
-      RestoreView restores) {
+      RestoreModule restores) {
     var holds = hold.holds();
     var cancellations = refunds.cancellations();
     var table = new OrderTable(core, sale);
@@ -40,7 +40,16 @@ public record OrderModule(OrderView view) {
     var rebookings = new RebookingHandler(core, hold, refunds, exchanges, counter, mail);
     var series = new SeriesTable(core.tables());
     var subscriptions = new SubscriptionTable(core.tables(), series);
-    var orders = new OrderHandler(table, vouchers, sale, core, counter.till(), mail, subscriptions);
+    var orders =
+        new OrderHandler(
+            table,
+            vouchers,
+            sale,
+            core,
+            counter.till(),
+            mail,
+            subscriptions,
+            restores.lostPayments());
     var credits = new OrderCreditHandler(table, vouchers, core.books());
     cancellations.waitFor(counter.reservations()::hasLocks);
     core.books().afterChange(rebookings::afterChange);

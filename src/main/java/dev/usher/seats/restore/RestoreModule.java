@@ -11,7 +11,6 @@ import dev.usher.seats.proto.DeleteHold;
 import dev.usher.seats.proto.LostPaymentRecord;
 import dev.usher.seats.proto.OpenGroup;
 import dev.usher.seats.proto.OpeningRecord;
-import dev.usher.seats.proto.ResolveLostPayment;
 import dev.usher.seats.proto.RestoreCommand;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
@@ -27,7 +26,6 @@ import java.util.Optional;
 
 /** The opening of a restored group, and the payments that were made after its backup. */
 public final class RestoreModule implements RestoreView {
-  private static final long MAX_LOST_BYTES = 16L << 20;
   private static final String LAST = "last";
 
   /** A voucher's code has room for numbers up to 33,554,431. */
@@ -37,7 +35,7 @@ public final class RestoreModule implements RestoreView {
   private final HoldModule hold;
   private final SaleModule sale;
   private final RowTable<String, OpeningRecord> opening;
-  private final RowTable<String, LostPaymentRecord> lost;
+  private final LostPaymentTable lost;
 
   private RestoreModule(SeatCore core, HoldModule hold, SaleModule sale) {
     this.core = core;
@@ -46,13 +44,7 @@ public final class RestoreModule implements RestoreView {
     this.opening =
         core.tables()
             .declare("opening", OpeningRecord.parser(), row -> LAST, Tables.Limit.ofRows(1));
-    this.lost =
-        core.tables()
-            .declare(
-                "lost_payments",
-                LostPaymentRecord.parser(),
-                LostPaymentRecord::getPaymentId,
-                new Tables.Limit(MAX_LOST_PAYMENTS, MAX_LOST_BYTES));
+    this.lost = new LostPaymentTable(core.tables());
   }
 
   public static RestoreModule declare(
@@ -62,11 +54,16 @@ public final class RestoreModule implements RestoreView {
     return module;
   }
 
+  public LostPaymentTable lostPayments() {
+    return lost;
+  }
+
   private SeatResult apply(long index, long timeMs, RestoreCommand command) {
     return switch (command.getStepCase()) {
       case BLOCK -> block(index, timeMs, command.getBlock());
-      case RECORD -> record(command.getRecord());
-      case RESOLVE -> resolve(command.getResolve());
+      case RECORD -> lost.record(command.getRecord());
+      case RESOLVE -> lost.resolve(command.getResolve());
+      case REFUND -> lost.refund(command.getRefund());
       case OPEN -> open(index, command.getOpen());
       case STEP_NOT_SET -> SeatResults.refused(SeatResults.malformed("step", "missing"));
     };
@@ -105,28 +102,6 @@ public final class RestoreModule implements RestoreView {
     return SeatResults.done();
   }
 
-  /**
-   * Lists a lost payment. If the table is full the payment is left out, since that must not keep
-   * the cluster closed; reconciliation still names it.
-   */
-  private SeatResult record(LostPaymentRecord payment) {
-    if (lost.find(payment.getPaymentId()).isEmpty() && lost.hasRoomFor(payment)) {
-      lost.put(payment);
-    }
-    return SeatResults.done();
-  }
-
-  private SeatResult resolve(ResolveLostPayment command) {
-    if (lost.remove(command.getPaymentId()).isPresent() && command.getKept()) {
-      lost.put(
-          LostPaymentRecord.newBuilder()
-              .setPaymentId(command.getPaymentId())
-              .setKept(true)
-              .build());
-    }
-    return SeatResults.done();
-  }
-
   private SeatResult open(long index, OpenGroup command) {
     if (openedRevision() <= command.getRestoredRevision()) {
       long skipped =
@@ -158,9 +133,6 @@ public final class RestoreModule implements RestoreView {
 
   @Override
   public List<LostPaymentRecord> lostPaymentsAfter(String paymentId, int limit) {
-    return lost.all().stream()
-        .filter(row -> !row.getKept() && row.getPaymentId().compareTo(paymentId) > 0)
-        .limit(limit)
-        .toList();
+    return lost.openAfter(paymentId, limit);
   }
 }

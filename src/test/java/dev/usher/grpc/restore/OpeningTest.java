@@ -1,42 +1,29 @@
 package dev.usher.grpc.restore;
 
+import static dev.usher.grpc.restore.RestoreFixture.copy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.api.booking.v1.ListSeatsResponse;
 import dev.usher.api.catalog.v1.Event;
-import dev.usher.api.order.v1.Order;
 import dev.usher.api.restore.v1.ListLostPaymentsResponse;
 import dev.usher.api.restore.v1.LostPayment;
 import dev.usher.api.restore.v1.OpenClusterResponse;
-import dev.usher.backup.RestoreMarker;
-import dev.usher.backup.SalesClosure;
-import dev.usher.booking.PendingSettlementExecutor;
 import dev.usher.cli.term.ShortNames;
-import dev.usher.environment.Environment;
-import dev.usher.grpc.booking.SeatWatch;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.BooksFixture;
 import dev.usher.grpc.testing.EdgeFixture;
-import dev.usher.grpc.testing.GrpcTestClient;
 import dev.usher.grpc.testing.Interruption;
-import dev.usher.grpc.testing.TestReversals;
 import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.sandbox.SandboxFixture;
 import dev.usher.payment.stripe.StripeProvider;
 import dev.usher.replica.statemachine.LocalReplica;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.SeatGroups;
-import dev.usher.seats.state.SeatGroupState;
-import dev.usher.seats.storage.ScratchFile;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -45,96 +32,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Each thing that can happen after a backup, against what opening makes of it. The backup has a
- * booking at {@code $event}, an order with a part at {@code $ordered}, and no sale at {@code
- * $empty}.
- */
+/** Each thing that can happen after a backup, against what opening makes of it. */
 class OpeningTest {
-  private static final Map<String, String> PURCHASES =
-      Map.of(
-          "CreateBooking",
-              "parent: '$empty' booking { seats: ['$empty/seats/A-1', '$empty/seats/A-2'] }",
-          "CreateOrder", "items { holds: '$emptyHold' gifts { $euros } } ");
-
   @AutoClose private static final EdgeFixture edge = new EdgeFixture();
+  private static final RestoreFixture house = new RestoreFixture(edge);
 
   @BeforeAll
   static void prepare() {
     ApiScene.prepare(edge);
-  }
-
-  private static ApiScene sellBeforeTheBackup() {
-    // The refunds of earlier scenes are then too old to be read.
-    edge.groups().forEach(group -> group.advanceTime(Duration.ofDays(2)));
-    edge.accounts.logInAgain();
-    var scene = new ApiScene(edge);
-    scene.fill("$booking $giftLimit");
-    for (var event : List.of("$ordered", "$empty")) {
-      scene.put(event, new ApiScene(edge).get("$event"));
-      scene.put(
-          event + "Hold",
-          scene.field(
-              "owner",
-              "CreateHold name",
-              "parent: '%s' hold { seats: '%1$s/seats/A-3' }".formatted(event)));
-    }
-    var order =
-        scene.call(
-            Order.class,
-            "owner",
-            "CreateOrder",
-            "items { holds: '$orderedHold' } payment_method: '$card' request_id: 'o$n'");
-    edge.groups().forEach(group -> group.advanceTime(Duration.ofSeconds(2)));
-    return scene.put("$basket", order.getName()).put("$part", order.getParts(0).getBooking());
-  }
-
-  private static LocalReplica<SeatGroupView> copy(LocalReplica<SeatGroupView> group, int number) {
-    var copy = group.copy(new SeatGroupState(number, ScratchFile.Factory.inTemporaryDirectory()));
-    copy.setTime(group.time());
-    return copy;
-  }
-
-  private static void refund(ApiScene scene, String booking) {
-    var settlements = new PendingSettlementExecutor(edge.backend);
-    for (var name : List.of(booking, "$basket")) {
-      settlements.settle(TestReversals.read(edge, scene.get(name))).toCompletableFuture().join();
-    }
-  }
-
-  /** Connects the scene to a closed node with these groups, and runs the script. */
-  private static void restore(
-      ApiScene scene, List<LocalReplica<SeatGroupView>> backup, Runnable script) {
-    restore(scene, backup, Duration.ofDays(3), script);
-  }
-
-  private static void restore(
-      ApiScene scene,
-      List<LocalReplica<SeatGroupView>> backup,
-      Duration ageOfBackup,
-      Runnable script) {
-    long nowMs = edge.first.time();
-    var revisions =
-        backup.stream()
-            .collect(
-                Collectors.toMap(
-                    group -> group.group().value(),
-                    group ->
-                        group.readStale(SeatGroupView::revision).toCompletableFuture().join()));
-    var marker =
-        new RestoreMarker(revisions, nowMs - 1_000, nowMs, nowMs + ageOfBackup.toMillis(), "lost");
-    var seats = new SeatGroups(List.copyOf(backup));
-    var backend = edge.backend;
-    try (var closure = new SalesClosure(Optional.of(marker), seats.all(), Environment.system())) {
-      edge.closure = Optional.of(closure);
-      try (var client =
-          new GrpcTestClient(edge.bind(seats, SeatWatch.WatchSettings.DEFAULT).address())) {
-        scene.connectTo(client);
-        script.run();
-      }
-    } finally {
-      edge.backend = backend;
-    }
   }
 
   /** The seats of {@code $empty} that are blocked, and the events that are paused. */
@@ -156,28 +61,6 @@ class OpeningTest {
     return Stream.concat(seats, events).toList();
   }
 
-  private static void goOn(ApiScene scene, String purchase, String refund, String booking) {
-    if (!purchase.isEmpty()) {
-      scene.put(
-          "$new",
-          scene.field(
-              "owner",
-              purchase + " name",
-              PURCHASES.get(purchase)
-                  + " payment_method: '$card' request_id: '"
-                  + purchase
-                  + "$n'"));
-    }
-    if (!refund.isEmpty()) {
-      var seat =
-          refund.equals("ReturnTickets")
-              ? " seats: '" + scene.get(booking).replaceFirst("bookings/.*", "seats/A-1'")
-              : "";
-      scene.call("clerk", refund, "name: '" + booking + "' reason: 'Ill'" + seat);
-      refund(scene, booking);
-    }
-  }
-
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -196,11 +79,11 @@ class OpeningTest {
           """)
   void openingListsAndKeepsOffSaleWhatIsInDoubt(
       String purchase, String refund, String booking, long lostMinor, String offSale) {
-    var scene = sellBeforeTheBackup();
+    var scene = house.sellBeforeTheBackup();
     var backup = List.of(copy(edge.first, 0), copy(edge.second, 1));
-    goOn(scene, purchase, refund, booking);
+    house.goOn(scene, purchase, refund, booking);
 
-    restore(
+    house.restore(
         scene,
         backup,
         () -> {
@@ -230,14 +113,14 @@ class OpeningTest {
 
   @Test
   void theNodeStaysClosedUntilAllIsRecordedWhereverOpeningBreaksOff() {
-    var scene = sellBeforeTheBackup();
+    var scene = house.sellBeforeTheBackup();
     var backup = List.of(copy(edge.first, 0), copy(edge.second, 1));
-    goOn(scene, "CreateBooking", "CancelBooking", "$booking");
+    house.goOn(scene, "CreateBooking", "CancelBooking", "$booking");
 
     Interruption.atEachStep(
         step -> {
           var groups = List.of(copy(backup.get(0), 0), copy(backup.get(1), 1));
-          restore(
+          house.restore(
               scene,
               groups,
               () -> {
@@ -265,11 +148,11 @@ class OpeningTest {
 
   @Test
   void aLostPaymentThatFinanceHasRefundedPausesNothingAtTheNextOpening() {
-    var scene = sellBeforeTheBackup();
+    var scene = house.sellBeforeTheBackup();
     var backup = List.of(copy(edge.first, 0), copy(edge.second, 1));
-    goOn(scene, "CreateBooking", "", "");
+    house.goOn(scene, "CreateBooking", "", "");
 
-    restore(
+    house.restore(
         scene,
         backup,
         () -> {
@@ -284,7 +167,7 @@ class OpeningTest {
                   .formatted(lost.getName()));
           scene.call("FINANCE", "ResolveLostPayment", "name: '" + lost.getName() + "'");
         });
-    restore(
+    house.restore(
         scene,
         backup,
         () ->
@@ -296,7 +179,7 @@ class OpeningTest {
   @ParameterizedTest
   @CsvSource({"festival, 0", "lost, 1"})
   void ofOtherClustersWithTheSameAccountOnlyThatOfTheBackupCounts(String cluster, int lost) {
-    var scene = sellBeforeTheBackup();
+    var scene = house.sellBeforeTheBackup();
     var backup = List.of(copy(edge.first, 0), copy(edge.second, 1));
     var settings =
         StripeProvider.StripeSettings.of(
@@ -322,7 +205,7 @@ class OpeningTest {
       other.capture(paid.paymentId(), id).toCompletableFuture().join();
     }
 
-    restore(
+    house.restore(
         scene,
         backup,
         () ->
@@ -335,17 +218,17 @@ class OpeningTest {
 
   @Test
   void itDoesNotOpenWhileTheOldClusterTakesPayments() {
-    var scene = sellBeforeTheBackup();
+    var scene = house.sellBeforeTheBackup();
     var backup = List.of(copy(edge.first, 0), copy(edge.second, 1));
 
-    restore(
+    house.restore(
         scene,
         backup,
         Duration.ofSeconds(1),
         () -> {
           var restored = scene.connectTo(edge.client);
           edge.groups().forEach(group -> group.advanceTime(Duration.ofSeconds(5)));
-          goOn(scene, "CreateBooking", "", "");
+          house.goOn(scene, "CreateBooking", "", "");
           scene.connectTo(restored);
 
           assertThat(List.of("", "force: true"))
@@ -356,7 +239,7 @@ class OpeningTest {
 
   @Test
   void aSeatThatTheBackupHasSoldToAnotherIsListedAndAResolvedPaymentIsNot() {
-    var scene = sellBeforeTheBackup();
+    var scene = house.sellBeforeTheBackup();
     scene.put(
         "$sold",
         scene.field(
@@ -365,9 +248,9 @@ class OpeningTest {
             "parent: '$empty' choice { seats: '$empty/seats/A-1' } $cash request_id: 's$n'"));
     var backup = List.of(copy(edge.first, 0), copy(edge.second, 1));
     scene.call("clerk", "CancelBooking", "name: '$sold' reason: 'Ill'");
-    goOn(scene, "CreateBooking", "", "");
+    house.goOn(scene, "CreateBooking", "", "");
 
-    restore(
+    house.restore(
         scene,
         backup,
         () -> {
@@ -385,7 +268,7 @@ class OpeningTest {
           scene.call("FINANCE", "ResolveLostPayment", name);
           assertThat(scene.reason("clerk", "GetLostPayment", name)).isEqualTo("RESOURCE_NOT_FOUND");
         });
-    restore(
+    house.restore(
         scene,
         backup,
         () ->
@@ -397,18 +280,18 @@ class OpeningTest {
   @ParameterizedTest
   @ValueSource(strings = {"CreateBooking", "CreateOrder"})
   void aPurchaseIsLostOrMayGetASecondReceiptUntilTheBackupHasItsLastStep(String purchase) {
-    var scene = sellBeforeTheBackup();
+    var scene = house.sellBeforeTheBackup();
     var backups = new CopyOnWriteArrayList<List<LocalReplica<SeatGroupView>>>();
     Runnable backUp = () -> backups.add(List.of(copy(edge.first, 0), copy(edge.second, 1)));
     var groups = List.of(edge.first, edge.second);
     groups.forEach(group -> group.beforeProposal(backUp));
-    goOn(scene, purchase, "", "");
+    house.goOn(scene, purchase, "", "");
     groups.forEach(group -> group.beforeProposal(() -> {}));
     backUp.run();
 
     var verdicts = new StringBuilder();
     for (var backup : backups) {
-      restore(
+      house.restore(
           scene,
           backup,
           () -> {
@@ -427,15 +310,15 @@ class OpeningTest {
 
   @Test
   void lostPaymentsAreListedInPagesAndEachGroupOpensWithASeriesOfItsOwn() {
-    var scene = sellBeforeTheBackup();
+    var scene = house.sellBeforeTheBackup();
     var backup = List.of(copy(edge.first, 0), copy(edge.second, 1));
     var purchases = new ArrayList<String>();
-    for (var purchase : PURCHASES.keySet()) {
-      goOn(scene, purchase, "", "");
+    for (var purchase : RestoreFixture.PURCHASES.keySet()) {
+      house.goOn(scene, purchase, "", "");
       purchases.add(scene.get("$new"));
     }
 
-    restore(
+    house.restore(
         scene,
         backup,
         () -> {

@@ -984,10 +984,21 @@ final class RandomCommands {
   private SeatCommand.Builder restoreStep(String[] seats) {
     var command = SeatCommand.newBuilder();
     var step = command.getRestoreBuilder();
-    switch (random.nextInt(4)) {
+    switch (random.nextInt(5)) {
       case 0 -> step.getBlockBuilder().setEventId(EVENT).addAllSeatIds(List.of(seats));
-      case 1 -> step.getRecordBuilder().setPaymentId("pi_lost").setAmountMinor(100);
+      case 1 ->
+          step.getRecordBuilder()
+              .setPaymentId("pi_lost")
+              .setAmountMinor(RandomOrders.LOST.getAmountMinor())
+              .setCurrency("EUR");
       case 2 -> step.getResolveBuilder().setPaymentId("pi_lost").setKept(choose.oneIn(2));
+      case 3 ->
+          step.getRefundBuilder()
+              .setPayment(RandomOrders.LOST)
+              .setRejected(choose.oneIn(3))
+              .getRefundBuilder()
+              .setNumber(random.nextInt(3))
+              .setAmountMinor(5_000);
       default ->
           step.getOpenBuilder()
               .setRestoredRevision(choose.oneIn(2) ? 0 : view.revision())

@@ -18,6 +18,7 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ChangeVoucher;
 import dev.usher.seats.proto.CreditOrder;
 import dev.usher.seats.proto.HoldLock;
+import dev.usher.seats.proto.LostPaymentAtProvider;
 import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.OpenOrder;
 import dev.usher.seats.proto.OrderCommand;
@@ -46,6 +47,8 @@ import java.util.stream.Stream;
  * next.
  */
 record RandomOrders(SeatGroupView view, Random random, RandomChoices choose) {
+  static final LostPaymentAtProvider LOST =
+      LostPaymentAtProvider.newBuilder().setPaymentId("pi_lost").setAmountMinor(20_000).build();
 
   Optional<SeatCommand.Builder> step() {
     var steps =
@@ -204,7 +207,9 @@ record RandomOrders(SeatGroupView view, Random random, RandomChoices choose) {
                       .setRequestId("r1")
                       .addAllPayments(cash.getPaymentsList())
                       .setShift(cash.getShift()));
-      if (choose.oneIn(2)) {
+      if (view.restores().lostPayment(LOST.getPaymentId()).isPresent() && choose.oneIn(2)) {
+        pay.getOrderBuilder().getPayBuilder().clearPayments().clearShift().setLostPayment(LOST);
+      } else if (choose.oneIn(2)) {
         pay.getOrderBuilder()
             .getPayBuilder()
             .getReceivedBuilder()
