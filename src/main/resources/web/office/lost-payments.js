@@ -48,7 +48,8 @@ const t = ownWords({
     refundText:
       'Es wird keine E-Mail versandt; bitte schreiben Sie selbst. Die Plätze bleiben gesperrt, bis Sie sie freigeben.',
     done: 'Erledigt',
-    sellText: 'Wählen Sie an der Kasse die Plätze oder Gutscheine. Diese Zahlung bezahlt sie und verlässt dann die Liste.',
+    sellText:
+      'Wählen Sie an der Kasse die Plätze oder Gutscheine. Diese Zahlung bezahlt sie und verlässt dann die Liste.',
     doneText: 'Das Haus behält dieses Geld, und es kann keine Bestellung mehr bezahlen. Die Abrechnung zeigt es nicht.',
     refundedText: 'Das Geld ist erstattet. Die Plätze bleiben gesperrt, bis Sie sie freigeben.',
   },
@@ -73,7 +74,12 @@ export function LostPayments() {
   if (!lost.rows?.length) return null;
   const ways = /** @type {[Choice['way'], string][]} */ ([
     ...(hasRole('BOX_OFFICE') ? [['sell', o.sellAgain]] : []),
-    ...(hasRole('FINANCE') ? [['refund', t.refund], ['done', t.done]] : []),
+    ...(hasRole('FINANCE')
+      ? [
+          ['refund', t.refund],
+          ['done', t.done],
+        ]
+      : []),
   ]);
   /** @type {Column<LostPaymentJson>[]} */
   const columns = [
@@ -88,7 +94,9 @@ export function LostPayments() {
       title: t.title,
       kind: 'actions',
       cell: (payment) =>
-        ways.map(([way, label]) => html`<button class="quiet" onClick=${() => choose({ payment, way })}>${label}…</button>`),
+        ways.map(
+          ([way, label]) => html`<button class="quiet" onClick=${() => choose({ payment, way })}>${label}…</button>`,
+        ),
     },
   ];
   return html`
@@ -105,7 +113,7 @@ function Resolve({ payment: { name, number }, way, onDone, onClose }) {
   const sendsMoney = way === 'refund' && !isEmpty;
   const sells = way === 'sell';
   const resolve = async () => {
-    if (sells) return beginResale(state.value);
+    if (sells) return state.value && beginResale(state.value);
     if (sendsMoney) await once({ parent: name, amount }, (sent) => api('payment.PaymentService', 'CreateRefund', sent));
     await api(RESTORE, 'ResolveLostPayment', { name });
     await onDone();

@@ -984,21 +984,11 @@ final class RandomCommands {
   private SeatCommand.Builder restoreStep(String[] seats) {
     var command = SeatCommand.newBuilder();
     var step = command.getRestoreBuilder();
-    switch (random.nextInt(5)) {
+    switch (random.nextInt(4)) {
       case 0 -> step.getBlockBuilder().setEventId(EVENT).addAllSeatIds(List.of(seats));
-      case 1 ->
-          step.getRecordBuilder()
-              .setPaymentId("pi_lost")
-              .setAmountMinor(RandomOrders.LOST.getAmountMinor())
-              .setCurrency("EUR");
-      case 2 -> step.getResolveBuilder().setPaymentId("pi_lost").setKept(choose.oneIn(2));
-      case 3 ->
-          step.getRefundBuilder()
-              .setPayment(RandomOrders.LOST)
-              .setRejected(choose.oneIn(3))
-              .getRefundBuilder()
-              .setNumber(random.nextInt(3))
-              .setAmountMinor(5_000);
+      case 1, 2 -> {
+        return new RandomOrders(view, random, choose).lostPaymentStep();
+      }
       default ->
           step.getOpenBuilder()
               .setRestoredRevision(choose.oneIn(2) ? 0 : view.revision())

@@ -47,19 +47,46 @@ import java.util.stream.Stream;
  * next.
  */
 record RandomOrders(SeatGroupView view, Random random, RandomChoices choose) {
-  static final LostPaymentAtProvider LOST =
+  private static final LostPaymentAtProvider LOST =
       LostPaymentAtProvider.newBuilder().setPaymentId("pi_lost").setAmountMinor(20_000).build();
 
   Optional<SeatCommand.Builder> step() {
     var steps =
         Stream.of(
                 view.orders().open().stream().map(this::whileOpen),
+                view.restores().lostPaymentsAfter("", 1).stream().map(open -> lostPaymentStep()),
                 view.orders().locks().stream().flatMap(this::endLock),
                 bookings().filter(BookingRecord::hasOrder).flatMap(this::afterCommit),
                 bookings().flatMap(this::refunds))
             .flatMap(each -> each)
             .toList();
     return Optional.of(steps.isEmpty() || choose.oneIn(6) ? open() : choose.any(steps));
+  }
+
+  /** Records the lost payment, or else refunds or resolves it. */
+  SeatCommand.Builder lostPaymentStep() {
+    var command = SeatCommand.newBuilder();
+    var step = command.getRestoreBuilder();
+    if (!hasLostPayment()) {
+      step.getRecordBuilder()
+          .setPaymentId(LOST.getPaymentId())
+          .setAmountMinor(LOST.getAmountMinor())
+          .setCurrency("EUR");
+    } else if (choose.oneIn(3)) {
+      step.getResolveBuilder().setPaymentId(LOST.getPaymentId()).setKept(choose.oneIn(2));
+    } else {
+      step.getRefundBuilder()
+          .setPayment(LOST)
+          .setRejected(choose.oneIn(3))
+          .getRefundBuilder()
+          .setNumber(random.nextInt(3))
+          .setAmountMinor(5_000);
+    }
+    return command;
+  }
+
+  private boolean hasLostPayment() {
+    return view.restores().lostPayment(LOST.getPaymentId()).isPresent();
   }
 
   SeatCommand.Builder editSubscriptions() {
@@ -195,6 +222,9 @@ record RandomOrders(SeatGroupView view, Random random, RandomChoices choose) {
       return step(order.id(), OrderCommand.Builder::getKeepBuilder);
     }
     if (!terms.getStaffUserId().isEmpty()) {
+      if (!hasLostPayment() && choose.oneIn(3)) {
+        return lostPaymentStep();
+      }
       var cash =
           TestCounter.pay("", "r1", 1 + random.nextInt(RandomCommands.SHIFTS)).getPayBooking();
       var pay =
@@ -207,7 +237,7 @@ record RandomOrders(SeatGroupView view, Random random, RandomChoices choose) {
                       .setRequestId("r1")
                       .addAllPayments(cash.getPaymentsList())
                       .setShift(cash.getShift()));
-      if (view.restores().lostPayment(LOST.getPaymentId()).isPresent() && choose.oneIn(2)) {
+      if (hasLostPayment() && !choose.oneIn(4)) {
         pay.getOrderBuilder().getPayBuilder().clearPayments().clearShift().setLostPayment(LOST);
       } else if (choose.oneIn(2)) {
         pay.getOrderBuilder()
