@@ -986,8 +986,9 @@ final class RandomCommands {
     var step = command.getRestoreBuilder();
     switch (random.nextInt(4)) {
       case 0 -> step.getBlockBuilder().setEventId(EVENT).addAllSeatIds(List.of(seats));
-      case 1 -> step.getRecordBuilder().setPaymentId("pi_lost").setAmountMinor(100);
-      case 2 -> step.getResolveBuilder().setPaymentId("pi_lost").setKept(choose.oneIn(2));
+      case 1, 2 -> {
+        return new RandomOrders(view, random, choose).lostPaymentStep();
+      }
       default ->
           step.getOpenBuilder()
               .setRestoredRevision(choose.oneIn(2) ? 0 : view.revision())
