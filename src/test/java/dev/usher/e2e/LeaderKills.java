@@ -36,6 +36,25 @@ final class LeaderKills {
     return fixture.leaderExcept(Set.of());
   }
 
+  /** Returns the leader once no node leads two groups. Before that, the cluster may move it. */
+  GroupLeader lasting() {
+    assertThat(Poll.untilTrue(TIMEOUT, () -> areSpread(observe())))
+        .as("the leaders are spread")
+        .isTrue();
+    return current();
+  }
+
+  private static boolean areSpread(ClusterStatus status) {
+    return allNameOneLeader(status)
+        && status.getNodesList().stream()
+            .allMatch(
+                node ->
+                    node.getGroupsList().stream()
+                            .filter(group -> group.getRole() == GroupStatus.Role.ROLE_LEADER)
+                            .count()
+                        <= 1);
+  }
+
   /** Returns the next leader. */
   GroupLeader kill(GroupLeader leader) {
     assertThat(endedTerms.add(leader.term())).as("a new leader has a new term").isTrue();

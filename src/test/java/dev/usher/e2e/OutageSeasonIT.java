@@ -413,7 +413,7 @@ class OutageSeasonIT {
     List<Booking> bookings =
         Parallel.map(20, 4, i -> buyers.get(i % 4).book(fixture.event(), seats.get(i)));
     awaitPayments(0, 20);
-    var leader = fixture.node(leaders.current().id());
+    var leader = fixture.node(leaders.lasting().id());
     var followers = nodes().stream().filter(node -> !node.equals(leader)).toList();
     try (var sagas = new StalledSagas(fixture, leader)) {
       var last = sagas.stall(buyers.getFirst(), "slow", "authorize", BRIEFLY);
