@@ -11,10 +11,11 @@ import { Subscription, together, useItems } from './basket-items.js';
 import { AddPerformance, Countdown } from './checkout-page.js';
 import { t } from './checkout-words.js';
 import { changeSeats } from './choice.js';
-import { EventFacts, useNewDate } from './event-facts.js';
+import { EventFacts } from './event-facts.js';
 import { refreshReservations, releaseHolds, reservations, UNREAD } from './holds.js';
 import { asQuoted, OrderForm, RefusedOrder, ResumedOrder } from './order-form.js';
 import { useBeforeOrder, usePlacing } from './placing.js';
+import { useNewDate } from './shown-starts.js';
 import { HeldCode, HeldTickets } from './ticket-kinds.js';
 
 /** @import { OrderJson } from '@api/order/v1/order_service_pb.js' */

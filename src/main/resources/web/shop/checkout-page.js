@@ -14,13 +14,14 @@ import { askForLogin, isAccount, requireUser, user, withBuyer, withSession } fro
 import { useLoaded, useStore } from '../shared/store.js';
 import { duration, isFree, price, translated, w } from '../shared/words.js';
 import { t } from './checkout-words.js';
-import { EventFacts, shownStarts, useNewDate, useSale } from './event-facts.js';
+import { EventFacts, useSale } from './event-facts.js';
 import { holdSeats, refreshReservations, timeLeftMs, useTimeLeft } from './holds.js';
 import { setPromoCode } from './kept-code.js';
 import { asQuoted, OrderForm, ResumedOrder } from './order-form.js';
 import { RefusedPayment, UnansweredOrder, UnfinishedPayment } from './payment-status.js';
 import { useBeforeOrder, usePlacing } from './placing.js';
 import { Purchase } from './purchase.js';
+import { shownStarts, useNewDate } from './shown-starts.js';
 import { HeldCode, HeldTickets } from './ticket-kinds.js';
 
 /** @import { HoldJson } from '@api/booking/v1/booking_service_pb.js' */

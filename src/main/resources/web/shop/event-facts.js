@@ -4,7 +4,6 @@ import { Sale } from '../shared/sale.js';
 import { useLoaded } from '../shared/store.js';
 import { dateAndTime, translated } from '../shared/words.js';
 
-/** @import { Hold_RefusalJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 
 /**
@@ -21,28 +20,6 @@ export function useSale(name, { hasMap = false } = {}) {
   }, [name]);
   useEffect(() => () => saleRef.current?.close(), []);
   return loaded;
-}
-
-/**
- * What a purchase names as `expectedStartTimes`. A node that states no terms is older, and would refuse the field.
- *
- * @param {EventJson[]} events
- */
-export function shownStarts(events) {
-  const known = events.filter(({ returnTerms }) => returnTerms);
-  return known.length > 0 ? Object.fromEntries(known.map(({ name, startTime = '' }) => [name, startTime])) : undefined;
-}
-
-/**
- * Reads the event again for whose move a purchase was refused. The others keep their dates: no date may change unnoticed.
- *
- * @param {Sale[]} sales
- * @param {(Hold_RefusalJson | undefined)[]} refusals
- */
-export function useNewDate(sales, refusals) {
-  const moves = refusals.filter((refusal) => refusal?.reason === 'EVENT_MOVED').map((refusal) => refusal?.metadata);
-  const moved = sales.filter((sale) => moves.some((move) => move?.name === sale.name));
-  useLoaded(() => Promise.all(moved.map((sale) => sale.readEvent())), [JSON.stringify(moves), moved.length]);
 }
 
 /** @param {{ event: EventJson, children?: unknown }} props */

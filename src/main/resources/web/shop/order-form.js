@@ -8,12 +8,12 @@ import { site } from '../shared/site.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { isFree, shortDate, sum, translated, w } from '../shared/words.js';
 import { t } from './checkout-words.js';
-import { shownStarts } from './event-facts.js';
 import { Codes, Donation, Sums } from './extra-fields.js';
 import { useExtras } from './extras.js';
 import { PaymentForm } from './payment-form.js';
 import { adviceOn, UnansweredOrder } from './payment-status.js';
 import { returnRule } from './return-rule.js';
+import { shownStarts } from './shown-starts.js';
 import { readAmount } from './typed-amount.js';
 
 /** @import { HoldJson, Hold_RefusalJson } from '@api/booking/v1/booking_service_pb.js' */

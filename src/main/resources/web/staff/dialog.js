@@ -20,11 +20,15 @@ export function Dialog({ title, onClose, isWide, children }) {
   useUnsaved(isTouched && location.pathname.startsWith('/office'));
   useLayoutEffect(() => {
     const opener = /** @type {HTMLElement | null} */ (document.activeElement);
-    dialog.current?.showModal();
-    return () => queueMicrotask(() => opener?.focus());
+    const shown = dialog.current;
+    shown?.showModal();
+    // When the browser closes a dialog, it gives the focus back itself, and the user may have moved on since.
+    return () => shown?.hasAttribute('open') && queueMicrotask(() => opener?.focus());
   }, []);
+  // The browser reports that a frame later, when another dialog may have taken this one's place.
+  const onClosed = () => dialog.current && onClose();
   return html`
-    <dialog ref=${dialog} class="sheet" data-wide=${isWide} aria-labelledby=${id} onClose=${onClose} onInput=${() => setTouched(true)}>
+    <dialog ref=${dialog} class="sheet" data-wide=${isWide} aria-labelledby=${id} onClose=${onClosed} onInput=${() => setTouched(true)}>
       <div class="stack"><h2 id=${id}>${title}</h2>${children}</div>
       <button type="button" class="icon-button close" aria-label=${w.close} onClick=${onClose}><${Icon} name="close" /></button>
     </dialog>`;

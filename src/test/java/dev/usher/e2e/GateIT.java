@@ -97,7 +97,6 @@ class GateIT {
           "Already used",
           "South door");
       assertFits(gate.page);
-      gate.page.keyboard().press("Escape");
       admitByNumber(gate, party);
       undoInTheOffice(office, late);
       gate.awaitCount(3, 4);
@@ -169,7 +168,18 @@ class GateIT {
   }
 
   private static void admitByNumber(BrowserGate gate, Booking party) {
-    gate.type(party.getNumber().toLowerCase(Locale.ROOT));
+    // All within one frame, so the browser reports the end of the open dialog after the next began.
+    gate.page.evaluate(
+        """
+        number => {
+          document.querySelector('dialog').close();
+          const field = document.querySelector('.gate-input input');
+          field.value = number;
+          field.form.requestSubmit();
+          return new Promise(requestAnimationFrame);
+        }\
+        """,
+        party.getNumber().toLowerCase(Locale.ROOT));
     gate.button("Let in").waitFor();
     assertFits(gate.page);
     // The next visitor is scanned while the booking is open.

@@ -6,6 +6,7 @@ import static dev.usher.e2e.PageText.assertShows;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.TimeoutError;
 import com.microsoft.playwright.options.Cookie;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.DeleteHoldRequest;
@@ -83,6 +84,8 @@ final class GermanWalk implements AutoCloseable {
     pay("4000000000000002");
     read(".payment .note");
     OrdersIT.moveByAnHour(fixture, series.getEvents(0));
+    // The guest orders again while the page still waits for the moved event.
+    tab.route("**/GetEvent*", route -> {}, new Page.RouteOptions().setTimes(1));
     pay(GOOD_CARD);
     read("text=Der neue Termin ist");
     submit();
@@ -199,7 +202,12 @@ final class GermanWalk implements AutoCloseable {
   }
 
   private void read(String awaited) {
-    tab.locator(awaited).first().waitFor();
+    try {
+      tab.locator(awaited).first().waitFor();
+    } catch (TimeoutError e) {
+      throw new AssertionError(
+          "%s is missing on the page: %s".formatted(awaited, tab.locator("main").innerText()), e);
+    }
     assertGerman(tab.locator("main").innerText());
   }
 
