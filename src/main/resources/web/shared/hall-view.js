@@ -20,7 +20,7 @@ export function HallView({ sale, chosen, standing, own, focus, onlyAccessible, o
   // Not after the next frame, which would have an empty canvas.
   useLayoutEffect(() => {
     const map = new HallMap(canvas.current, plan, {
-      label: w.mapLabel,
+      label: t.mapLabel,
       stage: w.stage,
       describeArea: ({ areaId, displayName, seats }) => [
         latest.current.standing[areaId] ? `✓ ${latest.current.standing[areaId]} × ${translated(displayName)}` : translated(displayName),
@@ -46,8 +46,8 @@ export function HallView({ sale, chosen, standing, own, focus, onlyAccessible, o
   useLayoutEffect(() => {
     const differ = sale.prices.filter(({ isForAll }) => isForAll).length > 1;
     const prices = differ && !forStaff ? sale.prices.map(({ amount }) => format(amount)) : undefined;
-    hall.current.setTexts({ label: w.mapLabel, stage: w.stage, prices });
-  }, [sale, w.mapLabel]);
+    hall.current.setTexts({ label: t.mapLabel, stage: w.stage, prices });
+  }, [sale, t.mapLabel]);
   useEffect(() => {
     if (forStaff && focus) showFloor(plan.floor[focus[0]] ?? floor);
     if (forStaff || focus.length === 0) return;
@@ -74,7 +74,7 @@ export function HallView({ sale, chosen, standing, own, focus, onlyAccessible, o
     <div class="tools">
       <button aria-label=${w.zoomIn} onClick=${() => hall.current.zoom(1.8)}>+</button>
       <button aria-label=${w.zoomOut} onClick=${() => hall.current.zoom(1 / 1.8)}>−</button>
-      <button aria-label=${w.wholeHall} onClick=${() => hall.current.show()}>
+      <button aria-label=${t.wholeHall} onClick=${() => hall.current.show()}>
         <svg viewBox="0 0 16 16" aria-hidden="true"><path d="M2 6V2h4M10 2h4v4M14 10v4h-4M6 14H2v-4" /></svg>
       </button>
     </div>
@@ -101,7 +101,7 @@ function SeatFacts({ sale, format, pointed: { seat, place }, isChosen, taken = w
   const text = describeSeats([sale.plan.seats[seat]])[0];
   const access = sale.plan.access[seat];
   const free = [format(sale.price(seat)), w.access[access]].filter(Boolean).join(', ');
-  const state = isChosen ? w.yours : sale.isFree(seat) ? free : taken;
+  const state = isChosen ? t.yours : sale.isFree(seat) ? free : taken;
   const view = viewFrom(sale.plan, seat);
   useEffect(() => announce(`${text}, ${state}, ${view}`), [seat, state]);
   const facts = useRef(null);
@@ -123,14 +123,14 @@ function viewFrom({ x, y, stage, bounds: { left, right, top, bottom }, pitch }, 
   const away = (i) => Math.hypot(x[i] - stage.x, y[i] - stage.y);
   const [near, far] = x.reduce(([least, most], _, i) => [Math.min(least, away(i)), Math.max(most, away(i))], [Infinity, 0]);
   const depth = (away(seat) - near) / (far - near + pitch);
-  const where = depth < 0.33 ? w.nearStage : depth < 0.66 ? w.halfWay : w.farBack;
+  const where = depth < 0.33 ? t.nearStage : depth < 0.66 ? t.halfWay : t.farBack;
   const [dx, dy] = [(left + right) / 2 - stage.x, (top + bottom) / 2 - stage.y];
   const length = Math.hypot(dx, dy);
   // Seats around the stage have no middle.
   if (length < near) return where;
   const aside = Math.abs((x[seat] - stage.x) * dy - (y[seat] - stage.y) * dx) / length;
   const width = Math.abs(dy) > Math.abs(dx) ? right - left : bottom - top;
-  return `${where}, ${aside < width / 6 ? w.inTheMiddle : w.atTheSide}`;
+  return `${where}, ${aside < width / 6 ? t.inTheMiddle : t.atTheSide}`;
 }
 
 /** Two lists: the colours of ordinary seats with their prices, and the signs. */
@@ -165,6 +165,6 @@ export function Legend({ sale, hasOwn, taken = w.notFree, format = price, childr
       ${[WHEELCHAIR, COMPANION].map(sign)}
       <li><i class="swatch booked"></i><span>${taken}</span></li>
       ${children}
-      ${hasOwn && html`<li><i class="swatch own" aria-hidden="true">✓</i><span>${w.ownSeats}</span></li>`}
+      ${hasOwn && html`<li><i class="swatch own" aria-hidden="true">✓</i><span>${t.ownSeats}</span></li>`}
     </ul>`;
 }

@@ -6,6 +6,17 @@ const count = (n, one, other) => `${n} ${n === 1 ? one : other}`;
 
 export const t = ownWords({
   en: {
+    mapLabel:
+      'Map of the hall. Arrow keys move from seat to seat, Enter chooses, plus and minus zoom. ' +
+      'The same seats are in the list.',
+    wholeHall: 'Whole hall',
+    ownSeats: 'yours already',
+    yours: 'your choice',
+    nearStage: 'near the stage',
+    halfWay: 'half way back',
+    farBack: 'far back',
+    inTheMiddle: 'in the middle',
+    atTheSide: 'at the side',
     prices: 'Prices',
     offers: 'Offers',
     apart: 'not side by side',
@@ -29,6 +40,17 @@ export const t = ownWords({
     reserveTickets: (/** @type {number} */ n) => `Reserve ${count(n, 'ticket', 'tickets')}`,
   },
   de: {
+    mapLabel:
+      'Saalplan. Pfeiltasten gehen von Platz zu Platz, Eingabe wählt aus, Plus und Minus vergrößern und ' +
+      'verkleinern. Dieselben Plätze stehen in der Liste.',
+    wholeHall: 'Ganzer Saal',
+    ownSeats: 'schon Ihre',
+    yours: 'Ihre Auswahl',
+    nearStage: 'nah an der Bühne',
+    halfWay: 'im mittleren Bereich',
+    farBack: 'weit hinten',
+    inTheMiddle: 'in der Mitte',
+    atTheSide: 'an der Seite',
     prices: 'Preise',
     offers: 'Vorschläge',
     apart: 'nicht nebeneinander',

@@ -3,6 +3,7 @@ import { ownWords } from '../shared/own-words.js';
 
 export const t = ownWords({
   en: {
+    voucherCode: 'Voucher code',
     titles: {
       paying: 'Your order',
       atCounter: 'Please pay at the box office',
@@ -113,6 +114,7 @@ export const t = ownWords({
     noExchange: 'These tickets cannot be exchanged online now. The box office can help you.',
   },
   de: {
+    voucherCode: 'Gutscheincode',
     titles: {
       paying: 'Ihre Bestellung',
       atCounter: 'Bitte zahlen Sie an der Theaterkasse',

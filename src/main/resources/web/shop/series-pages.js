@@ -104,7 +104,7 @@ export function SeriesPage({ id }) {
   if (!series) return html`<${NotFound} />`;
   const title = html`<${Title}>${translated(series.displayName)}<//>`;
   if (isHeld && !isHolding)
-    return html`<div class="narrow">${title}<p>${t.inBasket}</p><p class="actions"><a class="button primary" href="/basket">${w.toBasket}</a></p></div>`;
+    return html`<div class="narrow">${title}<p>${t.inBasket}</p><p class="actions"><a class="button primary" href="/basket">${t.toBasket}</a></p></div>`;
 
   /** @param {HoldSeriesRequestJson} request */
   const onHold = async (request) => {

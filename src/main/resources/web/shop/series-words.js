@@ -3,6 +3,7 @@ import { ownWords } from '../shared/own-words.js';
 
 export const t = ownWords({
   en: {
+    toBasket: 'Go to the basket',
     subscriptions: 'Subscriptions',
     none: 'We offer no subscription at the moment.',
     dates: (taken = 0, all = 0) => (taken === all ? `${all} dates` : `${taken} of ${all} dates`),
@@ -40,6 +41,7 @@ export const t = ownWords({
     confirmFirst: 'To reserve so many tickets, please confirm your email address first.',
   },
   de: {
+    toBasket: 'Zum Warenkorb',
     isReserved: 'Ihre Plätze sind für Sie reserviert.',
     payRenewal: 'Bezahlen und verlängern',
     subscriptions: 'Abonnements',

@@ -9,7 +9,7 @@ import { call } from '../shared/rpc.js';
 import { setUser, withBuyer } from '../shared/session.js';
 import { site } from '../shared/site.js';
 import { useLoaded, useStore } from '../shared/store.js';
-import { isFree, money, nanos, w } from '../shared/words.js';
+import { isFree, money, nanos } from '../shared/words.js';
 import { AmountField } from './amount-field.js';
 import { promoCode, setPromoCode } from './kept-code.js';
 import { t } from './order-words.js';
@@ -72,7 +72,7 @@ function Balance() {
     <section>
       <h2>${t.checkBalance}</h2>
       <form class="code-field" onSubmit=${run}>
-        <${Field} name="code" label=${w.voucherCode} maxlength="100" autocomplete="off" autocapitalize="characters" spellcheck=${false} />
+        <${Field} name="code" label=${t.voucherCode} maxlength="100" autocomplete="off" autocapitalize="characters" spellcheck=${false} />
         <button class="quiet" disabled=${isBusy}>${t.check}</button>
       </form>
       ${error && html`<${Refusal} error=${error} />`}

@@ -85,10 +85,11 @@ final class GermanWalk implements AutoCloseable {
     read(".payment .note");
     OrdersIT.moveByAnHour(fixture, series.getEvents(0));
     // The guest orders again while the page still waits for the moved event.
-    tab.route("**/GetEvent*", route -> {}, new Page.RouteOptions().setTimes(1));
+    tab.route("**/GetEvent", route -> {});
     pay(GOOD_CARD);
     read("text=Der neue Termin ist");
-    submit();
+    tab.waitForRequest("**/CreateBooking", this::submit);
+    tab.unrouteAll();
     awaitTickets();
     giveBack("auf Ihre Karte");
   }
