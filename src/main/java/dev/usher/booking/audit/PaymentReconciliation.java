@@ -200,7 +200,7 @@ public final class PaymentReconciliation {
     try (var file = ReconciliationSpillFile.create(directory)) {
       var comparison = new Comparison(file);
       lists.readPayments(sinceMs, isExpired, comparison::addPayment);
-      lists.readUnrecorded(sinceMs, isExpired, comparison::addUnrecorded);
+      lists.readReversals(sinceMs, isExpired, comparison::addReversals);
       var pending =
           await(sagas.list(MAX_SAGAS)).stream()
               .map(PendingSagaReader.PendingSaga::bookingId)
@@ -238,6 +238,8 @@ public final class PaymentReconciliation {
 
     private final ExchangeInvariantChecker exchanges = new ExchangeInvariantChecker();
     private final VoucherInvariantChecker vouchers = new VoucherInvariantChecker();
+    private final LostPaymentChecker lostPayments = new LostPaymentChecker();
+    private final Set<String> reversedLostPayments = new TreeSet<>();
     private final Set<BookingRef> locked = new HashSet<>();
     private int paymentCount;
     private int bookingCount;
@@ -258,7 +260,21 @@ public final class PaymentReconciliation {
       }
     }
 
-    void addUnrecorded(Reversal reversal) {
+    void addReversals(ReversalRecorder.ComparedPage page) {
+      page.unrecorded().forEach(this::addUnrecorded);
+      var ids = page.withoutBooking().stream().map(Reversal::paymentId).toList();
+      reversedLostPayments.addAll(
+          await(
+              seats
+                  .groupOf(BookingName.ORDERS)
+                  .readStale(
+                      view ->
+                          ids.stream()
+                              .filter(id -> view.restores().lostPayment(id).isPresent())
+                              .toList())));
+    }
+
+    private void addUnrecorded(Reversal reversal) {
       if (differences.size() < MAX_DIFFERENCES) {
         unrecorded.add(reversal.bookingName());
       }
@@ -428,6 +444,7 @@ public final class PaymentReconciliation {
       file.add(booking);
       exchanges.add(booking);
       vouchers.add(booking);
+      lostPayments.add(booking);
       bookingCount++;
       if (BookingInvariantChecker.isMade(booking)) {
         madeBookingCount++;
@@ -471,6 +488,9 @@ public final class PaymentReconciliation {
       addDifferences(rooms.checkSeals());
       addDifferences(exchanges.end());
       compareVouchers();
+      for (var id : reversedLostPayments) {
+        addDifferences(lostPayments.check(id, () -> lists.readLeftMinor(id)));
+      }
       file.parts().forEach(part -> comparePart(part, pendingSagas, sinceMs));
       return new Report(
           paymentCount,

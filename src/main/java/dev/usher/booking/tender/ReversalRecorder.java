@@ -14,6 +14,7 @@ import dev.usher.seats.proto.RecordReversals;
 import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.ticket.BookingName;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -34,10 +35,12 @@ public record ReversalRecorder(PaymentProvider payments, SeatSteps steps) {
    * A page of the provider's list.
    *
    * @param unrecorded the reversals that the log does not have in this state
+   * @param withoutBooking the reversals whose payment is that of no booking in the log
    * @param oldestMs when the page's last reversal was created
    * @param next empty on the last page
    */
-  public record ComparedPage(List<Reversal> unrecorded, long oldestMs, String next) {}
+  public record ComparedPage(
+      List<Reversal> unrecorded, List<Reversal> withoutBooking, long oldestMs, String next) {}
 
   /** The provider or the log did not answer; try again. */
   public static final class UnrecordedException extends RuntimeException {
@@ -146,23 +149,30 @@ public record ReversalRecorder(PaymentProvider payments, SeatSteps steps) {
         .thenCompose(
             listing -> {
               var all = listing.reversals();
-              var reads =
-                  all.stream().map(each -> unlessRecorded(each).toCompletableFuture()).toList();
+              var reads = all.stream().map(each -> bookingOf(each).toCompletableFuture()).toList();
               return CompletableFuture.allOf(reads.toArray(CompletableFuture<?>[]::new))
                   .thenApply(
                       done ->
-                          new ComparedPage(
-                              reads.stream().flatMap(each -> each.join().stream()).toList(),
-                              all.isEmpty() ? Long.MAX_VALUE : all.getLast().createTimeMs(),
-                              listing.next()));
+                          compare(listing, reads.stream().map(CompletableFuture::join).toList()));
             });
   }
 
-  private CompletionStage<Optional<Reversal>> unlessRecorded(Reversal reversal) {
-    return bookingOf(reversal)
-        .thenApply(
-            booking ->
-                booking.filter(found -> !isRecorded(found, reversal)).map(found -> reversal));
+  /** Takes the booking of each reversal, in the order of the listing. */
+  private static ComparedPage compare(
+      Reversal.Listing listing, List<Optional<BookingRecord>> bookings) {
+    var all = listing.reversals();
+    var unrecorded = new ArrayList<Reversal>();
+    var withoutBooking = new ArrayList<Reversal>();
+    for (int i = 0; i < all.size(); i++) {
+      var booking = bookings.get(i);
+      if (booking.isEmpty()) {
+        withoutBooking.add(all.get(i));
+      } else if (!isRecorded(booking.get(), all.get(i))) {
+        unrecorded.add(all.get(i));
+      }
+    }
+    long oldestMs = all.isEmpty() ? Long.MAX_VALUE : all.getLast().createTimeMs();
+    return new ComparedPage(unrecorded, withoutBooking, oldestMs, listing.next());
   }
 
   /**

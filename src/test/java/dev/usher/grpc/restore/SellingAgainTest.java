@@ -16,16 +16,19 @@ import dev.usher.api.restore.v1.ListLostPaymentsResponse;
 import dev.usher.api.restore.v1.LostPayment;
 import dev.usher.booking.PendingSettlementExecutor;
 import dev.usher.booking.recovery.LatePaymentRecovery;
+import dev.usher.cli.local.SandboxClient;
 import dev.usher.document.TestPdfs;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.TestReversals;
+import dev.usher.payment.sandbox.SandboxFixture;
 import dev.usher.replica.statemachine.LocalReplica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.ticket.BookingName;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -189,6 +192,73 @@ class SellingAgainTest {
   }
 
   @Test
+  void aRefundInTheDashboardIsADifferenceUntilThePayoutIsWrittenOff() {
+    afterTheRestore(
+        first -> {
+          var order = scene.call(Order.class, "clerk", "SellOrder", sale("holds: '$again'", "a"));
+          scene.put("$sold", order.getName()).put("$seat", order.getParts(0).getBooking());
+          scene.call("FINANCE", "ResolveLostPayment", "name: '$lost'");
+          edge.sandbox.refundByHand(lostId(), 1_000);
+          assertThat(differences()).as("the order has not spent that money").isEmpty();
+
+          edge.sandbox.refundByHand(lostId(), 1_250);
+          assertThat(differences()).containsExactly(scene.fill("MONEY_ADDS_UP $sold"));
+
+          scene.call("clerk", "CancelBooking", "name: '$seat' reason: 'Ill'");
+          new PendingSettlementExecutor(edge.backend)
+              .settle(TestReversals.read(edge, scene.get("$seat")))
+              .toCompletableFuture()
+              .join();
+          assertThat(differences()).hasSize(1);
+          scene.call("FINANCE", "WriteOffSettlement", "booking: '$sold' reason: 'At Stripe'");
+          assertThat(differences()).isEmpty();
+        });
+  }
+
+  @Test
+  void aDisputeIsADifferenceUnlessItIsWon() {
+    afterTheRestore(
+        first -> {
+          scene.put("$sold", scene.field("clerk", "SellOrder name", sale(BOTH, "a")));
+
+          dispute("open");
+          assertThat(differences()).containsExactly(scene.fill("MONEY_ADDS_UP $sold"));
+
+          dispute("won");
+          assertThat(differences()).isEmpty();
+        });
+  }
+
+  @Test
+  void aVoucherAndALostPaymentPayAnOrderTogether() {
+    afterTheRestore(
+        first -> {
+          scene.put(
+              "$raffle",
+              scene.field(
+                  "clerk",
+                  "IssueVoucher code",
+                  "amount { $euros } reason: 'Raffle' request_id: 'v$n'"));
+
+          assertThat(sell("holds: '$again' voucher_codes: '$raffle'", "a")).isEmpty();
+
+          assertThat(listed()).containsExactly(eur(2_000));
+        });
+  }
+
+  private String lostId() {
+    return scene.get("$lost").replace("payments/", "");
+  }
+
+  private void dispute(String status) {
+    try (var bank = new SandboxClient(edge.sandbox.sandbox.baseUrl(), SandboxFixture.SECRET)) {
+      assertThat(bank.dispute(lostId(), status).statusCode()).isEqualTo(200);
+    } catch (IOException | InterruptedException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  @Test
   void anOrderThatThePaymentCannotPayIsRefusedAndTakesNothing() {
     afterTheRestore(
         first -> {
@@ -288,8 +358,7 @@ class SellingAgainTest {
         },
         first -> {
           var name = BookingName.parse(scene.get("$new")).orElseThrow();
-          var paid =
-              new LatePaymentRecovery.Paid(name, scene.get("$lost").replace("payments/", ""));
+          var paid = new LatePaymentRecovery.Paid(name, lostId());
           if (isSoldFirst) {
             scene.put(
                 "$sold", scene.field("clerk", "SellOrder name", sale("holds: '$again'", "a")));
