@@ -43,7 +43,11 @@ function whereOwed(balance) {
 /** @param {{ balance?: Balance, shown?: (string | undefined)[] }} props `shown` names the members that the page lists itself */
 export function BalanceBar({ balance, shown = [] }) {
   if (!balance?.value) return null;
-  const hints = { toPay: balance.payByTime && b.dueBy(when(balance.payByTime, houseZone())), owed: whereOwed(balance) };
+  const dueBy = balance.payByTime && b.dueBy(when(balance.payByTime, houseZone()));
+  const hints = {
+    toPay: balance.badDebt ? b.ofItBadDebt(exactMoney(balance.badDebt)) : dueBy,
+    owed: whereOwed(balance),
+  };
   const figures = linesOf(balance).map(({ key, label, amount }) => ({
     label,
     value: exactMoney(amount),

@@ -1,5 +1,6 @@
 /** What staff can do to a booking. A second click, or a second try after a lost answer, changes nothing twice. */
 
+import { balanceWords } from '../shared/balance.js';
 import { Note, Waiting } from '../shared/parts.js';
 import { html, useRef } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
@@ -177,6 +178,20 @@ export function WriteOffDialog({ booking, onDone, onClose }) {
     <${Confirm} title=${b.writeOff} text=${b.writeOffText} label=${b.writeOff} action=${action} onClose=${onClose}
       sums=${[[b.failedRefund, exactMoney(amount)]]}>
       ${refunds.length > 1 && html`<${SelectField} label=${b.failedRefund} options=${refunds.map((each, i) => [String(i), exactMoney(each.amount)])} ...${field('refund')} />`}
+      <${ReasonField} ...${field('reason')} />
+    <//>`;
+}
+
+/** @param {DialogProps} props */
+export function BadDebtDialog({ booking: { name, balance }, onDone, onClose }) {
+  const { values, field } = useValues({ reason: '' });
+  const action = async () => {
+    await api('payment.PaymentService', 'WriteOffSettlement', { booking: name, invoice: true, ...values });
+    onDone(b.done(''));
+  };
+  return html`
+    <${Confirm} title=${b.badDebt} text=${b.badDebtText} label=${b.writeOff} action=${action} onClose=${onClose}
+      sums=${[[balanceWords.lines.toPay, exactMoney(balance?.toPay)]]}>
       <${ReasonField} ...${field('reason')} />
     <//>`;
 }

@@ -57,7 +57,7 @@ function Entry({ booking, record = {}, staff, holder, mailQueued }) {
     ? value
     : money.length > 0
       ? sum(money.map((each) => each.amount ?? {}))
-      : (record.donation ?? record.refund);
+      : (record.donation ?? record.refund ?? record.badDebt);
   const amount = isInvoiced ? booking.total : moved;
   const types = {
     ...b.types,

@@ -123,6 +123,7 @@ export const b = ownWords({
       reissue: 'New codes issued',
       donation_credit: 'Donation lowered',
       refund_explained: 'Refund explained',
+      invoice_written_off: 'Written off as a bad debt',
       method_correction: 'Method corrected',
       kind_correction: 'Kind corrected',
       seat_move: 'Moved to other seats',
@@ -172,6 +173,10 @@ export const b = ownWords({
     more: 'More',
     which: 'Which tickets?',
     failedRefund: 'Failed refund',
+    badDebt: 'Write off the invoice',
+    badDebtText:
+      'What is left to pay becomes a loss in the statement, and leaves Open invoices. This cannot be undone. The tickets stay valid, the buyer gets no mail, and Settle still takes money that arrives.',
+    ofItBadDebt: (/** @type {string} */ amount) => `${amount} written off`,
     writeOff: 'Write off',
     writeOffText:
       'The house no longer owes this refund. No money moves, and this cannot be undone. To pay the buyer, use Settle instead.',
@@ -319,6 +324,7 @@ export const b = ownWords({
       reissue: 'Neue Codes ausgestellt',
       donation_credit: 'Spende verringert',
       refund_explained: 'Erstattung geklärt',
+      invoice_written_off: 'Als Forderungsausfall ausgebucht',
       method_correction: 'Zahlart korrigiert',
       kind_correction: 'Kartenart korrigiert',
       seat_move: 'Auf andere Plätze umgesetzt',
@@ -369,6 +375,10 @@ export const b = ownWords({
     more: 'Mehr',
     which: 'Welche Karten?',
     failedRefund: 'Gescheiterte Erstattung',
+    badDebt: 'Rechnung ausbuchen',
+    badDebtText:
+      'Der offene Betrag wird als Verlust gebucht und steht nicht mehr unter Offene Rechnungen. Das ist endgültig. Die Karten bleiben gültig, es geht keine E-Mail hinaus, und mit Abrechnen buchen Sie Geld, das doch noch eingeht.',
+    ofItBadDebt: (amount) => `${amount} ausgebucht`,
     writeOff: 'Ausbuchen',
     writeOffText:
       'Das Haus schuldet diese Erstattung nicht mehr. Es fließt kein Geld, und das ist endgültig. Zum Auszahlen wählen Sie stattdessen Abrechnen.',

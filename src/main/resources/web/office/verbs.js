@@ -6,6 +6,7 @@ import { t } from '../counter/words.js';
 import { offers } from '../shared/booking-status.js';
 import { html, useLayoutEffect, useRef } from '../shared/preact.js';
 import { useFirstControl } from '../staff/first-control.js';
+import { BadDebtDialog } from './booking-dialogs.js';
 import { b } from './booking-words.js';
 
 /** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
@@ -44,6 +45,7 @@ export function Verbs({ of, open, change, giveBack, giveBackLabel = b.giveBack, 
     ...more,
     offers(of, 'ACTION_CORRECT_PURCHASE') && [t.correctMethod, open(MethodDialog)],
     offers(of, 'ACTION_FURTHER_TRANSFER') && [t.furtherTransfer, open(SettleDialog, { isFurther: true })],
+    offers(of, 'ACTION_WRITE_OFF_INVOICE') && [b.badDebt, open(BadDebtDialog)],
   ].filter(Boolean);
   return html`
     <${Verb} label=${b.change} to=${change} />

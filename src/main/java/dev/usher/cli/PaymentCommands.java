@@ -334,7 +334,7 @@ final class PaymentCommands {
 
   @Command(
       name = "write-off",
-      header = "Write off a void or refund that cannot be completed, or a lost dispute.",
+      header = "Write off a void or refund that cannot be made, a lost dispute, or an invoice.",
       description = {
         "",
         "Also accepts a refund that staff made at the payment provider for a booking that stays"
@@ -366,6 +366,11 @@ final class PaymentCommands {
     @Option(names = "--keep-payouts", description = "Leave owed what waits at the counter.")
     boolean keepPayouts;
 
+    @Option(
+        names = "--invoice",
+        description = "Only what the buyer has left to pay for the purchase, as a bad debt.")
+    boolean invoice;
+
     @Override
     protected int run(UsherClient client) {
       var name = booking.orOrder();
@@ -377,6 +382,7 @@ final class PaymentCommands {
                   .setReason(reason)
                   .setRefundNumber(refund)
                   .setKeepPayouts(keepPayouts)
+                  .setInvoice(invoice)
                   .build());
       return print(response, () -> "Written off: " + name);
     }

@@ -32,7 +32,11 @@ public interface CounterView {
   /** The bookings that are owed money at the counter. */
   List<BookingRecord> payoutsDue(Page page);
 
+  /** Returns the bookings of which something is left to pay, also if that is written off. */
   List<BookingRecord> openInvoices(Page page);
+
+  /** Returns the open invoices that are not written off. */
+  List<BookingRecord> receivables(Page page);
 
   /** The booking with the lines and the total that the command would give it, or the refusal. */
   SeatResult preview(CorrectKind command);

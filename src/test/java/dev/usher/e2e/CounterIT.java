@@ -434,6 +434,10 @@ class CounterIT {
     var page = office.page();
     office.link("Open invoices").click();
     page.locator("tbody tr:has-text('Dromio') a").click();
+    office.more("Write off the invoice");
+    page.locator("[name=reason]").fill("moved away");
+    office.confirm("Write off");
+    page.locator(".balance").getByText("written off").waitFor();
     page.locator("[name=settle]").click();
     office.confirm("Take payment");
     page.getByText("Show booking").first().click();

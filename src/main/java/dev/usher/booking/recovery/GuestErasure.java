@@ -248,7 +248,7 @@ public final class GuestErasure implements RecoveryTask<List<String>> {
   private static boolean isMoneyOpen(BookingRecord booking) {
     return BookingPayments.isUndecided(booking)
         || BookingMoney.due(booking) > 0
-        || Invoices.open(booking) > 0
+        || Invoices.receivable(booking) > 0
         || BookingMoney.has(booking, ReversalRecord.State.STATE_DISPUTE_OPEN);
   }
 }

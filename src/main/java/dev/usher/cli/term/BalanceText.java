@@ -28,6 +28,7 @@ public final class BalanceText {
                 Map.entry("charged back", balance.getChargedBack()),
                 Map.entry("uncredited", balance.getUncredited()),
                 Map.entry("to pay", balance.getToPay()),
+                Map.entry("of it bad debt", balance.getBadDebt()),
                 Map.entry("owed", balance.getOwed()))
             .filter(each -> !each.getValue().getCurrencyCode().isEmpty())
             .map(each -> each.getKey() + " " + Amounts.text(each.getValue()))

@@ -39,6 +39,7 @@ public final class BalanceMessages {
     set(message::setChargedBack, balance.get(Line.CHARGED_BACK), currency);
     set(message::setUncredited, balance.uncredited(), currency);
     set(message::setToPay, balance.toPay(), currency);
+    set(message::setBadDebt, balance.get(Line.BAD_DEBT), currency);
     set(message::setOwed, balance.owed(), currency);
     set(message::setOwedThroughProvider, balance.get(Line.OWED_THROUGH_PROVIDER), currency);
     set(message::setOwedToVoucher, balance.get(Line.OWED_TO_VOUCHER), currency);

@@ -8,9 +8,11 @@ import dev.usher.api.mail.v1.MailServiceGrpc;
 import dev.usher.api.order.v1.CounterOrderServiceGrpc;
 import dev.usher.api.order.v1.OrderServiceGrpc;
 import dev.usher.api.order.v1.SeriesServiceGrpc;
+import dev.usher.api.payment.v1.PaymentServiceGrpc;
 import dev.usher.auth.Role;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.policy.MethodPolicy;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.Corrections;
 import dev.usher.seats.booking.Invoices;
@@ -112,8 +114,15 @@ public final class OfferedActions {
     var offer = new OfferedActions(call);
     if (call.has(Role.BOX_OFFICE) || call.has(Role.FINANCE)) {
       try {
-        offer.addMoney(
-            List.of(await(PurchaseReader.read(member, call.seats(), call.timeout().dividedBy(4)))));
+        var purchase =
+            await(PurchaseReader.read(member, call.seats(), call.timeout().dividedBy(4)));
+        offer.addMoney(List.of(purchase));
+        offer.add(
+            Action.ACTION_WRITE_OFF_INVOICE,
+            PaymentServiceGrpc.getWriteOffSettlementMethod(),
+            offer.actions.contains(Action.ACTION_SETTLE)
+                && purchase.debtors().stream().anyMatch(each -> Invoices.receivable(each) > 0)
+                && ClusterFeature.BAD_DEBTS.isOn(call.seats().all()));
       } catch (RuntimeException unread) {
         return Set.of();
       }

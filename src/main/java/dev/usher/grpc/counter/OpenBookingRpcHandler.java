@@ -141,7 +141,7 @@ record OpenBookingRpcHandler(CounterLog log, Clock clock) {
   ListOpenInvoicesResponse openInvoices(ListOpenInvoicesRequest in, CallContext call) {
     var listing =
         new Listing("ListOpenInvoices", in.getParent(), in.getPageSize(), in.getPageToken());
-    var page = list(listing, CounterView::openInvoices, call);
+    var page = list(listing, CounterView::receivables, call);
     var listed = ListOpenInvoicesResponse.newBuilder().addAllBookings(page.items()).build();
     var withBalances = (ListOpenInvoicesResponse) BookingMessages.complete(listed, call);
     return (in.getIncludeTotals()
@@ -155,7 +155,7 @@ record OpenBookingRpcHandler(CounterLog log, Clock clock) {
 
   private ListOpenInvoicesResponse.Builder totals(String parent, CallContext call) {
     var eventId = ResourceNames.parse(parent, "events", "parent", call.fields());
-    var invoices = read(eventId, "", Integer.MAX_VALUE, CounterView::openInvoices, call);
+    var invoices = read(eventId, "", Integer.MAX_VALUE, CounterView::receivables, call);
     var purchases = await(PurchaseReader.read(invoices, call.seats(), call.timeout()));
     var overdue = invoices.stream().filter(each -> Invoices.isOverdue(each, clock.millis()));
     return ListOpenInvoicesResponse.newBuilder()

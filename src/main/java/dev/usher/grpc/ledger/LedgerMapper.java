@@ -66,6 +66,9 @@ public final class LedgerMapper {
     if (record.getDonationMinor() != 0) {
       message.setDonation(MoneyCodec.toProto(record.getDonationMinor(), event.getCurrency()));
     }
+    if (record.getType() == dev.usher.seats.proto.LedgerRecord.Type.TYPE_INVOICE_WRITTEN_OFF) {
+      message.setBadDebt(MoneyCodec.toProto(-record.getUnpaidChangeMinor(), event.getCurrency()));
+    }
     if (VoucherStatus.isAboutVoucher(record)) {
       message
           .setVoucher(VoucherStatus.name(record.getBookingId()))

@@ -8,6 +8,7 @@ import dev.usher.api.payment.v1.PendingSettlement.Kind;
 import dev.usher.api.payment.v1.ResendRefundsRequest;
 import dev.usher.api.payment.v1.ResendRefundsResponse;
 import dev.usher.api.payment.v1.WriteOffSettlementRequest;
+import dev.usher.environment.Waiting;
 import dev.usher.error.ErrorReason;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
@@ -18,16 +19,18 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.FailedRefunds;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.RefundRef;
 import dev.usher.seats.proto.ResendRefunds;
 import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.StaffAction;
-import dev.usher.seats.proto.WriteOffSettlement;
 import dev.usher.seats.purchase.Balance;
+import dev.usher.seats.purchase.PurchaseReader;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -226,21 +229,47 @@ public final class SettlementRpcHandler {
     if (in.getRefundNumber() < 0) {
       call.fields().add("refund_number", "must not be negative", ViolationCode.NEGATIVE);
     }
+    if (in.getInvoice() && in.getRefundNumber() != 0) {
+      call.fields().add("invoice", "give either invoice or refund_number");
+    }
     call.check();
-    var command =
-        SeatCommand.newBuilder()
-            .setWriteOffSettlement(
-                WriteOffSettlement.newBuilder()
-                    .setEventId(name.eventId())
-                    .setBookingId(name.id())
-                    .setRefundNumber(in.getRefundNumber())
-                    .setKeepPayouts(in.getKeepPayouts() && in.getRefundNumber() == 0)
-                    .setStaff(
-                        StaffAction.newBuilder()
-                            .setUserId(call.userId())
-                            .setReason(reason.strip())))
-            .build();
-    call.propose("", command);
+    var command = SeatCommand.newBuilder();
+    var writeOff =
+        command
+            .getWriteOffSettlementBuilder()
+            .setStaff(StaffAction.newBuilder().setUserId(call.userId()).setReason(reason.strip()));
+    if (in.getInvoice()) {
+      // A call that is repeated after it broke off writes off the members that are left.
+      for (var debtor : debtors(in.getBooking(), Exchanges.ref(name.eventId(), name.id()), call)) {
+        writeOff
+            .setEventId(debtor.getEventId())
+            .setBookingId(debtor.getBookingId())
+            .setInvoice(true);
+        call.propose("", command.build());
+      }
+    } else {
+      writeOff
+          .setEventId(name.eventId())
+          .setBookingId(name.id())
+          .setRefundNumber(in.getRefundNumber())
+          .setKeepPayouts(in.getKeepPayouts() && in.getRefundNumber() == 0);
+      call.propose("", command.build());
+    }
     return Empty.getDefaultInstance();
+  }
+
+  /** Returns the members of a purchase that have an open invoice, and refuses if there is none. */
+  private static List<BookingRecord> debtors(String name, BookingRef member, CallContext call) {
+    ApiErrors.requireSupported(ClusterFeature.BAD_DEBTS.isOn(call.seats().all()));
+    var debtors =
+        Waiting.await(PurchaseReader.readNamed(List.of(member), call.seats(), call.timeout()))
+            .find(member)
+            .orElseThrow(() -> ApiErrors.notFound(name))
+            .debtors();
+    if (debtors.isEmpty()) {
+      throw ApiErrors.of(
+          ErrorReason.SETTLEMENT_NOT_PENDING, name + " has no open invoice.", Map.of("name", name));
+    }
+    return debtors;
   }
 }

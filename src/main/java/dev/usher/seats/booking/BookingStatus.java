@@ -159,7 +159,12 @@ public record BookingStatus(
       case ACTION_RESERVE_AGAIN ->
           status() == Status.STATUS_LAPSED && !isArchived && booking.getSeriesId().isEmpty();
       // One booking cannot tell these. They follow from its whole purchase or subscription.
-      case ACTION_SETTLE, ACTION_FURTHER_TRANSFER, ACTION_CORRECT_PURCHASE, ACTION_MAKE_UP -> false;
+      case ACTION_SETTLE,
+          ACTION_FURTHER_TRANSFER,
+          ACTION_CORRECT_PURCHASE,
+          ACTION_WRITE_OFF_INVOICE,
+          ACTION_MAKE_UP ->
+          false;
       case ACTION_UNSPECIFIED, UNRECOGNIZED -> false;
     };
   }

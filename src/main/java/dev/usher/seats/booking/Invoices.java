@@ -38,6 +38,28 @@ public final class Invoices {
   }
 
   /**
+   * Returns the part of {@link #open} that finance has written off. The buyer still owes it, so
+   * payments and returns treat it like any unpaid amount. They lower the other part first.
+   */
+  public static long badDebt(BookingRecordOrBuilder booking) {
+    long writtenOff = booking.getCounter().getInvoice().getBadDebtMinor();
+    return writtenOff == 0 ? 0 : Math.min(writtenOff, open(booking));
+  }
+
+  /** Returns the part of {@link #open} that the house still expects, and has in its books. */
+  public static long receivable(BookingRecordOrBuilder booking) {
+    return open(booking) - badDebt(booking);
+  }
+
+  /** Forgets a bad debt that was paid or credited, so that a later debt is not written off. */
+  public static void updateBadDebt(BookingRecord.Builder booking) {
+    if (booking.getCounterOrBuilder().getInvoiceOrBuilder().getBadDebtMinor() > 0) {
+      long left = badDebt(booking);
+      booking.getCounterBuilder().getInvoiceBuilder().setBadDebtMinor(left);
+    }
+  }
+
+  /**
    * Notes that a change asks the buyer for a further amount. Only a booking that the provider has
    * paid needs that, since money can leave it there without a credit.
    */

@@ -4,12 +4,14 @@ import dev.usher.error.ErrorReason;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.FailedRefunds;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.Fence;
+import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.LedgerRecord.Type;
 import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.RecordCapture;
@@ -281,11 +283,14 @@ public final class BookingTransitions {
     return SeatResults.done(books.put(index, timeMs, booking, owing, List.of(record)));
   }
 
-  /** Ends a pending void or refund that cannot be made. */
+  /** Ends a pending void or refund that cannot be made, or writes off an invoice. */
   public SeatResult writeOff(long index, long timeMs, WriteOffSettlement command) {
     return change(
         new ResourceKey(command.getEventId(), command.getBookingId()),
         booking -> {
+          if (command.getInvoice()) {
+            return writeOffInvoice(index, timeMs, booking, command.getStaff());
+          }
           if (books.hasLedger()) {
             var reviewed = reversals.writeOff(index, timeMs, booking, command);
             if (reviewed.isPresent()) {
@@ -316,6 +321,18 @@ public final class BookingTransitions {
           }
           return put(index, timeMs, writtenOff);
         });
+  }
+
+  private SeatResult writeOffInvoice(
+      long index, long timeMs, BookingRecord booking, StaffAction staff) {
+    if (Invoices.receivable(booking) == 0) {
+      return SeatResults.done(booking);
+    }
+    var changed = booking.toBuilder();
+    changed.getCounterBuilder().getInvoiceBuilder().setBadDebtMinor(Invoices.open(booking));
+    var record = Bookkeeper.record(LedgerRecord.Type.TYPE_INVOICE_WRITTEN_OFF);
+    return SeatResults.done(
+        books.put(index, timeMs, booking, changed, List.of(Bookkeeper.byStaff(record, staff))));
   }
 
   private static boolean isRepeated(BookingRecord booking, StaffAction action) {

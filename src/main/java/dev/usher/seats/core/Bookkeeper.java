@@ -256,8 +256,9 @@ public final class Bookkeeper {
     }
     if (Invoices.has(changed) && !records.isEmpty()) {
       // The end of an exchange passes a state in between, which counts the carried value twice.
-      long unpaidBefore = bookings.find(BookingTable.keyOf(before)).map(Invoices::open).orElse(0L);
-      records.getLast().setUnpaidChangeMinor(Invoices.open(changed) - unpaidBefore);
+      long unpaidBefore =
+          bookings.find(BookingTable.keyOf(before)).map(Invoices::receivable).orElse(0L);
+      records.getLast().setUnpaidChangeMinor(Invoices.receivable(changed) - unpaidBefore);
     }
     var after = store(index, timeMs, changed, records);
     for (var record : records) {
@@ -277,6 +278,7 @@ public final class Bookkeeper {
       records.forEach(record -> append(index, timeMs, changed, record));
     }
     Invoices.updateAsked(changed);
+    Invoices.updateBadDebt(changed);
     if (closesReservation(changed)) {
       changed.getCounterBuilder().setCloseTimeMillis(timeMs);
     }

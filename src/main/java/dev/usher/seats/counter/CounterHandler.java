@@ -410,6 +410,11 @@ final class CounterHandler implements CounterView {
   }
 
   @Override
+  public List<BookingRecord> receivables(Page page) {
+    return items.receivables(page).stream().map(this::booking).toList();
+  }
+
+  @Override
   public SeatResult preview(CorrectKind command) {
     return corrections().preview(command);
   }

@@ -104,7 +104,7 @@ public final class CounterItems {
       payouts.remove(key);
     }
     if (Invoices.open(booking) > 0) {
-      invoices.put(item.build());
+      invoices.put(item.clone().setBadDebt(Invoices.receivable(booking) == 0).build());
     } else {
       invoices.remove(key);
     }
@@ -170,6 +170,12 @@ public final class CounterItems {
 
   public List<CounterItem> invoices(CounterView.Page page) {
     return read(invoices, page);
+  }
+
+  /** Returns the invoices that are not written off. */
+  public List<CounterItem> receivables(CounterView.Page page) {
+    var rest = new CounterView.Page(page.eventId(), page.after(), Integer.MAX_VALUE);
+    return invoices(rest).stream().filter(item -> !item.getBadDebt()).limit(page.size()).toList();
   }
 
   public List<CounterItem> payouts(CounterView.Page page) {

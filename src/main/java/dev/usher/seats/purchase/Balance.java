@@ -50,6 +50,8 @@ public final class Balance {
     PAYING,
     /** This amount is to pay for tickets that are issued. */
     INVOICED,
+    /** Finance has written off this much of what is invoiced. It is no part of the equation. */
+    BAD_DEBT,
     OWED_THROUGH_PROVIDER,
     OWED_TO_VOUCHER,
     OWED_AT_COUNTER,
@@ -148,6 +150,7 @@ public final class Balance {
       add(Line.PAYING, get(Line.VALUE));
     } else if (Invoices.open(member) > 0) {
       add(Line.INVOICED, Invoices.open(member));
+      add(Line.BAD_DEBT, Invoices.badDebt(member));
       payByMs = Invoices.dueMs(member);
     }
   }

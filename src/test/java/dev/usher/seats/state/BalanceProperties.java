@@ -159,7 +159,7 @@ class BalanceProperties {
     assertThat(
             recordsOf(member, group).stream().mapToLong(LedgerRecord::getUnpaidChangeMinor).sum())
         .as("%s", member)
-        .isEqualTo(share.get(Balance.Line.INVOICED));
+        .isEqualTo(share.get(Balance.Line.INVOICED) - share.get(Balance.Line.BAD_DEBT));
   }
 
   private static Form formOf(

@@ -160,7 +160,7 @@ class CounterProperties {
                 + Orders.giftsMinor(booking));
     var records = group.view().ledger().ofBooking(booking.getEventId(), booking.getBookingId());
     assertThat(records.stream().mapToLong(LedgerRecord::getUnpaidChangeMinor).sum())
-        .isEqualTo(Invoices.open(booking));
+        .isEqualTo(Invoices.receivable(booking));
     assertThat(
             records.stream()
                 .mapToLong(each -> TicketLines.gross(each.getLinesList()) + each.getDonationMinor())

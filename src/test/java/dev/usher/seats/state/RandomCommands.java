@@ -286,7 +286,8 @@ final class RandomCommands {
               .booking(
                   booking ->
                       BookingPayments.hasPendingSettlement(booking)
-                          || !BookingMoney.open(booking).isEmpty())
+                          || !BookingMoney.open(booking).isEmpty()
+                          || Invoices.open(booking) > 0)
               .map(this::writeOff);
 
       case HOLD_AT_COUNTER ->
@@ -750,7 +751,10 @@ final class RandomCommands {
 
   private SeatCommand.Builder writeOff(BookingRecord booking) {
     var command = SeatGroupStateFixture.writtenOff(booking.getBookingId());
-    command.getWriteOffSettlementBuilder().setKeepPayouts(choose.oneIn(2));
+    command
+        .getWriteOffSettlementBuilder()
+        .setKeepPayouts(choose.oneIn(2))
+        .setInvoice(Invoices.open(booking) > 0 && !choose.oneIn(4));
     return command;
   }
 
