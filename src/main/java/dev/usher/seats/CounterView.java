@@ -3,6 +3,8 @@ package dev.usher.seats;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CorrectKind;
 import dev.usher.seats.proto.CreateHold;
+import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.PriceList;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.ShiftTotals;
 import java.util.List;
@@ -19,6 +21,9 @@ public interface CounterView {
 
   /** The same if some seats that are taken count as free. */
   SeatResult quote(CreateHold seats, List<String> ownSeatIds, long revision, long nowMs);
+
+  /** The prices by which a hold was made, even if its event has others by now. */
+  PriceList priceListOf(HoldRecord hold);
 
   /** The reservations that are not paid yet. */
   List<BookingRecord> reservations(Page page);

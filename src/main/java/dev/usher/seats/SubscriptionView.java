@@ -14,9 +14,6 @@ public interface SubscriptionView {
 
   List<SubscriptionRow> ofSeries(String seriesId);
 
-  /** Returns the next rows after this one, which need not exist. */
-  List<SubscriptionRow> pageAfter(SubscriptionRow row, int limit);
-
   /** Returns the refusal if the table cannot take that many new rows. */
   Optional<Refusal> checkRoom(int count);
 

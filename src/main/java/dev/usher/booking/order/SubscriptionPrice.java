@@ -35,7 +35,7 @@ final class SubscriptionPrice {
         long listed =
             !hold.getAtCounter()
                 ? line.getPriceMinor()
-                : TicketPrice.of(event.priceList(), category, line.getKindId())
+                : TicketPrice.of(view.counter().priceListOf(hold), category, line.getKindId())
                     .map(TicketPrice::priceMinor)
                     .orElse(line.getPriceMinor());
         tickets.add(new Ticket(line.getSeatId(), category, line.getKindId(), listed));

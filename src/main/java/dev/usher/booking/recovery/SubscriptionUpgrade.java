@@ -1,6 +1,5 @@
 package dev.usher.booking.recovery;
 
-import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.environment.Backoff;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroups;
@@ -27,8 +26,7 @@ import java.util.concurrent.CompletionStage;
  * change it. A step that is repeated after a crash passes over the holders that have rows. An item
  * is a series.
  */
-public record SubscriptionUpgrade(AccountDirectoryClient directory, SeatGroups seats)
-    implements RecoveryTask<SeriesRecord> {
+public record SubscriptionUpgrade(SeatGroups seats) implements RecoveryTask<SeriesRecord> {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   /** An entry ends with the holder that takes it past this size. */
@@ -71,7 +69,6 @@ public record SubscriptionUpgrade(AccountDirectoryClient directory, SeatGroups s
     return new SubscriptionReader(seats, TIMEOUT)
         .all(series, () -> {})
         .thenApply(all -> all.stream().filter(SubscriptionUpgrade::needsRows).toList())
-        .thenCompose(this::withoutErased)
         .thenCompose(holders -> store(series, holders));
   }
 
@@ -80,18 +77,6 @@ public record SubscriptionUpgrade(AccountDirectoryClient directory, SeatGroups s
     return holder.isGuessed()
         && holder.rows().stream()
             .anyMatch(row -> holder.standing(row) != SeriesHolder.Standing.ENDED);
-  }
-
-  private CompletionStage<List<SeriesHolder>> withoutErased(List<SeriesHolder> holders) {
-    return directory.read(
-        view ->
-            holders.stream()
-                .filter(
-                    each ->
-                        each.rows().getFirst().getNoCustomer()
-                            || view.user(each.userId()).isPresent())
-                .toList(),
-        TIMEOUT);
   }
 
   private CompletionStage<Boolean> store(SeriesRecord series, List<SeriesHolder> holders) {
@@ -113,7 +98,7 @@ public record SubscriptionUpgrade(AccountDirectoryClient directory, SeatGroups s
     var applied = CompletableFuture.completedStage(true);
     for (var edit : edits) {
       var before = applied;
-      applied = before.thenCompose(goesOn -> goesOn ? propose(seats, edit) : before);
+      applied = before.thenCompose(goesOn -> goesOn ? propose(edit) : before);
     }
     return applied.thenApply(all -> all && isWhole);
   }
@@ -124,7 +109,7 @@ public record SubscriptionUpgrade(AccountDirectoryClient directory, SeatGroups s
   }
 
   /** Completes with whether the edit is applied. */
-  static CompletionStage<Boolean> propose(SeatGroups seats, EditSubscriptions.Builder edit) {
+  private CompletionStage<Boolean> propose(EditSubscriptions.Builder edit) {
     var command = SeatCommand.newBuilder().setEditSubscriptions(edit).build();
     return seats
         .proposeTo(seats.groupOf(BookingName.ORDERS), command, TIMEOUT)

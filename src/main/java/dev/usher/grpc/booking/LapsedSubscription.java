@@ -74,6 +74,12 @@ public record LapsedSubscription(
 
   /** Adds to the order that sells the dates that it stores the same agreement as a sold one. */
   public void addTo(OrderTerms.Builder terms, String orderId, CallContext call) {
+    addTo(terms, orderId, holder, call);
+  }
+
+  /** The same for an order that sells or reserves the dates for this buyer. */
+  public void addTo(
+      OrderTerms.Builder terms, String orderId, SeriesHolder buyer, CallContext call) {
     if (terms.getSubscriptionsList().stream()
         .noneMatch(each -> each.getSeriesId().equals(holder.seriesId()))) {
       terms
@@ -84,9 +90,15 @@ public record LapsedSubscription(
     }
     for (var row : holder.rowsOf(named)) {
       var write = terms.getSubscriptionWriteBuilder();
-      var sold = row.toBuilder().setId(orderId + "-" + write.getRowsCount()).clearKeepingId();
-      sold.getSeatsBuilderList().forEach(AgreedSeat.Builder::clearTaken);
-      holder.add(sold.build(), write);
+      var next =
+          row.toBuilder()
+              .setId(orderId + "-" + write.getRowsCount())
+              .setKeepingId(terms.hasKeeping() ? orderId : "");
+      next.getSeatsBuilderList().forEach(AgreedSeat.Builder::clearTaken);
+      if (!terms.getRenewedUserId().isEmpty()) {
+        next.clearRenewedUserIds().addRenewedUserIds(terms.getRenewedUserId());
+      }
+      buyer.add(next.build(), write);
     }
   }
 

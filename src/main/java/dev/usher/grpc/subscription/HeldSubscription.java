@@ -137,13 +137,34 @@ record HeldSubscription(
             .thenComparing(Date::eventId));
   }
 
-  /** Returns the agreed dates to come, each with the agreed seats and its newest booking. */
+  /**
+   * Returns the agreed dates to come, each with the agreed seats and its newest booking. A night to
+   * which a reservation was moved takes the place of its date.
+   */
   private List<Date> endedDates(CallContext call) {
     return toCome(
         bookingsOf(holder, named).stream()
-            .filter(each -> each.getState() == BookingRecord.State.STATE_CANCELLED),
-        (bookings, view) -> agreedAt(bookings.getLast()),
+            .filter(each -> each.getState() == BookingRecord.State.STATE_CANCELLED)
+            .filter(each -> !each.getCounter().hasSuccessor()),
+        (bookings, view) ->
+            eventIds().contains(bookings.getLast().getEventId())
+                ? agreedAt(bookings.getLast())
+                : reservedAt(bookings.getLast(), view),
         call);
+  }
+
+  private List<Ticket> reservedAt(BookingRecord night, SeatGroupView view) {
+    return night.getLinesList().stream()
+        .filter(line -> !rows.isEmpty() && night.getCounter().hasKeeping())
+        .map(
+            line ->
+                TicketLine.newBuilder()
+                    .setSeatId(line.getSeatId())
+                    .setKindId(line.getKindId())
+                    .setPriceMinor(line.getPriceMinor())
+                    .build())
+        .map(line -> new Ticket(night, line, categoryOf(night.getEventId(), line, view)))
+        .toList();
   }
 
   private List<Ticket> agreedAt(BookingRecord date) {

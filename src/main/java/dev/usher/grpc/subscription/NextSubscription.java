@@ -9,6 +9,8 @@ import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.SubscriptionRow;
 import dev.usher.ticket.BookingName;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Optional;
 
 /**
@@ -19,7 +21,7 @@ import java.util.Optional;
  * @param isOpen whether it is an invitation that is neither paid nor invoiced
  */
 record NextSubscription(String name, boolean isOpen) {
-  /** Finds the one that is reserved or sold; a lapsed or declined one does not count. */
+  /** Finds the one that is reserved or sold, and an open invitation before any other. */
   static Optional<NextSubscription> of(HeldSubscription held, CallContext call) {
     if (Subscriptions.isUnsold(held.named())) {
       return Optional.empty();
@@ -35,18 +37,19 @@ record NextSubscription(String name, boolean isOpen) {
                         next -> view.orders().subscriptions().ofSeries(next.getSeriesId()).stream())
                     .filter(row -> renews(row, userId))
                     .toList());
+    var found = new ArrayList<NextSubscription>();
     for (var row : rows) {
       var holder = await(HeldSubscription.reader(call).holder(row.getSeriesId(), row.getUserId()));
       var date = holder.bookingsOf(row).stream().filter(BookingStatus::hasSeats).findFirst();
       if (date.isPresent() && holder.counts(row)) {
         var counter = date.get().getCounter();
-        return Optional.of(
+        found.add(
             new NextSubscription(
                 Exchanges.name(Exchanges.refOf(date.get())),
                 Reservations.isOpen(date.get()) && counter.getKeeping().getRenewal()));
       }
     }
-    return Optional.empty();
+    return found.stream().max(Comparator.comparing(NextSubscription::isOpen));
   }
 
   private static boolean renews(SubscriptionRow row, String userId) {

@@ -5,7 +5,9 @@ import static dev.usher.environment.Waiting.await;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 import dev.usher.api.order.v1.Subscriber.Renewal;
+import dev.usher.auth.link.PurchaseAddress;
 import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.Contact;
 import dev.usher.grpc.CallContext;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.BookingStatus;
@@ -38,7 +40,9 @@ final class Renewals {
    *     earlier series, or those that were agreed before they lapsed, and none that were given up
    * @param newSeatIds the seats that the subscriber has in the new series, or had until they lapsed
    * @param lapsed the terms of the newest reservations, if the renewal has ended by their deadline
-   * @param hasFreeSeats whether the kept seats can be had at all dates
+   * @param pendingId the order of an invitation that is decided and has no bookings yet, or empty
+   * @param nights set if the next invitation repeats these reservations
+   * @param hasFreeSeats whether the kept seats can be had at all dates, or at those nights
    */
   record Progress(
       Renewal status,
@@ -46,6 +50,8 @@ final class Renewals {
       SortedMap<String, String> kinds,
       List<String> newSeatIds,
       Optional<CounterTerms> lapsed,
+      String pendingId,
+      Optional<ChangedNights> nights,
       boolean hasFreeSeats) {}
 
   /** A subscription of the new series. */
@@ -68,26 +74,31 @@ final class Renewals {
   }
 
   private final ListMultimap<String, Next> bySubscriber = ArrayListMultimap.create();
+  private final Map<String, String> pendingIds = new HashMap<>();
+  private final SeriesRecord series;
+  private final long deadlineMs;
+  private final CallContext call;
   private final Set<String> available;
 
-  private Renewals(Set<String> available) {
-    this.available = available;
+  private Renewals(SeriesRecord series, long deadlineMs, CallContext call) {
+    this.series = series;
+    this.deadlineMs = deadlineMs;
+    this.call = call;
+    this.available = SeriesHolds.Hall.inAll(dates(series, call), seat -> isAvailable(series, seat));
   }
 
   /**
-   * Reads the renewals. A held seat counts as available, since an interrupted renewal may hold it.
+   * Reads the renewals.
    *
    * @param subscribers those of the earlier series, by user
+   * @param deadlineMs that a new invitation would have; 0 if it is not known
    */
   static Renewals read(
-      SeriesRecord series, Map<String, SeriesHolder> subscribers, CallContext call) {
-    var available =
-        SeriesHolds.Hall.inAll(
-            dates(series, call),
-            seat ->
-                isOpenTo(series, seat)
-                    || (seat.block().isEmpty() && seat.state() == SeatGroupView.SeatState.HELD));
-    var renewals = new Renewals(available);
+      SeriesRecord series,
+      Map<String, SeriesHolder> subscribers,
+      long deadlineMs,
+      CallContext call) {
+    var renewals = new Renewals(series, deadlineMs, call);
     // This linearizable read makes the stale reads below see every merge.
     call.readDirectory(AccountDirectoryView::revision);
     var formerBySeat = new HashMap<String, SeriesHolder>();
@@ -95,7 +106,10 @@ final class Renewals {
     for (var holder : Subscribers.holders(series, call)) {
       for (var row : holder.rows()) {
         var next = new Next(holder, row);
-        if (!next.is(Standing.PENDING)) {
+        if (next.is(Standing.PENDING)) {
+          row.getRenewedUserIdsList()
+              .forEach(id -> renewals.pendingIds.put(id, row.getKeepingId()));
+        } else {
           renewedBy(next, formerBySeat, subscribers.keySet(), call)
               .forEach(id -> renewals.bySubscriber.put(id, next));
         }
@@ -114,7 +128,7 @@ final class Renewals {
       Map<String, SeriesHolder> formerBySeat,
       Set<String> subscribers,
       CallContext call) {
-    if (next.row().getRenewedUserIdsList().stream().anyMatch(subscribers::contains)) {
+    if (next.row().getRenewedUserIdsCount() > 0) {
       return next.row().getRenewedUserIdsList();
     }
     var userId = next.holder().userId();
@@ -126,10 +140,7 @@ final class Renewals {
             .filter(Objects::nonNull)
             .map(SeriesHolder::firstBooking)
             .distinct()
-            .filter(
-                former ->
-                    former.getUserId().equals(userId)
-                        || await(directory.readStale(view -> isSamePerson(view, former, booking))))
+            .filter(former -> await(directory.readStale(view -> mayRenew(view, booking, former))))
             .map(BookingRecord::getUserId)
             .toList();
     if (!ids.isEmpty()) {
@@ -154,6 +165,12 @@ final class Renewals {
         ? seat.state() == SeatGroupView.SeatState.FREE
         : seat.block().equals(Subscriptions.renewalBlock(series.getSeriesId()))
             || seat.block().equals(series.getBlock());
+  }
+
+  /** A held seat counts as available, since an interrupted renewal may hold it. */
+  static boolean isAvailable(SeriesRecord series, SeatGroupView.Seat seat) {
+    return isOpenTo(series, seat)
+        || (seat.block().isEmpty() && seat.state() == SeatGroupView.SeatState.HELD);
   }
 
   /** Returns the state of one subscriber's renewal. */
@@ -181,7 +198,11 @@ final class Renewals {
                         .thenComparingLong(
                             each -> BookingStatus.hasSeats(each) ? 0 : -each.getCreateTimeMillis()))
                 .toList();
-    boolean isFree = !kinds.isEmpty() && available.containsAll(kinds.keySet());
+    var nights =
+        lapsed.flatMap(
+            each -> ChangedNights.find(series, each.row(), each.bookings(), deadlineMs, call));
+    boolean isFree =
+        nights.isPresent() || (!kinds.isEmpty() && available.containsAll(kinds.keySet()));
     Renewal status;
     if (all.isEmpty()) {
       status = isFree ? Renewal.RENEWAL_NOT_INVITED : Renewal.RENEWAL_SEAT_TAKEN;
@@ -198,18 +219,31 @@ final class Renewals {
                     .map(BookingRecord::getCounter)
                     .filter(CounterTerms::getLapsed)
                     .max(Comparator.comparingLong(CounterTerms::getPayByMillis)));
-    return new Progress(status, bookings, kinds, List.copyOf(agreed.keySet()), terms, isFree);
+    return new Progress(
+        status,
+        bookings,
+        kinds,
+        List.copyOf(agreed.keySet()),
+        terms,
+        pendingIds.getOrDefault(former.userId(), ""),
+        nights,
+        isFree);
   }
 
-  private static boolean isSamePerson(
-      AccountDirectoryView view, BookingRecord one, BookingRecord other) {
-    var first = view.contactOf(one.getUserId(), one.getEventId(), one.getBookingId()).orElse(null);
-    return first != null
-        && view.contactOf(other.getUserId(), other.getEventId(), other.getBookingId())
-            .filter(
-                second ->
-                    second.userId().equals(first.userId())
-                        || (!first.email().isEmpty() && second.email().equals(first.email())))
-            .isPresent();
+  /**
+   * Whether two bookings are of one customer, or were made for one address. The counter makes a new
+   * guest for each sale that names only an address.
+   */
+  private static boolean mayRenew(
+      AccountDirectoryView view, BookingRecord next, BookingRecord former) {
+    var address = addressOf(view, former);
+    return view.idsOfCustomer(next.getUserId()).contains(former.getUserId())
+        || (!address.isEmpty() && address.equals(addressOf(view, next)));
+  }
+
+  private static String addressOf(AccountDirectoryView view, BookingRecord booking) {
+    return PurchaseAddress.contactOf(view, booking.getUserId(), booking)
+        .map(Contact::email)
+        .orElse("");
   }
 }

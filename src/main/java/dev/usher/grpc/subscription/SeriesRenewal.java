@@ -4,6 +4,7 @@ import static dev.usher.environment.Waiting.await;
 import static dev.usher.environment.Waiting.awaitAll;
 
 import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import com.google.rpc.Code;
 import dev.usher.api.order.v1.RenewSeriesRequest;
@@ -41,6 +42,7 @@ import dev.usher.seats.proto.SeatSelection;
 import dev.usher.seats.proto.SeriesMark;
 import dev.usher.seats.proto.SeriesRecord;
 import dev.usher.seats.proto.SetSeries;
+import dev.usher.seats.proto.TicketLine;
 import dev.usher.seats.subscription.SeriesHolder;
 import dev.usher.ticket.BookingName;
 import java.time.Duration;
@@ -156,7 +158,7 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
       return answer.build();
     }
     var page = pages.pageOfNext(List.copyOf(served.entrySet()), window, Map.Entry::getKey);
-    var renewals = scans.run(() -> Renewals.read(series, subscribers, call));
+    var renewals = scans.run(() -> Renewals.read(series, subscribers, endMs, call));
     var candidates =
         page.items().stream()
             .map(own -> new Candidate(own.getValue(), renewals.of(own.getValue())))
@@ -226,8 +228,9 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
   /**
    * The seats that a renewal keeps for its subscribers.
    *
-   * @param held the seats that their subscribers have reserved or bought. They stay as they are, so
-   *     that a night which was changed is not blocked again.
+   * @param held the seats that their subscribers have reserved or bought, or get again with a
+   *     changed night. They stay as they are, so that a night which was changed is not blocked
+   *     again.
    */
   private record Seats(Set<String> all, Set<String> held) {}
 
@@ -239,11 +242,12 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
     var seats = new TreeSet<String>();
     var held = new TreeSet<String>();
     if (reserves && !series.getRenewedSeriesId().isEmpty()) {
-      var renewals = Renewals.read(series, subscribers, call);
+      var renewals = Renewals.read(series, subscribers, endMs, call);
       for (var former : subscribers.values()) {
         var progress = renewals.of(former);
         seats.addAll(progress.kinds().keySet());
-        if (progress.bookings().stream().anyMatch(BookingStatus::hasSeats)) {
+        if (progress.nights().isPresent()
+            || progress.bookings().stream().anyMatch(BookingStatus::hasSeats)) {
           held.addAll(progress.kinds().keySet());
         }
       }
@@ -415,16 +419,20 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
     }
     // A second invitation is a new order, even under the request id of the first.
     var lapsedId = subscriber.progress().lapsed().map(old -> old.getKeeping().getId()).orElse("");
+    var pendingId = subscriber.progress().pendingId();
     var id =
-        ResourceIds.renewalId(
-            call.userId(),
-            series.getSeriesId(),
-            subscriber.former().userId(),
-            call.requestId() + lapsedId);
-    var kinds = subscriber.progress().kinds();
-    var seatIds = kinds.keySet();
-    var kindIds =
-        kinds.entrySet().stream().map(each -> kindOf(each.getKey(), each.getValue())).toList();
+        !pendingId.isEmpty()
+            ? pendingId
+            : ResourceIds.renewalId(
+                call.userId(),
+                series.getSeriesId(),
+                subscriber.former().userId(),
+                call.requestId() + lapsedId);
+    var nights = subscriber.progress().nights();
+    var tickets =
+        nights
+            .map(ChangedNights::tickets)
+            .orElseGet(() -> atAllDates(subscriber.progress().kinds()));
     var terms =
         OrderTerms.newBuilder()
             .setStaffUserId(call.userId())
@@ -433,7 +441,8 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
       terms.setRenewedUserId(subscriber.former().userId());
     }
     var holds = new ArrayList<CreateHold>();
-    for (var eventId : series.getEventIdsList()) {
+    for (var date : tickets.entrySet()) {
+      var eventId = date.getKey();
       var holdId = ResourceIds.holdId(call.userId(), id + "/" + eventId);
       terms
           .addPartsBuilder()
@@ -444,11 +453,12 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
               .setEventId(eventId)
               .setHoldId(holdId)
               .setUserId(call.userId())
-              .addAllSeatIds(seatIds)
-              .addAllKindIds(kindIds)
+              .addAllSeatIds(Lists.transform(date.getValue(), TicketLine::getSeatId))
+              .addAllKindIds(Lists.transform(date.getValue(), TicketLine::getKindId))
               .setSeries(SeriesMark.newBuilder().setSeriesId(series.getSeriesId()))
               .build());
     }
+    nights.ifPresent(each -> each.addTo(terms, id, to.user().userId(), call));
     try {
       // An interrupted call may have locked the holds, which are then refused.
       if (await(OrderReads.saga(call).read(id)).isEmpty()) {
@@ -467,6 +477,19 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
       }
       throw error;
     }
+  }
+
+  /** Returns the same tickets, as yet without prices, for each event of the series. */
+  private Map<String, List<TicketLine>> atAllDates(Map<String, String> kinds) {
+    var lines = new ArrayList<TicketLine>();
+    kinds.forEach(
+        (seatId, kindId) ->
+            lines.add(
+                TicketLine.newBuilder()
+                    .setSeatId(seatId)
+                    .setKindId(kindOf(seatId, kindId))
+                    .build()));
+    return Maps.toMap(series.getEventIdsList(), eventId -> lines);
   }
 
   /** A subscription that has an address of its own is renewed at that address. */

@@ -76,7 +76,7 @@ final class Subscribers {
             .filter(name -> !name.isEmpty())
             .map(
                 name ->
-                    Renewals.read(VisibleSeries.find(name, "renewing_series", call), all, call));
+                    Renewals.read(VisibleSeries.find(name, "renewing_series", call), all, 0, call));
     var page =
         pages.pageOfNext(
             List.copyOf(all.tailMap(window.after(), false).entrySet()), window, Map.Entry::getKey);

@@ -28,7 +28,6 @@ import dev.usher.booking.recovery.ReversalRecovery;
 import dev.usher.booking.recovery.SagaRecovery;
 import dev.usher.booking.recovery.SetOffRecovery;
 import dev.usher.booking.recovery.SettlementRecovery;
-import dev.usher.booking.recovery.SubscriptionErasure;
 import dev.usher.booking.recovery.SubscriptionUpgrade;
 import dev.usher.booking.recovery.WishErasure;
 import dev.usher.booking.tender.CardTender;
@@ -231,8 +230,7 @@ public final class ApplicationActors implements AutoCloseable {
                     reversals,
                     latePayments,
                     new WishErasure(directory, seats),
-                    new SubscriptionUpgrade(directory, seats),
-                    new SubscriptionErasure(directory, seats),
+                    new SubscriptionUpgrade(seats),
                     new GuestErasure(
                         directory, seats, environment::millis, mail.backend().accounts().isOn())),
                 replication.closure()::isClosed,

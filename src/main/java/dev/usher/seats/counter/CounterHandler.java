@@ -36,6 +36,7 @@ import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.PayBooking;
+import dev.usher.seats.proto.PriceList;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.SellTickets;
@@ -397,6 +398,11 @@ final class CounterHandler implements CounterView {
   @Override
   public SeatResult quoteChange(String bookingId, CreateHold choice, long revision, long nowMs) {
     return reservations.quote(revision, nowMs, bookingId, choice);
+  }
+
+  @Override
+  public PriceList priceListOf(HoldRecord hold) {
+    return events.get(hold.getEventId()).priceList(hold.getPriceList());
   }
 
   @Override

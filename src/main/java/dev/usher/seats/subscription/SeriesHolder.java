@@ -7,6 +7,7 @@ import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.AgreedSeat;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.ExchangeRecord;
 import dev.usher.seats.proto.SubscriptionRef;
 import dev.usher.seats.proto.SubscriptionRow;
@@ -90,13 +91,27 @@ public record SeriesHolder(
     return BookingStatus.hasTickets(booking)
         || booking.getExchangesList().stream()
             .map(ExchangeRecord::getNewBooking)
-            .anyMatch(
-                next ->
-                    bookings.stream()
-                        .noneMatch(
-                            each ->
-                                Exchanges.refOf(each).equals(next)
-                                    || Orders.ref(each.getOrderId()).equals(next)));
+            .anyMatch(next -> bookings.stream().noneMatch(each -> isNamedBy(next, each)));
+  }
+
+  /** An exchange names its new booking, or the order that has made it. */
+  private static boolean isNamedBy(BookingRef next, BookingRecord booking) {
+    return Exchanges.refOf(booking).equals(next) || Orders.ref(booking.getOrderId()).equals(next);
+  }
+
+  /** Returns the date as it was sold, before all exchanges and changes that led to this booking. */
+  private BookingRecord originOf(BookingRecord booking) {
+    if (!booking.getSeriesId().isEmpty() && !Subscriptions.isRebooked(booking)) {
+      return booking;
+    }
+    return bookings.stream()
+        .filter(
+            old ->
+                old.getExchangesList().stream()
+                    .anyMatch(each -> isNamedBy(each.getNewBooking(), booking)))
+        .findFirst()
+        .map(this::originOf)
+        .orElse(booking);
   }
 
   private boolean isSold(SubscriptionRow row) {
@@ -111,17 +126,18 @@ public record SeriesHolder(
 
   /**
    * Returns the bookings that were reserved for a row. A row that is sold also has the holder's
-   * sold bookings that were reserved for no other row.
+   * sold bookings that do not stem from the reservations of another row.
    */
   public List<BookingRecord> bookingsOf(SubscriptionRow row) {
     boolean isSold = isSold(row);
+    var others = rows.stream().filter(other -> !other.equals(row)).toList();
     return bookings.stream()
         .filter(
             each ->
                 isReservedAs(row, each)
                     || (isSold
                         && !Subscriptions.isUnsold(each)
-                        && rows.stream().noneMatch(other -> isReservedAs(other, each))))
+                        && others.stream().noneMatch(other -> isReservedAs(other, originOf(each)))))
         .toList();
   }
 

@@ -77,11 +77,6 @@ public final class SubscriptionTable implements SubscriptionView {
   }
 
   @Override
-  public List<SubscriptionRow> pageAfter(SubscriptionRow row, int limit) {
-    return rows.pageAfter(keyOf(row), limit);
-  }
-
-  @Override
   public boolean isGuessed(String seriesId) {
     return guessed.find(seriesId).isPresent();
   }
@@ -171,7 +166,6 @@ public final class SubscriptionTable implements SubscriptionView {
               .find(command.getGuessedSeriesId())
               .map(found -> GuessedSeries.newBuilder().setSeriesId(found.getSeriesId()).build())
               .ifPresent(guessed::put);
-      case ERASED_USER_ID -> remove(byUser.find(command.getErasedUserId()));
       case TAKEN_BACK_IMPORT_ID ->
           remove(rows.all().stream().filter(row -> isTakenBack(row, command)));
       case EDIT_NOT_SET -> {

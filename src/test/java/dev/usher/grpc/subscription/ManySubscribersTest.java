@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.usher.api.order.v1.ListSubscribersResponse;
 import dev.usher.api.order.v1.Subscriber;
 import dev.usher.booking.recovery.SubscriptionUpgrade;
-import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatOutcome;
@@ -40,7 +39,7 @@ class ManySubscribersTest {
       var office = new SubscriptionOffice(edge);
       importLargeSeries(office);
       edge.groups().forEach(group -> group.raiseClusterVersion(ClusterVersion.V9));
-      var task = new SubscriptionUpgrade(new AccountDirectoryClient(edge.system), edge.seats);
+      var task = new SubscriptionUpgrade(edge.seats);
       var entries = new AtomicInteger();
       edge.first.beforeProposal(
           () -> {

@@ -17,6 +17,7 @@ import dev.usher.api.order.v1.RenewSeriesResponse;
 import dev.usher.api.order.v1.Series;
 import dev.usher.api.order.v1.Subscriber;
 import dev.usher.api.order.v1.Subscription;
+import dev.usher.api.payment.v1.ReconcilePaymentsResponse;
 import dev.usher.booking.recovery.OrderRecovery;
 import dev.usher.document.TestPdfs;
 import dev.usher.grpc.testing.ApiScene;
@@ -24,6 +25,7 @@ import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.Interruption;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -120,6 +122,34 @@ class RenewalStepsTest {
 
           assertThat(terms(scene, "$Ann")).containsExactly("child3", "child3");
           assertThat(terms(scene, "$Bob")).containsExactly("full5", "full5");
+        });
+  }
+
+  @Test
+  void aSecondInvitationThatBreaksOffIsNotRefusedItsOwnSeats() {
+    Interruption.atEachStep(
+        step -> {
+          var scene = subscribe();
+          scene.call("clerk", "RenewSeries", FIRST_CALL + " subscriber: '$Bob'");
+          pass(8);
+          var again = FIRST_CALL.replace("$soon", "$later") + " subscriber: '$Bob'";
+          var problems = new ArrayList<String>();
+
+          step.breakOffAndRepeat(
+              edge.groups(),
+              () -> {
+                var reason = scene.reason("clerk", "RenewSeries", again);
+                if (reason.isEmpty()) {
+                  problems.addAll(
+                      scene
+                          .call(RenewSeriesResponse.class, "clerk", "RenewSeries", again)
+                          .getProblemsList());
+                }
+                return reason;
+              });
+
+          assertThat(problems).isEmpty();
+          assertThat(reservations(scene, "$Bob")).isNotEmpty();
         });
   }
 
@@ -339,6 +369,104 @@ class RenewalStepsTest {
         .asString()
         .startsWith("0 until")
         .doesNotEndWith(scene.get("$later"));
+  }
+
+  /** Bob's invitation lapses after he has changed the date {@code $one} for {@code $event}. */
+  private static ApiScene lapseWithAnotherNight() {
+    var scene = subscribe();
+    scene.call("clerk", "RenewSeries", FIRST_CALL);
+    var date =
+        reservations(scene, "$Bob").stream()
+            .map(Booking::getName)
+            .filter(name -> name.startsWith(scene.get("$one") + "/"));
+    scene.call(
+        "clerk",
+        "UpdateReservation",
+        "name: '%s' new_event: '$event' choice { seats: '$event/seats/A-3' } request_id: 'm$n'"
+            .formatted(date.findAny().orElseThrow()));
+    scene.put("$agreed", nights(scene).toString());
+    pass(8);
+    return scene;
+  }
+
+  /** Each of Bob's reservations as its seat and its price in euros. */
+  private static List<String> nights(ApiScene scene) {
+    return reservations(scene, "$Bob").stream()
+        .map(each -> each.getSeats(0) + "=" + each.getTotal().getUnits())
+        .sorted()
+        .toList();
+  }
+
+  private static void sell(ApiScene scene, String event, String seat) {
+    scene.call(
+        "BOX_OFFICE",
+        "SellTickets",
+        "parent: '%s' choice { seats: '%1$s/seats/%s' } free_reason: 'Press' request_id: 's$n'"
+            .formatted(event, seat));
+  }
+
+  @Test
+  void everyFurtherInvitationKeepsAChangedNightThoughItsOldSeatIsSold() {
+    var scene = lapseWithAnotherNight();
+    sell(scene, "$one", "A-2");
+    assertThat(stages(scene)).contains("Bob ENDED lapsed again");
+
+    for (int i = 0; i < 2; i++) {
+      long end = edge.first.time() / 1000 + Duration.ofHours(20).toSeconds();
+      pass(i);
+      var again =
+          RENEW + "subscriber: '$Bob' renew_end_time { seconds: %d }".formatted(end + i * 86_400L);
+      int queued = edge.queuedMails();
+      scene.call("clerk", "RenewSeries", again);
+      scene.call("clerk", "RenewSeries", again);
+
+      assertThat(nights(scene)).hasSize(2).hasToString(scene.get("$agreed"));
+      assertThat(edge.queuedMails()).isEqualTo(queued + 1);
+    }
+    pay(scene, "$Bob");
+
+    assertThat(stages(scene)).contains("Bob RENEWED");
+    assertThat(
+            scene
+                .call(ReconcilePaymentsResponse.class, "FINANCE", "ReconcilePayments", "")
+                .getDifferencesList())
+        .isEmpty();
+  }
+
+  @Test
+  void aChangedNightComesBackAfterARenewalForAllAndAfterAMistakenDecline() {
+    var scene = lapseWithAnotherNight();
+
+    scene.call("clerk", "RenewSeries", RENEW + "renew_end_time { $later }");
+
+    assertThat(nights(scene)).hasToString(scene.get("$agreed"));
+    assertThat(block(scene))
+        .as("the old seat stays on sale")
+        .singleElement()
+        .asString()
+        .startsWith("0 until");
+
+    scene.put("$date", reservations(scene, "$Bob").getFirst().getName());
+    scene.call("clerk", "DeclineSubscription", "name: '$date' request_id: 'd$n'");
+    scene.put(
+        "$first", scene.field("clerk", "GetSubscription event", "name: '$date' allow_ended: true"));
+    scene.call(
+        "clerk",
+        "ChangeSubscription",
+        "name: '$date' allow_ended: true choice { seats: '$first/seats/A-2' } request_id: 'c$n'");
+
+    assertThat(nights(scene)).hasToString(scene.get("$agreed").replace("A-3", "A-2"));
+  }
+
+  @Test
+  void theSeriesOwnDateReplacesAChangedNightWhoseSeatIsGone() {
+    var scene = lapseWithAnotherNight();
+    sell(scene, "$event", "A-3");
+
+    scene.call("clerk", "RenewSeries", RENEW + "renew_end_time { $later }");
+
+    assertThat(nights(scene))
+        .containsExactlyInAnyOrder(scene.fill("$one/seats/A-2=5"), scene.fill("$two/seats/A-2=5"));
   }
 
   @Test

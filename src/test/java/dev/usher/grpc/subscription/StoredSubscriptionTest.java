@@ -6,12 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.TextFormat;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.order.v1.ListSeriesResponse;
+import dev.usher.api.order.v1.Order;
 import dev.usher.api.order.v1.Subscriber.Renewal;
 import dev.usher.api.order.v1.Subscription;
 import dev.usher.api.order.v1.SubscriptionChange;
 import dev.usher.booking.recovery.SetOffRecovery;
-import dev.usher.booking.recovery.SubscriptionErasure;
-import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.Interruption;
 import dev.usher.mail.outbox.TestOutbox;
@@ -403,17 +402,53 @@ class StoredSubscriptionTest {
   }
 
   @Test
-  void theRowGoesWithItsHolderAndWithASeriesThatIsOver() {
-    office.play("sell A a-1; sell B a-2;" + SEASON);
+  void anErasureChangesNothingThatWasAgreed() {
+    office.play("sell A a-1 a-2; sell B a-3; sell C a-4; return A 3 a-2; return A 4 a-2");
+    office.play(SEASON + "; change A a-1 b-1; decline B; erase A; erase B");
 
-    office.scene.call("OPERATOR", "EraseCustomer", "name: '%s'".formatted(office.user("A")));
-    SubscriptionOffice.run(
-        new SubscriptionErasure(new AccountDirectoryClient(edge.system), edge.seats));
+    assertThat(office.subscribers()).as("A has no name").isEqualTo(" a-1 b-1, C a-4");
+    assertThat(office.renew()).as("A cannot be invited").isEqualTo(" , C a-4");
 
-    assertThat(office.rows())
-        .singleElement()
-        .matches(row -> office.user("B").endsWith(row.getUserId()));
+    office.play("decline A");
+
+    assertThat(office.subscribers()).isEqualTo("C a-4");
+  }
+
+  @Test
+  void theRowGoesWithASeriesThatIsOver() {
+    office.play("sell A a-1;" + SEASON);
+
     office.scene.call("ORGANIZER", "DeleteSeries", "name: 'series/s$n'");
+
     assertThat(office.rows()).isEmpty();
+  }
+
+  @Test
+  void heldDatesKeepTheirSharesWhenAPriceChanges() {
+    office.play("begin 1");
+    var held =
+        office.scene.call(
+            Order.class,
+            "clerk",
+            "HoldSeries",
+            "name: 'series/s$n' at_counter: true dates_left: true choices { %s }"
+                .formatted(office.choice(office.event("2"), List.of("b-1"))));
+    office.scene.call(
+        "ORGANIZER",
+        "UpdateEvent",
+        "event { name: '%s' prices { category: 'stalls' price %s } prices { category: 'circle' price %2$s } }"
+            .formatted(office.event("2"), euros(110)));
+
+    var holds = held.getPartsList().stream().map(part -> "'" + part.getHold() + "'").toList();
+    var sold =
+        office.scene.call(
+            Order.class,
+            "clerk",
+            "SellOrder",
+            "items { holds: " + holds + " } $cash" + office.requestId());
+
+    assertThat(sold.getPartsList())
+        .map(part -> part.getAmount().getUnits())
+        .containsExactly(20L, 20L, 20L);
   }
 }

@@ -3,7 +3,6 @@ package dev.usher.grpc.subscription;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.booking.recovery.SubscriptionUpgrade;
-import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.replica.ClusterVersion;
 import java.util.LinkedHashMap;
@@ -13,7 +12,9 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Who subscribes to which seats after all that can happen in a season; see {@link
@@ -82,6 +83,40 @@ class SubscriptionHistoriesTest {
         .allMatch(row -> row.getRevision() > 0);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"begin 1", "matinee A a-4", "change A a-2:child"})
+  void aSubscriptionThatWasGivenBackStaysEndedWhateverHappensToAnother(String order) {
+    var office =
+        new SubscriptionOffice(edge)
+            .play("reserve A a-1; pay A; reserve A a-2; pay A")
+            .play("return A 1 a-1; return A 2 a-1; return A 3 a-1; return A 4 a-1;" + order);
+
+    assertThat(office.subscribers()).isEqualTo("A a-2");
+  }
+
+  /** {@code merge A B} makes A a duplicate of B. {@code renewal A} turns to A's invitation. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          invite all                                                  | a-1 OPEN, a-2 OPEN
+          invite all; pay A; renewal B; decline B                     | a-1 RENEWED, a-2 ENDED
+          invite all; decline A                                       | a-2 OPEN
+          erase A; invite all                                         | a-1 NOT_INVITED, a-2 OPEN
+          invite all; pay A; erase A; erase B                         | a-1 RENEWED, a-2 OPEN
+          invite all; renewal A; decline A; erase A                   | a-1 ENDED, a-2 OPEN
+          merge A C; invite all; pay C; separate A C; erase C         | a-1 RENEWED, a-2 OPEN
+          merge A B; invite all; separate A B; erase B; invite all    | a-1 OPEN, a-2 OPEN
+          invite all; pay A; decline A; sell C a-3; merge C A         | a-2 OPEN, a-3 NOT_INVITED
+          invite all; decline A; sell C a-3; merge A C; invite all    | a-2 OPEN, a-3 OPEN
+          """)
+  void eachSubscriberHasTheStateOfItsOwnRenewal(String orders, String states) {
+    var office = new SubscriptionOffice(edge).play("sell A a-1; sell B a-2;" + orders);
+
+    assertThat(office.states()).isEqualTo(states);
+  }
+
   @Test
   void olderSubscriptionsAreGuessedAlikeBeforeAndAfterTheyAreStored() {
     try (var older = new EdgeFixture(ClusterVersion.V8)) {
@@ -112,7 +147,7 @@ class SubscriptionHistoriesTest {
   }
 
   private static SubscriptionUpgrade upgradeOf(EdgeFixture older) {
-    return new SubscriptionUpgrade(new AccountDirectoryClient(older.system), older.seats);
+    return new SubscriptionUpgrade(older.seats);
   }
 
   private static void upgrade(EdgeFixture older) {

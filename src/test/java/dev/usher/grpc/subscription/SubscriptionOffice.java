@@ -183,13 +183,27 @@ final class SubscriptionOffice {
       }
       case "decline" ->
           clerk("DeclineSubscription", "name: '%s' allow_ended: true".formatted(booking(who)));
+      case "erase" -> scene.reason("OPERATOR", "EraseCustomer", "name: '%s'".formatted(user(who)));
+      case "merge", "separate" ->
+          clerk(
+              "MergeCustomer",
+              "name: '%s' other: '%s' undo: %s"
+                  .formatted(user(rest.getFirst()), user(who), verb.equals("separate")));
+      case "invite" -> {
+        renew();
+        yield "";
+      }
+      case "renewal" -> {
+        turnToRenewal(who);
+        yield "";
+      }
       case "change" -> clerk("ChangeSubscription", change(who, rest));
       case "return" -> {
         var event = event(rest.getFirst());
         yield clerk(
             "ReturnTickets",
             "name: '%s' %s reason: 'Away'"
-                .formatted(ticketsOf(who, event), seats(event, "seats", more)));
+                .formatted(ticketsOf(who, event, more), seats(event, "seats", more)));
       }
       case "move" -> {
         var event = event(rest.getFirst());
@@ -314,7 +328,12 @@ final class SubscriptionOffice {
 
   /** Returns the name of a customer's booking that has seats at an event. */
   String ticketsOf(String who, String event) {
+    return ticketsOf(who, event, List.of());
+  }
+
+  private String ticketsOf(String who, String event, List<String> seats) {
     return stored(who).stream()
+        .filter(each -> seats.stream().allMatch(id -> each.getSeatIdsList().contains("hall-" + id)))
         .filter(each -> event.equals("events/" + each.getEventId()) && BookingStatus.hasSeats(each))
         .map(each -> Exchanges.name(Exchanges.refOf(each)))
         .findFirst()
@@ -383,6 +402,16 @@ final class SubscriptionOffice {
 
   List<Subscriber> renewals() {
     return list("renewing_series: 'series/next$n'");
+  }
+
+  /** Returns the state of each subscriber's renewal, such as {@code a-1 OPEN, a-2 ENDED}. */
+  String states() {
+    return renewals().stream()
+        .map(
+            each ->
+                brief(each.getSeatIdsList()) + each.getRenewal().name().replace("RENEWAL_", " "))
+        .sorted()
+        .collect(Collectors.joining(", "));
   }
 
   /** From now on, a customer's name means the subscription that renews the first one. */

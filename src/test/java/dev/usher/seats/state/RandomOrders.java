@@ -95,7 +95,7 @@ record RandomOrders(SeatGroupView view, Random random, RandomChoices choose) {
     var userId = choose.oneIn(2) ? "ann" : "bo";
     switch (random.nextInt(6)) {
       case 0 -> edit.setGuessedSeriesId("abo");
-      case 1 -> edit.setErasedUserId(userId);
+      case 1 -> edit.setTakenBackImportId("file").setTakenBackUserId(userId);
       case 2 -> edit.setTakenBackImportId("file");
       case 3 -> edit.getWriteBuilder().addGuessed(subscription(userId, "older"));
       default ->
