@@ -62,7 +62,7 @@ public final class HouseModel {
   /** By email address, for those whose language staff have entered. */
   private final Map<String, String> languages = new HashMap<>();
 
-  /** Whether a renewal is making reservations, which the model may not have yet. */
+  /** Whether invitations are being made or ended, which the model may not know yet. */
   public boolean isRenewing;
 
   /** What staff have taken less what they have paid, by the method. */

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -107,5 +108,10 @@ public final class ModelAgreement {
 
   boolean stands() {
     return isSold() || isReserved();
+  }
+
+  /** A sale whose own tickets are all gone may count, as long as its holder has others. */
+  boolean counts(Predicate<String> isShown) {
+    return stands() && (!isSold() || hasTickets() || seats.keySet().stream().allMatch(isShown));
   }
 }

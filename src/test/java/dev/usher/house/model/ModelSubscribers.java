@@ -1,17 +1,16 @@
 package dev.usher.house.model;
 
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Who has which seats of a series, and how far each subscriber has got with its renewal. */
+/** Who has which seats of a series, and who was invited to it. */
 public record ModelSubscribers(HouseModel house, String series, List<ModelShow> shows) {
   /** One user's bookings of the series, in any state. */
   public List<ModelBooking> datesOf(String user) {
@@ -34,8 +33,15 @@ public record ModelSubscribers(HouseModel house, String series, List<ModelShow> 
 
   /** The kind of ticket for each seat that is agreed with the subscriber. */
   public SortedMap<String, String> agreedWith(String user) {
+    return agreedWith(user, any -> true);
+  }
+
+  /** The same, given the seats that Usher shows; see {@link ModelAgreement#counts}. */
+  public SortedMap<String, String> agreedWith(String user, Predicate<String> isShown) {
     var kinds = new TreeMap<String, String>();
-    sold().filter(each -> each.holder().equals(user)).forEach(each -> kinds.putAll(each.seats));
+    sold()
+        .filter(each -> each.holder().equals(user) && each.counts(isShown))
+        .forEach(each -> kinds.putAll(each.seats));
     return kinds;
   }
 
@@ -51,68 +57,11 @@ public record ModelSubscribers(HouseModel house, String series, List<ModelShow> 
         .buyer();
   }
 
-  /** The bookings of this series that renew a subscriber's seats. */
-  public List<ModelBooking> renewalsOf(String user, ModelSubscribers old) {
-    return renewing(user, old).flatMap(each -> each.bookings.stream()).toList();
-  }
-
-  private Stream<ModelAgreement> renewing(String user, ModelSubscribers old) {
-    return house.agreements(series).stream().filter(each -> renewedBy(each, old).contains(user));
-  }
-
-  /** Who buys without an invitation may renew for another user of the same customer or address. */
-  private List<String> renewedBy(ModelAgreement next, ModelSubscribers old) {
-    if (!next.invited.isEmpty()) {
-      return next.invited;
-    }
-    var users =
-        old.sold()
-            .filter(each -> !Collections.disjoint(each.seats.keySet(), next.seats.keySet()))
-            .filter(each -> isSamePerson(each.bookings.getFirst(), next.bookings.getFirst()))
-            .map(ModelAgreement::holder)
-            .toList();
-    return users.isEmpty() ? List.of(next.holder()) : users;
-  }
-
-  private boolean isSamePerson(ModelBooking one, ModelBooking other) {
-    return one.owner().equals(other.owner())
-        || isSameCustomer(one.owner(), other.owner())
-        || (!house.isErased(one.owner())
-            && !house.isErased(other.owner())
-            && !one.mail.buyer().isEmpty()
-            && one.mail.buyer().equals(other.mail.buyer()));
-  }
-
-  private boolean isSameCustomer(String one, String other) {
-    var customer = house.customer(one).map(ModelCustomer::root);
-    return !house.isErased(one)
-        && !house.isErased(other)
-        && customer.isPresent()
-        && customer.equals(house.customer(other).map(ModelCustomer::root));
-  }
-
-  /**
-   * What the list may say of somebody who renews with this series. The model does not know all
-   * blocks, so seats that no booking has may be taken too.
-   *
-   * @param old the earlier series
-   */
-  public Set<String> statesOf(String user, ModelSubscribers old) {
-    var seats = old.agreedWith(user).keySet();
-    var own = renewing(user, old).toList();
-    if (own.stream().anyMatch(ModelAgreement::isReserved)) {
-      return Set.of("OPEN");
-    } else if (!own.isEmpty()) {
-      return Set.of(own.stream().anyMatch(ModelAgreement::isSold) ? "RENEWED" : "ENDED");
-    }
-    boolean isSold =
-        house.bookings().stream()
-            .filter(
-                each ->
-                    shows.contains(each.show)
-                        && (each.isOpen() || (each.isPaid && !each.show.isCancelled())))
-            .flatMap(each -> each.ticketsLeft().stream())
-            .anyMatch(ticket -> seats.contains(ticket.seat));
-    return isSold ? Set.of("SEAT_TAKEN") : Set.of("SEAT_TAKEN", "NOT_INVITED");
+  /** The bookings of all invitations to this series that a subscriber has got. */
+  public List<ModelBooking> invitationsOf(String user) {
+    return house.agreements(series).stream()
+        .filter(each -> each.invited.contains(user))
+        .flatMap(each -> each.bookings.stream())
+        .toList();
   }
 }

@@ -92,7 +92,9 @@ public final class ModelSubscription {
    * each date is shown those of one date.
    */
   public void isShownWith(Map<String, String> shown) {
-    agreements.stream().filter(ModelAgreement::stands).forEach(each -> agreed.putAll(each.seats));
+    agreements.stream()
+        .filter(each -> each.counts(shown::containsKey))
+        .forEach(each -> agreed.putAll(each.seats));
     if (agreed.isEmpty() || agreements.stream().anyMatch(each -> each.seats.isEmpty())) {
       agreed.clear();
       agreed.putAll(shown);

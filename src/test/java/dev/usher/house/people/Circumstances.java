@@ -180,6 +180,11 @@ final class Circumstances {
         .anyMatch(call -> call.answer.filter(Message.class::isInstance).isEmpty());
   }
 
+  /** Whether the user may have bought something that the model does not know yet. */
+  boolean mayBeBuying(String user) {
+    return !user.isEmpty() && (model.hasOpenPurchase(user) || awaitsAnOrderAtTheCounter(user));
+  }
+
   boolean hasRival(Call call, String methods) {
     return today(call, methods)
         .anyMatch(

@@ -96,7 +96,8 @@ final class RenewalClerks {
    * dates meanwhile, since the request for a cancelled date would be invalid.
    */
   void invite() {
-    if (dates.stream().anyMatch(show -> show.isEdited || show.isCancelled())
+    if (house.model.isRenewing
+        || dates.stream().anyMatch(show -> show.isEdited || show.isCancelled())
         || house.model.customers().stream().anyMatch(each -> each.isChanging)) {
       return;
     }
@@ -182,7 +183,7 @@ final class RenewalClerks {
                   user);
               Expect.that(
                   !isUnchanged
-                      || next.renewalsOf(user, old).stream()
+                      || next.invitationsOf(user).stream()
                           .noneMatch(
                               each ->
                                   early.contains(each)
@@ -196,8 +197,7 @@ final class RenewalClerks {
 
   /** A subscriber who has left an order may have more seats than the model knows. */
   private boolean isQuiet(String user) {
-    return !house.model.hasOpenPurchase(user)
-        && !house.circumstances.awaitsAnOrderAtTheCounter(user)
+    return !house.circumstances.mayBeBuying(user)
         && old.datesOf(user).stream()
             .noneMatch(each -> each.isTaken() || each.show().wasAsked(ModelShow.Kind.CANCEL));
   }
@@ -232,23 +232,16 @@ final class RenewalClerks {
         made.computeIfAbsent(subscriberOf(listed), any -> new ArrayList<>()).add(listed);
       }
     }
-    var invitations = new ArrayList<Map.Entry<String, List<Booking>>>();
     made.forEach(
         (user, own) -> {
           if (!house.isBusy() || (own.size() % dates.size() == 0 && !old.datesOf(user).isEmpty())) {
             // An invitation that the model has missed may have lapsed, and have a successor.
             own.sort(Comparator.comparing(Booking::getCreateTime, Timestamps.comparator()));
-            Lists.partition(own, dates.size())
-                .forEach(each -> invitations.add(Map.entry(user, each)));
+            Lists.partition(own, dates.size()).forEach(each -> enter(user, each));
           } else {
             missedDeadlinesMs.computeIfAbsent(user, any -> new TreeSet<>()).add(endMs);
           }
         });
-    // After a merge, a customer can have several subscribers' invitations. The newest counts.
-    invitations.sort(
-        Comparator.comparing(
-            each -> each.getValue().getLast().getCreateTime(), Timestamps.comparator()));
-    invitations.forEach(each -> enter(each.getKey(), each.getValue()));
   }
 
   /** A merged subscriber's renewal is its customer's, so only the seats tell whose it is. */
@@ -294,16 +287,15 @@ final class RenewalClerks {
 
   private void enter(String user, List<Booking> made) {
     Expect.that(!old.datesOf(user).isEmpty(), "%s is invited without a subscription", user);
-    var billed =
-        next.renewalsOf(user, old).stream().filter(each -> each.bill().isPresent()).toList();
-    if (!billed.isEmpty()) {
-      Expect.that(
-          billed.stream()
-              .anyMatch(each -> each.hasLapsed() && each.bill().equals(billed.getLast().bill())),
-          "%s is invited again, though the last invitation has not lapsed",
-          user);
-      house.count(Reached.LAPSED_SUBSCRIBER_IS_INVITED_AGAIN);
-    }
+    var earlier =
+        next.invitationsOf(user).stream().filter(each -> each.bill().isPresent()).toList();
+    var lapsed =
+        earlier.stream()
+            .filter(each -> each.hasLapsed() && each.bill().equals(earlier.getLast().bill()))
+            .map(RenewalClerks::kindsOf)
+            .toList();
+    Expect.equal(
+        lapsed.isEmpty(), earlier.isEmpty(), "whether %s is invited without a lapse", user);
     Expect.that(!erased.contains(user), "the erased %s is invited", user);
     Expect.equal(made.size(), dates.size(), "the number of dates to which %s is invited", user);
     var buyer = made.getFirst().getUser();
@@ -356,28 +348,21 @@ final class RenewalClerks {
         .filter(
             any ->
                 house.model.customer(buyer).orElseThrow().mergedInto.isEmpty() || buyers.size() > 1)
-        .ifPresent(
-            earlier -> reservations.forEach(each -> each.mail().mayHaveGoneTo(earlier.address())));
+        .ifPresent(was -> reservations.forEach(each -> each.mail().mayHaveGoneTo(was.address())));
     if (missedDeadlinesMs.containsKey(user)) {
       reservations.forEach(
           each -> each.mail().mayHaveGoneToBuyersOf(old.datesOf(user).getFirst().mail()));
     }
     var kinds = kindsOf(reservations.getFirst());
-    if (!billed.isEmpty()) {
-      var agreed =
-          billed.stream()
-              .filter(each -> each.hasLapsed() && each.bill().equals(billed.getLast().bill()))
-              .map(RenewalClerks::kindsOf)
-              .toList();
-      Expect.that(
-          agreed.contains(kinds),
-          "%s is invited again to %s, not to one of %s",
-          user,
-          kinds,
-          agreed);
+    if (!lapsed.isEmpty()) {
+      Expect.that(lapsed.contains(kinds), "%s is invited again to %s, not %s", user, kinds, lapsed);
+      house.count(Reached.LAPSED_SUBSCRIBER_IS_INVITED_AGAIN);
     } else if (isQuiet(user) && old.agreedWith(user).equals(seatsBefore.get(user))) {
       Expect.equal(
-          kinds, old.agreedWith(user), "the seats and kinds that are renewed for %s", user);
+          kinds,
+          old.agreedWith(user, kinds::containsKey),
+          "the seats and kinds that are renewed for %s",
+          user);
     }
     Expect.equal(
         reservations.stream().mapToLong(ModelBooking::total).sum(),
@@ -399,44 +384,37 @@ final class RenewalClerks {
     dates.stream().filter(show -> !show.isCancelled()).forEach(this::requireReleasedInTime);
     var listed = subscribers();
     Expect.equal(listed.keySet(), old.users(), "the subscribers of %s", FIRST);
-    listed.forEach(
-        (user, told) -> {
-          var seats = old.agreedWith(user).keySet();
-          Expect.equal(
-              told.getSeatIdsList(), List.copyOf(seats), "the seats of the subscriber %s", user);
-          // An erasure deletes what was agreed with the subscriber, and who its duplicates were.
-          if (house.model.isErased(user)) {
-            Expect.equal(told.getEmail(), "", "the address of the erased %s", user);
-            return;
-          }
-          Expect.equal(
-              told.getEmail(),
-              house
-                  .model
-                  .customer(user)
-                  .map(saved -> saved.renewsAs(saved.root()).address)
-                  .orElseGet(() -> old.addressOf(user)),
-              "the address of the subscriber %s",
-              user);
-          var states = next.statesOf(user, old);
-          Expect.that(
-              states.contains(told.getRenewal().name().replace("RENEWAL_", "")),
-              "%s is listed as %s, not as one of %s",
-              user,
-              told.getRenewal(),
-              states);
-          if (told.getRenewal() == Subscriber.Renewal.RENEWAL_ENDED) {
-            var own = next.renewalsOf(user, old);
-            Expect.that(
-                told.getLapsed()
-                    ? own.stream().anyMatch(ModelBooking::hasLapsed)
-                    : own.stream().anyMatch(each -> !each.hasLapsed() || each.show().isCancelled()),
-                "%s is listed with lapsed = %s",
-                user,
-                told.getLapsed());
-            house.count(Reached.RENEWAL_HAS_ENDED_UNPAID);
-          }
-        });
+    listed.forEach(this::compare);
+  }
+
+  /** Which state the list gives a renewal after which history is left to the product's tests. */
+  private void compare(String user, Subscriber told) {
+    var seats = old.agreedWith(user, told.getSeatIdsList()::contains).keySet();
+    Expect.equal(told.getSeatIdsList(), List.copyOf(seats), "the seats of the subscriber %s", user);
+    var address =
+        house
+            .model
+            .customer(user)
+            .map(saved -> saved.renewsAs(saved.root()).address)
+            .orElseGet(() -> old.addressOf(user));
+    Expect.equal(
+        told.getEmail(),
+        house.model.isErased(user) ? "" : address,
+        "the address of the subscriber %s",
+        user);
+    var own = next.invitationsOf(user);
+    var named = told.getRenewalBooking();
+    Expect.that(
+        named.isEmpty()
+            ? own.isEmpty()
+            : invited().noneMatch(each -> each.name().equals(named) && !own.contains(each)),
+        "%s has %d invited dates, and is listed with '%s'",
+        user,
+        own.size(),
+        named);
+    if (told.getRenewal() == Subscriber.Renewal.RENEWAL_ENDED) {
+      house.count(Reached.RENEWAL_HAS_ENDED_UNPAID);
+    }
   }
 
   private void requireReleasedInTime(ModelShow date) {

@@ -153,8 +153,10 @@ record SubscriptionClerks(
         names.stream()
             .flatMap(name -> related.stream().filter(each -> each.name().equals(name)))
             .toList();
-    // A purchase that the model has not got yet may have added dates.
-    if (dates.isEmpty() || dates.size() < names.size()) {
+    // A purchase that the model has not got yet may have added dates, or so far only seats.
+    if (dates.isEmpty()
+        || dates.size() < names.size()
+        || house.circumstances.mayBeBuying(named.owner())) {
       return;
     }
     house.circumstances.noteSubscription(shown.getEtag(), dates);
@@ -171,21 +173,73 @@ record SubscriptionClerks(
     var state =
         first.isPaid() ? ModelSubscription.isInvoiced(first) ? "INVOICED" : "PAID" : "RESERVED";
     if (declines) {
-      counter
-          .clerk()
-          .callExpecting(
-              DeclineSubscriptionRequest.newBuilder()
-                  .setName(named.name())
-                  // The flag also declines an invitation, which another errand may be paying.
-                  .setAllowEnded(
-                      house.chance(30) && !named.markedSeries().equals(SeriesBuyers.FIRST))
-                  .setEtag(shown.getEtag()),
-              refused -> isOutdated(refused, named.name(), shown));
+      decline(named.name(), shown);
       subscription.declined();
       house.count(Reached.valueOf(state + "_SUBSCRIPTION_IS_DECLINED"));
     } else if (subscription.isRegular()) {
       change(subscription, dates, shown, usual);
       house.count(Reached.valueOf(state + "_SUBSCRIPTION_IS_CHANGED"));
+    }
+  }
+
+  /** With {@code allow_ended} it also ends an open invitation, so no renewal runs meanwhile. */
+  private void decline(String name, Subscription shown) {
+    var request = DeclineSubscriptionRequest.newBuilder().setName(name).setEtag(shown.getEtag());
+    Predicate<CallRefused> isOutdated = refused -> isOutdated(refused, name, shown);
+    if (house.model.isRenewing || !house.chance(shown.getRenewalOpen() ? 80 : 30)) {
+      counter.clerk().callExpecting(request, isOutdated);
+      return;
+    }
+    house.model.isRenewing = true;
+    try {
+      var now = read(name);
+      var next =
+          now.getRenewalOpen() ? read(now.getRenewalBooking()) : Subscription.getDefaultInstance();
+      var invited =
+          next.getBookingsList().stream()
+              .flatMap(each -> house.model.booking(each.getName()).stream())
+              .filter(each -> each.isOpen() && !each.isTaken())
+              .toList();
+      if (invited.isEmpty() || invited.size() < next.getBookingsCount()) {
+        counter.clerk().callExpecting(request.setAllowEnded(!now.getRenewalOpen()), isOutdated);
+      } else {
+        declineBoth(request.setAllowEnded(true), isOutdated, invited);
+      }
+    } finally {
+      house.model.isRenewing = false;
+    }
+  }
+
+  /** A call that is refused at the old dates may have ended the invitation before. */
+  private void declineBoth(
+      DeclineSubscriptionRequest.Builder request,
+      Predicate<CallRefused> isOutdated,
+      List<ModelBooking> invited) {
+    Predicate<ModelBooking> mayHaveEnded =
+        each ->
+            house.circumstances.mayBePast(each.payByMs())
+                || each.show().wasAsked(ModelShow.Kind.CANCEL);
+    var errands = invited.stream().map(ModelBooking::take).toList();
+    CallRefused refusal = null;
+    try {
+      counter
+          .clerk()
+          .callExpecting(request, isOutdated.or(any -> invited.stream().anyMatch(mayHaveEnded)));
+    } catch (CallRefused refused) {
+      refusal = refused;
+    }
+    if (read(invited.getFirst().name()).getState() == Subscription.State.STATE_DECLINED) {
+      new ModelSubscription(house.model, invited, List.of(), invited.size()).declined();
+      house.count(Reached.DECLINE_ENDS_AN_INVITATION);
+    } else {
+      Expect.that(
+          refusal != null || invited.stream().anyMatch(mayHaveEnded),
+          "%s has left an invitation open",
+          request);
+    }
+    errands.forEach(ModelBooking.Errand::close);
+    if (refusal != null) {
+      throw refusal;
     }
   }
 
