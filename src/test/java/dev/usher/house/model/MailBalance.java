@@ -148,18 +148,13 @@ record MailBalance(HouseModel house, ModelPayer subject, ModelMail.Delivered mai
     return states;
   }
 
+  /** A mail with tickets needs no step as its cause, since it may be sent again. */
   private boolean mayBeTheCause(Step step) {
-    // Neither a payout nor the end of a booking sends its tickets.
-    if (mail.kind().equals("tickets")
-        && (step.changes().values().stream().anyMatch(sums -> sums.back() > 0)
-            || step.of(subject).value() < 0)) {
-      return false;
-    }
     var moved = new Sums(0, mail.text().sum(Figure.RECEIVED), mail.text().sum(Figure.PAID_OUT));
     return step.fromMs() <= mail.causeMs()
         && (mail.isOfPayment()
             ? step.changes().containsValue(moved)
-            : mail.kind().matches("tickets|refund|correction|subscription")
+            : mail.kind().matches("refund|correction|subscription")
                 && step.changes().containsKey(subject));
   }
 

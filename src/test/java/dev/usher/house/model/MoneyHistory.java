@@ -38,33 +38,39 @@ final class MoneyHistory {
   }
 
   private final Map<ModelPayer, Sums> last = new HashMap<>();
+  private final Map<ModelPayer, Long> firstPaid = new HashMap<>();
   private final List<Step> steps = new ArrayList<>();
   private long fromMs;
 
   /** Notes what was entered since the last call. The dates of a subscription change one by one. */
   void beginStep(Stream<ModelPayer> payers, long sinceMs, long nowMs) {
     var byDate = new LinkedHashMap<String, Map<ModelPayer, Sums>>();
-    payers
-        .filter(ModelPayer::isPaid)
-        .forEach(
-            payer -> {
-              var now =
-                  new Sums(
-                      payer.worthUnlessCancelled(),
-                      payer.charge() + payer.paidAtCounter + payer.paidByVouchers(),
-                      payer.paidBackOtherwise);
-              var before = last.get(payer);
-              if (!now.equals(before)) {
-                byDate
-                    .computeIfAbsent(dateOf(payer), any -> new LinkedHashMap<>())
-                    .put(payer, before == null ? now : now.minus(before));
-              }
-            });
+    payers.forEach(
+        payer -> {
+          var change = sumsOf(payer).minus(last.getOrDefault(payer, Sums.NONE));
+          if (!change.equals(Sums.NONE)) {
+            byDate.computeIfAbsent(dateOf(payer), any -> new LinkedHashMap<>()).put(payer, change);
+          }
+        });
     for (var changes : byDate.values()) {
       steps.add(new Step(fromMs, nowMs, changes));
       changes.forEach((payer, change) -> last.merge(payer, change, Sums::plus));
     }
     fromMs = sinceMs;
+  }
+
+  /**
+   * Staff may pay an order before the model has its sale. Only the money that came with the order
+   * waits for the sale's step.
+   */
+  private Sums sumsOf(ModelPayer payer) {
+    long withSale = firstPaid.computeIfAbsent(payer, any -> payer.paidAtCounter);
+    return payer.isPaid()
+        ? new Sums(
+            payer.worthUnlessCancelled(),
+            payer.charge() + payer.paidAtCounter + payer.paidByVouchers(),
+            payer.paidBackOtherwise)
+        : new Sums(0, payer.paidAtCounter - withSale, payer.paidBackOtherwise);
   }
 
   /** A new member is in the same step as the order or the old tickets that pay for it. */

@@ -327,8 +327,13 @@ final class ApiCaller {
   private CallRefused refusal(Throwable failure) {
     var status = house.errors.toStatus(failure);
     try {
-      var reason = status.getDetails(0).unpack(ErrorInfo.class).getReason();
-      return new CallRefused(Code.forNumber(status.getCode()), reason, status.getMessage());
+      var info = status.getDetails(0).unpack(ErrorInfo.class);
+      var refused =
+          new CallRefused(Code.forNumber(status.getCode()), info.getReason(), status.getMessage());
+      if (info.containsMetadata("total")) {
+        refused.total = Long.parseLong(info.getMetadataOrThrow("total"));
+      }
+      return refused;
     } catch (InvalidProtocolBufferException e) {
       house.loop.fail(e);
       throw new UncheckedIOException(e);

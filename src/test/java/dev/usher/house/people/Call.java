@@ -1,6 +1,7 @@
 package dev.usher.house.people;
 
 import com.google.protobuf.Message;
+import com.google.type.Money;
 import dev.usher.house.model.ModelShow;
 import dev.usher.house.world.SimulatedProcess;
 import java.util.ArrayList;
@@ -100,6 +101,11 @@ final class Call {
   /** Empty if it has no such field. */
   String text(String field) {
     return texts(field).stream().findFirst().orElse("");
+  }
+
+  /** Returns 0 if it has no such field. */
+  long cents(String field) {
+    return has(field) ? SimulatedHouse.cents((Money) values.get(field).getFirst()) : 0;
   }
 
   /** The resources that it is about, apart from seats. */

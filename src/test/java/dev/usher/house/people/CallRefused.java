@@ -11,6 +11,9 @@ final class CallRefused extends RuntimeException {
   final Code code;
   final String reason;
 
+  /** The amount that the error says is due, in cents. */
+  long total = Long.MAX_VALUE;
+
   CallRefused(Code code, String reason, String message) {
     super(reason + ": " + message, null, false, false);
     this.code = code;

@@ -29,6 +29,8 @@ import dev.usher.house.model.ModelShow.Kind;
 import dev.usher.house.model.ModelTicket;
 import dev.usher.house.world.Excuse;
 import dev.usher.house.world.SeatHistory;
+import dev.usher.house.world.VoucherStates;
+import dev.usher.seats.booking.VoucherStatus;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -49,6 +51,7 @@ final class Circumstances {
   private final List<Call> calls = new ArrayList<>();
   private final Map<Message, Call> byRequest = new HashMap<>();
   private final Map<ModelShow, SeatHistory> halls = new HashMap<>();
+  private final VoucherStates voucherStates;
   private final Map<String, Voucher> vouchersByCode = new HashMap<>();
   private final Map<String, List<String>> datesByEtag = new HashMap<>();
   private final Set<String> badCards = new HashSet<>();
@@ -60,12 +63,12 @@ final class Circumstances {
    */
   private final Map<String, Long> linksAreNewMs = new HashMap<>();
 
-  /** These four are as of this morning, when all was quiet. */
+  /** These three are as of this morning, when all was quiet. */
   private final Map<String, Integer> usesLeft = new HashMap<>();
 
   private final Set<ModelBooking> settled = new HashSet<>();
   private final Set<ModelBooking> notPaidToday = new HashSet<>();
-  private Set<String> emptyVouchers = Set.of();
+
   private long morning;
 
   private long morningMs;
@@ -73,6 +76,7 @@ final class Circumstances {
   Circumstances(SimulatedHouse house) {
     this.house = house;
     this.model = house.model;
+    this.voucherStates = new VoucherStates(house.cluster);
   }
 
   /** A request with the id of an earlier one is the same call, and may get its stored outcome. */
@@ -134,10 +138,6 @@ final class Circumstances {
   /** The pay links of these users have ended. */
   void noteTheft(List<String> users) {
     users.forEach(user -> linksAreNewMs.put(user, Long.MAX_VALUE));
-  }
-
-  void noteEmptyVouchers(Set<String> names) {
-    emptyVouchers = names;
   }
 
   /** All earlier calls have had their effect, and the model has it. */
@@ -300,6 +300,37 @@ final class Circumstances {
         .count();
   }
 
+  /** A standing place that is named stands for any place of its area. */
+  boolean hadTooFewSeats(Call call) {
+    long standing = call.texts("seats").stream().filter(seat -> seat.contains("/yard-")).count();
+    return inHall(call, places -> freeFor(call, places) < call.seatCount())
+        || inHall(
+            call,
+            places ->
+                places.filter(each -> each.isFree() && each.category().equals("Yard")).count()
+                    < standing);
+  }
+
+  /** The seats of a series must be the same at all dates, which one hall cannot tell. */
+  boolean hadNoneSideBySide(Call call) {
+    return call.seatCount() > 1
+        && (!call.is("CreateHold")
+            || inHall(call, places -> SeatHistory.longestFreeRun(places) < call.seatCount()));
+  }
+
+  /** Guests may hold four fifths of the unsold seats. */
+  boolean wereMostHeld(Call call) {
+    long wanted = Math.max(call.seatCount(), tickets(call).count());
+    return inHall(
+        call,
+        places ->
+            places.mapToInt(each -> each.isFree() ? 4 : each.isHeld() ? -1 : 0).sum() < 5 * wanted);
+  }
+
+  boolean isUnconfirmed(Call call) {
+    return patron(call).anyMatch(buyer -> !buyer.isConfirmed);
+  }
+
   boolean wasASeatTaken(Call call) {
     var wanted =
         switch (call.request) {
@@ -419,12 +450,34 @@ final class Circumstances {
             .anyMatch(name -> name.equals(voucher.getName()) || name.equals(voucher.getSource()));
   }
 
-  /** Only an unused one can be returned. */
-  boolean mayBeSpent(Call call, String voucher) {
-    return emptyVouchers.contains(voucher)
-        || others(call, ORDERS + "ReturnVoucher VoidVoucher PayOutVoucher")
-            .filter(other -> other.begunAt > morning || call.is("ReturnVoucher"))
-            .anyMatch(other -> vouchers(other).anyMatch(voucher::equals));
+  Stream<VoucherStatus> statesOfVouchers(Call call) {
+    return vouchers(call).flatMap(name -> voucherStates.since(name, call.begunMs));
+  }
+
+  /** An order plans with the balance at its start. Only an unused voucher can be returned. */
+  boolean wasAVoucherSpent(Call call) {
+    return hasAVoucherChanged(call, call.begunMs)
+        || statesOfVouchers(call)
+            .anyMatch(
+                each ->
+                    each.availableMinor() == 0
+                        || each.reservedMinor() > 0
+                        || (call.is("ReturnVoucher") && !each.isUnused()));
+  }
+
+  boolean hasAVoucherChangedSinceTheQuote(Call call) {
+    return calls.stream()
+        .filter(quote -> quote.is("QuoteCounterOrder") && quote.begunAt > morning)
+        .filter(
+            quote ->
+                quote.texts("holds", "voucher_codes").equals(call.texts("holds", "voucher_codes")))
+        .anyMatch(quote -> hasAVoucherChanged(call, quote.begunMs));
+  }
+
+  private boolean hasAVoucherChanged(Call call, long sinceMs) {
+    return vouchers(call)
+        .map(name -> voucherStates.since(name, sinceMs).map(VoucherStatus::availableMinor))
+        .anyMatch(balances -> balances.distinct().count() > 1);
   }
 
   boolean wasAWishMet(Call call) {

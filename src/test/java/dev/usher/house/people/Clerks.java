@@ -178,8 +178,6 @@ final class Clerks {
       house
           .model
           .payer(invoice.getBooking().getName())
-          // The list may have an order before the model has its sale.
-          .filter(ModelPayer::isPaid)
           .ifPresent(
               booking -> {
                 clerk.callExpecting(

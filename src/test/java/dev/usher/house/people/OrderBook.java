@@ -244,10 +244,6 @@ final class OrderBook {
           voucher.getName());
     }
     house.model.vouchers().compare(balances, house.model);
-    house.circumstances.noteEmptyVouchers(
-        balances.keySet().stream()
-            .filter(name -> balances.get(name) == 0 || reserved.containsKey(name))
-            .collect(Collectors.toSet()));
     var left =
         balances.values().stream()
             .filter(each -> each > 0)

@@ -10,9 +10,7 @@ import static dev.usher.house.people.Call.ORDERS;
 import static dev.usher.house.people.Call.PAYMENTS;
 import static dev.usher.house.people.Call.RETURNS;
 import static dev.usher.house.people.Call.WISHES;
-import static dev.usher.house.people.SimulatedHouse.cents;
 
-import dev.usher.api.booking.v1.CreditTicketsRequest;
 import dev.usher.grpc.ValidCallsTest;
 import dev.usher.house.model.HouseModel;
 import dev.usher.house.model.ModelBooking;
@@ -130,23 +128,11 @@ final class RefusalJudge {
         "SEAT_UNAVAILABLE",
         ONLINE + COUNTER + "MoveTicket ChangeSubscription Settle",
         known::wasASeatTaken);
-    allow(
-        "SOLD_OUT|NOT_ENOUGH_ADJACENT_SEATS",
-        ONLINE + COUNTER,
-        call ->
-            known.inHall(call, places -> Circumstances.freeFor(call, places) < call.seatCount()));
-    allow(
-        "SOLD_OUT",
-        "Settle",
-        call ->
-            known.inHall(
-                call,
-                places ->
-                    places.noneMatch(place -> place.isFree() && place.category().equals("Yard"))));
+    allow("SOLD_OUT|NOT_ENOUGH_ADJACENT_SEATS", ONLINE + COUNTER + "Settle", known::hadTooFewSeats);
     allow(
         "NOT_ENOUGH_ADJACENT_SEATS",
         HOLDS,
-        call -> call.seatCount() > 1 && !call.has("seats") && !call.has("allow_split"));
+        call -> !call.has("seats") && !call.has("allow_split") && known.hadNoneSideBySide(call));
     allow(
         "SEAT_UNAVAILABLE",
         "BlockSeats",
@@ -183,10 +169,8 @@ final class RefusalJudge {
                     show ->
                         known.mostSeatsOfBuyer(call, show) + call.seatCount()
                             > ModelShow.SEATS_PER_BUYER));
-    allow(
-        "GUEST_HOLD_LIMIT|EMAIL_UNCONFIRMED",
-        HOLDS + "EnterRoom",
-        call -> known.patron(call).anyMatch(buyer -> !buyer.isConfirmed));
+    allow("EMAIL_UNCONFIRMED", HOLDS + "EnterRoom", known::isUnconfirmed);
+    allow("GUEST_HOLD_LIMIT", HOLDS, call -> known.isUnconfirmed(call) && known.wereMostHeld(call));
     allow(
         "ACCOUNT_REQUIRED",
         HOLDS + WISHES,
@@ -263,10 +247,7 @@ final class RefusalJudge {
                 && known.booking(call).distinct().mapToLong(ModelBooking::total).sum()
                     < ModelOrder.SMALLEST_CHARGE);
     var vouchers = ORDERS + "GetVoucherPdf ReturnVoucher VoidVoucher PayOutVoucher";
-    allow(
-        "VOUCHER_SPENT",
-        vouchers,
-        call -> known.vouchers(call).anyMatch(name -> known.mayBeSpent(call, name)));
+    allow("VOUCHER_SPENT", vouchers, known::wasAVoucherSpent);
     allow(
         "VOUCHER_UNKNOWN",
         ORDERS + "CheckVoucher",
@@ -287,7 +268,7 @@ final class RefusalJudge {
         call ->
             call.holds().isEmpty()
                 && known
-                    .others(call, "UpdateEvent")
+                    .today(call, "UpdateEvent")
                     .anyMatch(
                         other ->
                             other.has("prices") && known.shows(call).anyMatch(other::isAbout)));
@@ -299,7 +280,7 @@ final class RefusalJudge {
                 .shows(call)
                 .anyMatch(show -> show.wasAsked(Kind.MOVE) || show.wasAsked(Kind.CANCEL)));
     allow("PRICE_CHANGED", "PayReservation", call -> known.hasRival(call, "UpdateReservation"));
-    allow("PRICE_CHANGED", "SellOrder", call -> call.has("voucher_codes"));
+    allow("PRICE_CHANGED", "SellOrder", known::hasAVoucherChangedSinceTheQuote);
   }
 
   private void addTicketRules() {
@@ -370,18 +351,16 @@ final class RefusalJudge {
     allow(
         "CREDIT_EXCEEDS_PRICE",
         "ReturnVoucher",
-        call -> known.vouchers(call).anyMatch(name -> known.mayBeSpent(call, name)));
+        call ->
+            known
+                .statesOfVouchers(call)
+                .anyMatch(each -> each.availableMinor() < call.cents("amount")));
     allow(
         "CREDIT_EXCEEDS_PRICE",
         "CreditTickets",
         call ->
             known.tickets(call).allMatch(ticket -> ticket.value() == 0)
-                || known
-                    .tickets(call)
-                    .anyMatch(
-                        ticket ->
-                            ticket.value()
-                                < cents(((CreditTicketsRequest) call.request).getAmount())));
+                || known.tickets(call).anyMatch(ticket -> ticket.value() < call.cents("amount")));
     allow(
         "RESOURCE_NOT_FOUND|TICKET_CANCELLED",
         "SetReceiptBuyer GetBookingPdf",
@@ -401,7 +380,13 @@ final class RefusalJudge {
                 .others(call, "CloseShift")
                 .anyMatch(close -> call.texts("shift", "name").contains(close.text("name"))));
     // Clerks name a cash part before they know whether that much is due.
-    allow("PRICE_CHANGED", ANY, call -> call.has("cash_part"));
+    allow(
+        "PRICE_CHANGED",
+        ANY,
+        call ->
+            !call.is("Settle")
+                && call.answered(CallRefused.class)
+                    .anyMatch(told -> told.total < call.cents("cash_part")));
     // Recovery ends the lock a moment after its order, and each evening sees that it has.
     allow("HOLD_PAYING", ANY, known::mayBeLockedByAnOrder);
     allow(

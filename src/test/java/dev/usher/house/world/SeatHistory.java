@@ -14,7 +14,8 @@ public final class SeatHistory {
   /**
    * @param block the label if it is blocked, and so not free; otherwise empty
    */
-  public record Place(String id, String row, String category, boolean isFree, String block) {}
+  public record Place(
+      String id, String row, String category, boolean isFree, boolean isHeld, String block) {}
 
   private record State(long sinceMs, List<Place> places) {}
 
@@ -41,6 +42,7 @@ public final class SeatHistory {
                         seat.row(),
                         seat.category(),
                         seat.state() == SeatGroupView.SeatState.FREE,
+                        seat.state() == SeatGroupView.SeatState.HELD,
                         seat.block()))
             .toList();
     if (states.isEmpty() || !states.getLast().places().equals(places)) {
@@ -59,6 +61,19 @@ public final class SeatHistory {
       }
     }
     return false;
+  }
+
+  /** Returns the most free seats that lie side by side. */
+  public static int longestFreeRun(Stream<Place> places) {
+    var free = places.filter(Place::isFree).map(Place::id).toList();
+    int longest = 0;
+    for (var row : List.of("stalls-a-", "stalls-b-", "stalls-c-")) {
+      for (int number = 1, run = 0; number <= 9; number++) {
+        run = free.contains(row + number) ? run + 1 : 0;
+        longest = Math.max(longest, run);
+      }
+    }
+    return longest;
   }
 
   /** How many entries the event's group has committed in that time. */
