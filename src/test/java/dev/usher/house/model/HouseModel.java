@@ -448,6 +448,10 @@ public final class HouseModel {
         "what was paid for the exchange of %s",
         old.name);
     old.mail.expectRefund(Math.max(0, value - booking.total()));
+    if (old.isOnInvoice) {
+      // If the invoice is paid during the exchange, that money lowers the new one.
+      old.mail.sums.credited(value);
+    }
     booking.origin = old.origin;
 
     booking.paidAtCounter(paid);

@@ -4,11 +4,11 @@ import dev.usher.house.model.MailText.Figure;
 import dev.usher.house.model.MoneyHistory.Step;
 import dev.usher.house.model.MoneyHistory.Sums;
 import java.util.ArrayList;
-import java.util.Collections;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BiPredicate;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -60,7 +60,7 @@ record MailBalance(HouseModel house, ModelPayer subject, ModelMail.Delivered mai
         mail.id());
     var own = house.chainOf(subject).toList();
     Expect.that(
-        subsetsOf(otherPurchases(), (one, other) -> false).stream()
+        subsetsOf(otherPurchases()).stream()
             .map(
                 others ->
                     Stream.concat(own.stream(), others.stream().flatMap(house::chainOf)).toList())
@@ -106,7 +106,7 @@ record MailBalance(HouseModel house, ModelPayer subject, ModelMail.Delivered mai
       house
           .history
           .stepsOf(all)
-          .forEach(step -> all.forEach(each -> untimed.add(step.of(each).back())));
+          .forEach(step -> all.forEach(each -> untimed.add(step.of(List.of(each)).back())));
     }
     var further = MailSums.withAnyOf(Set.of(0L), untimed, 1);
     var told = new Sums(shown.sum(Figure.VALUE), shown.sum(Figure.PAID), shown.sum(Figure.BACK));
@@ -124,25 +124,42 @@ record MailBalance(HouseModel house, ModelPayer subject, ModelMail.Delivered mai
             .contains(shown.sum(Figure.REFUND));
   }
 
-  /**
-   * Returns the sums with the mail's cause and all before it, and with any steps until its
-   * delivery.
-   */
+  /** Returns all sums that the members can have had from the mail's cause until its delivery. */
   private Set<Sums> states(List<ModelPayer> members) {
-    var earlier = new ArrayList<Step>();
-    var meanwhile = new LinkedHashSet<Step>();
-    for (var step : house.history.stepsOf(members)) {
-      if (step.untilMs() < mail.causeMs()) {
-        earlier.add(step);
-      } else if (step.fromMs() <= mail.deliveryMs()) {
-        meanwhile.add(step);
+    var steps = house.history.stepsOf(members);
+    var instants = new TreeSet<>(Set.of(mail.causeMs()));
+    steps.forEach(step -> instants.add(Math.max(mail.causeMs(), step.fromMs())));
+    var states = new LinkedHashSet<Sums>();
+    // The cancellation of a show reaches its bookings one by one.
+    for (var lost : subsetsOf(members.stream().filter(MailBalance::mayBeCancelled).toList())) {
+      if (lost.contains(subject) || !mail.kind().equals("cancelled") || !mayBeCancelled(subject)) {
+        instants
+            .headSet(mail.deliveryMs(), true)
+            .forEach(timeMs -> states.addAll(statesAt(timeMs, steps, members, lost)));
       }
     }
-    var causes = meanwhile.stream().filter(this::mayBeTheCause).toList();
-    var states = new LinkedHashSet<Sums>();
-    for (var some : subsetsOf(meanwhile, (one, other) -> one.untilMs() < other.fromMs())) {
-      if (causes.isEmpty() || !Collections.disjoint(some, causes)) {
-        states.addAll(after(Stream.concat(earlier.stream(), some.stream()).toList(), members));
+    return states;
+  }
+
+  private static boolean mayBeCancelled(ModelPayer payer) {
+    return payer instanceof ModelBooking booking && booking.show.wasAsked(ModelShow.Kind.CANCEL);
+  }
+
+  /** A step that is under way may have happened. It has, if nothing else can be the cause. */
+  private Set<Sums> statesAt(
+      long timeMs, List<Step> steps, List<ModelPayer> members, List<ModelPayer> lost) {
+    var causes =
+        steps.stream()
+            .filter(step -> step.untilMs() >= mail.causeMs() && mayBeTheCause(step))
+            .toList();
+    var states = Set.of(new Sums(0, members.stream().mapToLong(each -> each.lateMoney).sum(), 0));
+    for (var step : steps) {
+      if (step.fromMs() <= timeMs) {
+        var change = step.of(members).minus(new Sums(step.of(lost).value(), 0, 0));
+        boolean isCertain = step.untilMs() < timeMs || causes.equals(List.of(step));
+        var next = new LinkedHashSet<Sums>(isCertain ? Set.of() : states);
+        states.forEach(sums -> next.add(sums.plus(change)));
+        states = next;
       }
     }
     return states;
@@ -158,34 +175,11 @@ record MailBalance(HouseModel house, ModelPayer subject, ModelMail.Delivered mai
                 && step.changes().containsKey(subject));
   }
 
-  /** The cancellation of a show reaches its bookings one by one. */
-  private List<Sums> after(List<Step> steps, List<ModelPayer> members) {
-    var total = Sums.NONE;
-    var cancellable = new ArrayList<Long>();
-    for (var member : members) {
-      var own = steps.stream().map(step -> step.of(member)).reduce(Sums.NONE, Sums::plus);
-      total = total.plus(own);
-      if (member.equals(subject) && mail.kind().equals("cancelled")) {
-        total = total.minus(new Sums(own.value(), 0, 0));
-      } else if (member instanceof ModelBooking booking
-          && booking.show.wasAsked(ModelShow.Kind.CANCEL)) {
-        cancellable.add(own.value());
-      }
-    }
-    return MailSums.withAnyOf(Set.of(0L), cancellable, 1).stream()
-        .map(lost -> new Sums(lost, 0, 0))
-        .map(total::minus)
-        .toList();
-  }
-
-  /** Returns those subsets in which no element lacks one that precedes it. */
-  private static <T> List<List<T>> subsetsOf(Set<T> all, BiPredicate<T, T> precedes) {
+  private static <T> List<List<T>> subsetsOf(Collection<T> all) {
     var subsets = new ArrayList<List<T>>(List.of(List.of()));
     for (var each : all) {
-      var earlier = all.stream().filter(other -> precedes.test(other, each)).toList();
       subsets.addAll(
           subsets.stream()
-              .filter(some -> some.containsAll(earlier))
               .map(some -> Stream.concat(some.stream(), Stream.of(each)).toList())
               .toList());
     }

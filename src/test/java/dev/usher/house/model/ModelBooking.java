@@ -216,6 +216,7 @@ public final class ModelBooking extends ModelPayer {
   /** A booking that ends during its capture is voided, or refunded if that is too late. */
   @Override
   void checkCharge(long captured) {
+    lateMoney = isPaid ? 0 : captured;
     Expect.equal(
         captured, isPaid || captured > 0 ? charge() : 0, "what the card was charged for %s", name);
   }

@@ -82,7 +82,6 @@ public final class ModelOrder extends ModelPayer {
   private long money;
   private long exchanged;
   private long surplus;
-  private long lateMoney;
 
   /** Of an order that is to be paid later. */
   private long quotedMoney;

@@ -20,6 +20,9 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
   long paidAtCounter;
   long paidBackOtherwise;
 
+  /** What the provider has taken although the purchase has failed. */
+  long lateMoney;
+
   /** Each amount that was recorded after the sale. Usher may have them in another order. */
   final List<Long> laterPayments = new ArrayList<>();
 

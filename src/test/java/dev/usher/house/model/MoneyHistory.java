@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
@@ -32,8 +33,11 @@ final class MoneyHistory {
 
   /** Changes that Usher has made as one, at some instant between the two times. */
   record Step(long fromMs, long untilMs, Map<ModelPayer, Sums> changes) {
-    Sums of(ModelPayer payer) {
-      return changes.getOrDefault(payer, Sums.NONE);
+    Sums of(List<ModelPayer> payers) {
+      return payers.stream()
+          .map(changes::get)
+          .filter(Objects::nonNull)
+          .reduce(Sums.NONE, Sums::plus);
     }
   }
 

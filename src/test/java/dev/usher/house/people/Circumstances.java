@@ -327,6 +327,15 @@ final class Circumstances {
             places.mapToInt(each -> each.isFree() ? 4 : each.isHeld() ? -1 : 0).sum() < 5 * wanted);
   }
 
+  /** The total of an exchange includes what the old tickets pay. Settlers know the balance. */
+  boolean hasTooLargeACashPart(Call call) {
+    long old = call.is("ExchangeTickets") ? tickets(call).mapToLong(ModelTicket::value).sum() : 0;
+    return call.has("cash_part")
+        && !call.is("Settle")
+        && call.answered(CallRefused.class)
+            .anyMatch(told -> told.total - old < call.cents("cash_part"));
+  }
+
   boolean isUnconfirmed(Call call) {
     return patron(call).anyMatch(buyer -> !buyer.isConfirmed);
   }

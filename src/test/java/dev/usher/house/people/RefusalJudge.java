@@ -380,13 +380,7 @@ final class RefusalJudge {
                 .others(call, "CloseShift")
                 .anyMatch(close -> call.texts("shift", "name").contains(close.text("name"))));
     // Clerks name a cash part before they know whether that much is due.
-    allow(
-        "PRICE_CHANGED",
-        ANY,
-        call ->
-            !call.is("Settle")
-                && call.answered(CallRefused.class)
-                    .anyMatch(told -> told.total < call.cents("cash_part")));
+    allow("PRICE_CHANGED", ANY, known::hasTooLargeACashPart);
     // Recovery ends the lock a moment after its order, and each evening sees that it has.
     allow("HOLD_PAYING", ANY, known::mayBeLockedByAnOrder);
     allow(
@@ -501,12 +495,6 @@ final class RefusalJudge {
         "LINK_INVALID",
         "RecoverAccount OpenWaitlistLink",
         call -> house.faults.largestClockError().multipliedBy(2).compareTo(LINK_LIFE) >= 0);
-    // While the log stands still, only a clock tells how old an authorization is.
-    excuse(
-        Excuse.WRONG_CLOCK,
-        "BOOKING_FENCED",
-        PAYMENTS,
-        call -> house.faults.largestClockError().toMillis() >= PATIENCE_MS);
     excuse(
         Excuse.LOST_DISKS,
         "HOLD_EXPIRED",
