@@ -124,6 +124,37 @@ class ClockJumpTest {
   @Test
   void aFreshAuthorizationIsNoOrphanForAClockThatIsAhead() {
     var orphans = fixture.orphans(Duration.ofMinutes(1), () -> START_MS + DAY_MS);
+    authorize();
+
+    assertThat(await(orphans.find(Set.of()))).isEmpty();
+
+    providerMs.addAndGet(120_000);
+    fixture.seatLog.setTime(providerMs.get());
+    fixture.hold("ann", "h1", "a-2");
+    assertThat(await(orphans.find(Set.of()))).hasSize(1);
+  }
+
+  @Test
+  void inAQuietLogAnAuthorizationWaitsOutItsAgeWhateverTheClockSays() {
+    var age = Duration.ofMinutes(1);
+    var orphans = fixture.orphans(age, () -> START_MS + DAY_MS);
+    authorize();
+    await(orphans.find(Set.of()));
+
+    var found = await(orphans.find(Set.of())).getFirst();
+
+    for (int seconds : List.of(0, 1, 59, 60, 61)) {
+      fixture.seatLog.setTime(found.createTimeMs() + 1_000L * seconds);
+      // Any entry brings the time into the log.
+      BookingTestData.propose(
+          fixture.seats, "hold/h1", BookingFixture.holdCommand("ann", "h1", "a-2"));
+      await(orphans.find(Set.of()));
+      assertThat(orphans.grace(found).minus(orphans.timing().grace()))
+          .isEqualTo(age.minusSeconds(Math.min(60, seconds)));
+    }
+  }
+
+  private void authorize() {
     await(
         stripe.authorize(
             SagaFlow.authorizationRequest(
@@ -134,13 +165,6 @@ class ClockJumpTest {
                     false,
                     0,
                     CardUse.SAVED))));
-
-    assertThat(await(orphans.find(Set.of()))).isEmpty();
-
-    providerMs.addAndGet(120_000);
-    fixture.seatLog.setTime(providerMs.get());
-    fixture.hold("ann", "h1", "a-2");
-    assertThat(await(orphans.find(Set.of()))).hasSize(1);
   }
 
   private BookingRequest order(String cardNumber) {

@@ -79,6 +79,16 @@ public final class OrphanAuthorizationCleanup implements RecoveryTask<Payment> {
   }
 
   /**
+   * Returns what an authorization lacks of its age by log time. This node's wall clock has no say,
+   * since one that is ahead would end running payments.
+   */
+  @Override
+  public Duration grace(Payment payment) {
+    long ageMs = Math.clamp(searchedLogMs.get() - payment.createTimeMs(), 0, minAge.toMillis());
+    return timing.grace().plus(minAge.minusMillis(ageMs));
+  }
+
+  /**
    * Searches for orphans if a search is due. The leader of the first seat group searches for all
    * groups.
    */
@@ -117,13 +127,13 @@ public final class OrphanAuthorizationCleanup implements RecoveryTask<Payment> {
   }
 
   /**
-   * Returns the latest creation time that makes an authorization an orphan. Log time bounds it, so
-   * that a clock that is ahead does not end running payments. If log time has stood still since the
-   * last search, as in a quiet log, the clock alone decides.
+   * Returns the latest creation time to search for. If log time has stood still since the last
+   * search, as in a quiet log, it tells no age. All authorizations are then found, and wait out
+   * their {@link #grace}.
    */
   private long latestOrphanMs(long logMs) {
     return searchedLogMs.getAndSet(logMs) == logMs
-        ? latestOrphanMs()
+        ? wallClock.getAsLong()
         : Math.min(latestOrphanMs(), logMs - minAge.toMillis());
   }
 
@@ -133,11 +143,11 @@ public final class OrphanAuthorizationCleanup implements RecoveryTask<Payment> {
 
   /**
    * Whether a saga may still commit this authorization, or the cleanup has not had time to void it.
-   * The cleanup gets two intervals: one to find it and one to void it. It searches at every
-   * interval after whatever can leave an orphan.
+   * The cleanup gets three intervals: two to find it in a quiet log, and one to void it. It
+   * searches at every interval after whatever can leave an orphan.
    */
   public boolean isRecent(Payment payment) {
-    return payment.createTimeMs() > latestOrphanMs() - 2 * timing.interval().toMillis();
+    return payment.createTimeMs() > latestOrphanMs() - 3 * timing.interval().toMillis();
   }
 
   @Override

@@ -15,7 +15,7 @@ public enum Excuse {
   FAILING_PROVIDER("the provider keeps answering with an error", "a payment is not made"),
   WRONG_CLOCK(
       "a node's clock is wrong",
-      "it refuses a link, a one-time code or a call before its deadline, or gives up a payment"),
+      "it refuses a link, a one-time code or a call before its deadline"),
   PAID_BACK_TWICE(
       "staff refund at the provider what they have paid back in Usher", "reconcile reports it"),
   REPEATED_MAIL("a node or the relay fails while mail is sent", "a mail arrives twice"),
