@@ -104,7 +104,7 @@ export async function signUp(displayName, email, password) {
 
 /** Also replaces a temporary password, which is good for nothing else. */
 export async function changePassword(email, password, newPassword, totpCode) {
-  await call(AUTH, 'ChangePassword', { email, password, newPassword, totpCode });
+  await call(AUTH, 'ChangePassword', { email, password, newPassword, totpCode, requestId: newRequestId() });
 }
 
 export async function logOut() {

@@ -37,6 +37,7 @@ import dev.usher.directory.proto.SetPassword;
 import dev.usher.directory.proto.SetTotp;
 import dev.usher.environment.Environment;
 import dev.usher.raft.Bytes;
+import dev.usher.replica.ClusterFeature;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -280,9 +281,34 @@ final class AccountService {
                               .filter(caller -> caller.userId().equals(user.userId()))
                               .map(AuthActorMessages.Principal::sessionId)
                               .orElse(""));
+              if (ClusterFeature.REPEATED_PASSWORD_CHANGES.isOn(directory.replica())) {
+                command.setRequestId(request.requestId());
+              }
               return setPassword(command, password, call);
             })
+        .exceptionallyCompose(failure -> unlessChangedAlready(request, failure, call))
         .thenApply(done -> new Done());
+  }
+
+  /**
+   * A repeated change fails because its old password is gone. It has succeeded if the account has
+   * its request id and its new password.
+   */
+  private CompletionStage<Void> unlessChangedAlready(
+      ChangePassword request, Throwable failure, DeadlineDirectoryClient call) {
+    if (request.requestId().isEmpty()) {
+      return CompletableFuture.failedStage(failure);
+    }
+    var old = request.credentials();
+    var changed =
+        new Credentials(old.email(), request.newPassword(), new Secret(""), old.clientAddress());
+    return call.read(view -> CredentialFormat.account(view, old.email()))
+        .thenApply(user -> user.map(found -> found.account().getPasswordRequestId()).orElse(""))
+        .thenCompose(
+            id ->
+                id.equals(request.requestId())
+                    ? check.checkPassword(changed, call).thenAccept(user -> {})
+                    : CompletableFuture.failedStage(failure));
   }
 
   private void requireUnexpired(User user) {

@@ -196,11 +196,13 @@ public final class AuthActorMessages {
   /**
    * Reply: {@link Done}.
    *
+   * @param requestId empty if the client has given none
    * @param caller the session that stays valid if it belongs to the account
    */
   public record ChangePassword(
       Credentials credentials,
       Secret newPassword,
+      String requestId,
       Optional<Principal> caller,
       Duration timeout,
       ActorRef<AccountReply> replyTo)

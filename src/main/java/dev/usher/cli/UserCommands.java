@@ -377,7 +377,10 @@ final class UserCommands {
       if (credentials.email.isEmpty()) {
         credentials.email = cli.sessions().load().map(SessionStore.SavedSession::email);
       }
-      var request = ChangePasswordRequest.newBuilder().setEmail(credentials.email(cli));
+      var request =
+          ChangePasswordRequest.newBuilder()
+              .setEmail(credentials.email(cli))
+              .setRequestId(newRequestId());
       var password = credentials.password(cli, "Current password: ");
       request.setNewPassword(newPassword());
       password.tryWith(

@@ -222,6 +222,11 @@ final class UserTable {
                         command.getTemporaryForMillis() < 0, "temporary_for_millis: is negative"))
             .or(
                 () ->
+                    DirectoryResults.malformedIf(
+                        command.getRequestId().length() > AccountDirectoryLimits.MAX_ID_LENGTH,
+                        "request_id: too long"))
+            .or(
+                () ->
                     command.hasCredentials()
                         ? use(user, command.getCredentials(), takesOver(user, command))
                         : Optional.empty());
@@ -234,6 +239,7 @@ final class UserTable {
         nextVersion(changed)
             .clearPendingEmail()
             .setEmailConfirmed(changed.emailConfirmed() || command.getConfirmsEmail())
+            .setPasswordRequestId(command.getRequestId())
             .setPasswordExpireMillis(temporaryMs == 0 ? 0 : timeMs + temporaryMs);
     if (takesOver(user, command)) {
       account.clearTotpSecret().clearTotpStep().clearRecoveryCodeSha256();

@@ -169,6 +169,8 @@ public enum ClusterFeature {
   IMPORT_ITEMS(ClusterVersion.V9),
   /** A lost payment can pay an order of the counter, so the log also knows of its refunds. */
   SPENT_LOST_PAYMENTS(ClusterVersion.V9),
+  /** An account keeps the request id of its change of password, so that it can be repeated. */
+  REPEATED_PASSWORD_CHANGES(ClusterVersion.V9),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

@@ -50,6 +50,35 @@ class AccountLifeTest {
   }
 
   @Test
+  void aRepeatedChangeOfPasswordSucceedsAndChangesNothing() {
+    assertThat(change(PASSWORD, NEW_PASSWORD, "r1")).isEqualTo(new Done());
+    var session = (AuthActorMessages.LoggedIn) fixture.login(EMAIL, NEW_PASSWORD);
+
+    assertThat(change(PASSWORD, NEW_PASSWORD, "r1")).isEqualTo(new Done());
+
+    assertThat(reason(fixture.authenticate(session.token(), true))).isEmpty();
+  }
+
+  @Test
+  void onlyTheLastChangeOfPasswordWithItsIdAndItsNewPasswordIsARepetition() {
+    var third = new Secret("a third long password");
+    change(PASSWORD, NEW_PASSWORD, "r1");
+
+    assertThat(reason(change(PASSWORD, NEW_PASSWORD, ""))).isEqualTo("CREDENTIALS_INVALID");
+    assertThat(reason(change(PASSWORD, NEW_PASSWORD, "r2"))).isEqualTo("CREDENTIALS_INVALID");
+    assertThat(reason(change(PASSWORD, third, "r1"))).isEqualTo("CREDENTIALS_INVALID");
+    assertThat(change(NEW_PASSWORD, third, "")).isEqualTo(new Done());
+    assertThat(reason(change(PASSWORD, NEW_PASSWORD, "r1"))).isEqualTo("CREDENTIALS_INVALID");
+    assertThat(reason(change(PASSWORD, third, "r1"))).isEqualTo("CREDENTIALS_INVALID");
+  }
+
+  private AuthActorMessages.AccountReply change(Secret old, Secret next, String requestId) {
+    var credentials = credentials(EMAIL, old, "");
+    return fixture.request(
+        to -> new ChangePassword(credentials, next, requestId, Optional.empty(), TIMEOUT, to));
+  }
+
+  @Test
   void aChangedPasswordReplacesTheOldOneAndKeepsTheCallersSession() {
     var mine = fixture.loggedIn();
     var other = fixture.loggedIn();
@@ -61,6 +90,7 @@ class AccountLifeTest {
                     new ChangePassword(
                         credentials(EMAIL, PASSWORD, ""),
                         NEW_PASSWORD,
+                        "",
                         Optional.of(caller),
                         TIMEOUT,
                         to)))

@@ -117,7 +117,7 @@ final class AuthFixture {
 
   AccountReply changePassword(Credentials credentials, Secret newPassword) {
     return request(
-        to -> new ChangePassword(credentials, newPassword, Optional.empty(), TIMEOUT, to));
+        to -> new ChangePassword(credentials, newPassword, "", Optional.empty(), TIMEOUT, to));
   }
 
   AccountReply setRoles(String userId, Role... roles) {

@@ -154,12 +154,15 @@ class UserCommandsTest {
                   "-");
 
       assertThat(ran.code()).as(ran.err()).isEqualTo(ExitCode.OK);
+      var id = ((ChangePasswordRequest) node.received().getFirst()).getRequestId();
+      assertThat(id).isNotEmpty();
       assertThat(node.received())
           .containsExactly(
               ChangePasswordRequest.newBuilder()
                   .setEmail("ada@example.org")
                   .setPassword("old one")
                   .setNewPassword("new one")
+                  .setRequestId(id)
                   .build());
     }
   }

@@ -36,7 +36,6 @@ public class ValidCallsTest {
    */
   public static final Map<String, String> REFUSED_AGAIN =
       Map.of(
-          "ChangePassword", "CREDENTIALS_INVALID",
           "DeleteRoom", "RESOURCE_NOT_FOUND",
           "DeleteSeries", "RESOURCE_NOT_FOUND",
           "DeleteSession", "SESSION_EXPIRED",

@@ -271,13 +271,14 @@ final class AuthGrpcService {
     call.fields().required("password", in.getPassword(), MAX_PASSWORD_LENGTH);
     call.fields().required("new_password", in.getNewPassword(), MAX_PASSWORD_LENGTH);
     call.fields().limited("totp_code", in.getTotpCode(), MAX_CODE_LENGTH);
-    call.check();
+    call.checkWithRequestId();
     auth.request(
         AuthActorMessages.Done.class,
         replyTo ->
             new AuthActorMessages.ChangePassword(
                 credentials(in.getEmail(), in.getPassword(), in.getTotpCode(), call),
                 new Secret(in.getNewPassword()),
+                in.getRequestId(),
                 call.caller(),
                 call.timeout(),
                 replyTo),

@@ -237,7 +237,7 @@ final class Patrons {
                   visitor.attempt(
                       RecoverAccountRequest.newBuilder().setToken(token).setNewPassword(next)));
     }
-    // The repetition of a change that took effect is refused, so only a login tells.
+    // A link works once, so after a lost answer only a login tells.
     if (visitor
         .attempt(
             CreateSessionRequest.newBuilder().setEmail(account.email).setPassword(next),
