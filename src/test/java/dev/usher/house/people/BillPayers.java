@@ -1,6 +1,5 @@
 package dev.usher.house.people;
 
-import static dev.usher.house.people.SimulatedHouse.cents;
 import static dev.usher.house.people.SimulatedHouse.euros;
 import static dev.usher.house.people.SimulatedHouse.idOf;
 import static dev.usher.house.people.SimulatedHouse.untilRefused;
@@ -32,7 +31,6 @@ import dev.usher.house.model.Expect;
 import dev.usher.house.model.ModelAgreement;
 import dev.usher.house.model.ModelBill;
 import dev.usher.house.model.ModelBooking;
-import dev.usher.house.model.ModelOrder;
 import dev.usher.house.model.ModelShow;
 import dev.usher.house.people.Patrons.Visitor;
 import java.time.Duration;
@@ -406,14 +404,7 @@ record BillPayers(
                 request,
                 refused ->
                     refused.reason.matches("NOT_RESERVED|PRICE_CHANGED") && mayHaveEnded(kept));
-    var order =
-        house.model.add(
-            new ModelOrder(done.getOrder().getName(), "", kept.address(), cart.choice(), ""));
-    order.invoiced();
-    order.mayShareDebt();
-    order.paidLater(amount);
-    house.model.took("bank_transfer", amount);
-    counter.book().await(order, done.getOrder(), counter.clerk());
+    counter.enter(done.getOrder(), kept.address(), cart.choice(), request);
     house.count(Reached.OTHER_AMOUNT_PAYS_A_BILL);
   }
 
@@ -439,32 +430,20 @@ record BillPayers(
                 kept,
                 hasRivals,
                 sale.setBankTransfer(PayOrderRequest.BankTransfer.getDefaultInstance()));
-    var order =
-        house.model.add(new ModelOrder(told.getName(), "", kept.address(), cart.choice(), ""));
-    long amount = cents(told.getMoney());
-    house.model.took("bank_transfer", sale.hasTender() ? 0 : amount);
-    order.paidLater(sale.hasTender() ? counter.till().take(sale.getTender(), amount) : amount);
-    counter.book().await(order, told, counter.clerk());
+    counter.enter(told, kept.address(), cart.choice(), sale);
     house.count(Reached.BILL_IS_PAID_AT_THE_COUNTER);
   }
 
   private void invoice(Kept kept, boolean hasRivals, Cart cart) {
-    Order told =
-        call(
-            counter.clerk(),
-            kept,
-            hasRivals,
-            SellOrderRequest.newBuilder().setItems(cart.items()).setInvoice(Clerks.SCHOOL));
+    var sale = SellOrderRequest.newBuilder().setItems(cart.items()).setInvoice(Clerks.SCHOOL);
+    Order told = call(counter.clerk(), kept, hasRivals, sale);
     // Nobody pays the invoice before the model has its order.
     if (told.getState() == Booking.State.STATE_CONFIRMED
         && told.hasPaymentDue()
         && !kept.link().isEmpty()) {
       untilRefused(() -> expectInvoiced(kept, cart.choice().reservations));
     }
-    var order =
-        house.model.add(new ModelOrder(told.getName(), "", kept.address(), cart.choice(), ""));
-    order.invoiced();
-    counter.book().await(order, told, counter.clerk());
+    counter.enter(told, kept.address(), cart.choice(), sale);
   }
 
   private void expectInvoiced(Kept kept, List<ModelBooking> sold) {

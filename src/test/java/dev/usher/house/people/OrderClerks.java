@@ -25,6 +25,7 @@ import dev.usher.api.order.v1.QuoteCounterOrderRequest;
 import dev.usher.api.order.v1.ReplaceVoucherCodeRequest;
 import dev.usher.api.order.v1.ReturnVoucherRequest;
 import dev.usher.api.order.v1.SellOrderRequest;
+import dev.usher.api.order.v1.SettleRequest;
 import dev.usher.api.order.v1.ShowVoucherCodeRequest;
 import dev.usher.api.order.v1.TakeCreditRequest;
 import dev.usher.api.order.v1.VoidVoucherRequest;
@@ -124,16 +125,32 @@ record OrderClerks(
     var sale = SellOrderRequest.newBuilder().setItems(cart.items()).setCustomer(visitor.customer());
     Order told =
         clerk.call(onInvoice ? sale.setInvoice(Clerks.SCHOOL) : sale.setTender(till.anyTender()));
-    var order =
-        house.model.add(new ModelOrder(told.getName(), "", visitor.address(), cart.choice(), ""));
+    return enter(told, visitor.address(), cart.choice(), sale);
+  }
+
+  /** Enters an order that was paid or invoiced with its sale, and waits until it is delivered. */
+  ModelOrder enter(
+      Order told, String address, ModelOrder.Choice choice, SellOrderRequest.Builder sale) {
+    var order = house.model.add(new ModelOrder(told.getName(), "", address, choice, ""));
     order.reserved(cents(told.getTotal()), cents(told.getMoney()));
-    if (onInvoice) {
+    if (sale.hasInvoice()) {
       order.invoiced();
     } else {
       order.paidLater(till.take(sale.getTender(), cents(told.getMoney())));
     }
     book.await(order, told, clerk);
     return order;
+  }
+
+  /** Enters the order that Settle has made of reservations. */
+  void enter(Order told, String address, ModelOrder.Choice choice, SettleRequest.Builder settle) {
+    var order = house.model.add(new ModelOrder(told.getName(), "", address, choice, ""));
+    if (!settle.getReceived().equals(settle.getExpectedBalance())) {
+      order.invoiced();
+      order.mayShareDebt();
+    }
+    order.paidLater(till.take(settle.getTender(), cents(settle.getReceived())));
+    book.await(order, told, clerk);
   }
 
   private void pay(ModelOrder order, long amount) {
@@ -143,8 +160,7 @@ record OrderClerks(
             ? clerk.call(request.setTender(till.anyTender()))
             : finance.call(
                 request.setBankTransfer(PayOrderRequest.BankTransfer.getDefaultInstance()));
-    house.model.took("bank_transfer", request.hasTender() ? 0 : amount);
-    order.paidLater(request.hasTender() ? till.take(request.getTender(), amount) : amount);
+    order.paidLater(till.take(request.getTender(), amount));
     book.await(order, told, clerk);
   }
 
@@ -266,12 +282,11 @@ record OrderClerks(
             .setExpectedTotal(credit.getBalance());
     if (house.chance(50)) {
       clerk.callExpecting(request.setTender(till.anyTender()), isOutdated);
-      till.take(request.getTender(), -amount);
     } else {
       finance.callExpecting(
           request.setBankTransfer(PayOrderRequest.BankTransfer.getDefaultInstance()), isOutdated);
-      house.model.took("bank_transfer", -amount);
     }
+    till.take(request.getTender(), -amount);
     Expect.that(!credit.getNoPayout(), "%s was paid out", credit.getName());
     house.model.vouchers().paidOut(credit.getName(), amount);
   }

@@ -258,10 +258,7 @@ final class RefusalJudge {
         "VOUCHER_EXPIRED",
         vouchers,
         call -> known.vouchers(call).anyMatch(model.vouchers()::isExpired));
-    allow(
-        "VOUCHER_BLOCKED|VOUCHER_SPENT",
-        vouchers,
-        call -> known.vouchers(call).anyMatch(model::mayBeBlocked));
+    allow("VOUCHER_BLOCKED", vouchers, call -> known.vouchers(call).anyMatch(model::mayBeBlocked));
     allow(
         "PRICE_CHANGED",
         "CreateBooking",

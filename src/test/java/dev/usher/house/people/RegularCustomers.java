@@ -56,7 +56,10 @@ record RegularCustomers(
           each -> subscribers.datesOf(each.user).isEmpty(),
           patron -> mergeAndUndo(customer, invoice, patron, () -> {}));
     } else {
-      patrons.occupy(patrons.newGuest(), guest -> poseAs(customer, invoice, guest));
+      // A correction of the invoice's address would end the guest's session.
+      try (var errand = invoice.take()) {
+        patrons.occupy(patrons.newGuest(), guest -> poseAs(customer, invoice, guest));
+      }
     }
     Expect.equal(bookingsOf(name), List.of(invoice.name()), "the bookings of %s", name);
     if (house.chance(50)) {

@@ -185,26 +185,15 @@ record Settlers(SimulatedHouse house, Clerks clerks, OrderClerks counter) {
             .begin(lapsed.show(), Channel.COUNTER, "", lapsed.mail().buyer())
             .atPricesOf(lapsed));
     long amount = house.chance(50) ? lapsed.total() : house.upTo(2 * (int) lapsed.total());
-    SettleResponse done =
-        counter
-            .finance()
-            .call(
-                SettleRequest.newBuilder()
-                    .setName(lapsed.name())
-                    .addAllSeats(SimulatedHouse.seatNames(lapsed, lapsed.tickets()))
-                    .setExpectedBalance(euros(lapsed.total()))
-                    .setReceived(euros(amount))
-                    .setBankTransfer(PayOrderRequest.BankTransfer.getDefaultInstance()));
-    var order =
-        house.model.add(
-            new ModelOrder(done.getOrder().getName(), "", lapsed.mail().buyer(), choice, ""));
-    if (amount != lapsed.total()) {
-      order.invoiced();
-      order.mayShareDebt();
-    }
-    order.paidLater(amount);
-    house.model.took("bank_transfer", amount);
-    counter.book().await(order, done.getOrder(), counter.clerk());
+    var request =
+        SettleRequest.newBuilder()
+            .setName(lapsed.name())
+            .addAllSeats(SimulatedHouse.seatNames(lapsed, lapsed.tickets()))
+            .setExpectedBalance(euros(lapsed.total()))
+            .setReceived(euros(amount))
+            .setBankTransfer(PayOrderRequest.BankTransfer.getDefaultInstance());
+    SettleResponse done = counter.finance().call(request);
+    counter.enter(done.getOrder(), lapsed.mail().buyer(), choice, request);
     house.count(Reached.LAPSED_RESERVATION_IS_SETTLED);
   }
 

@@ -109,7 +109,12 @@ final class Till {
     return house.any(cash.keySet().stream().filter(name -> !name.equals(shift)));
   }
 
+  /** A request without a tender is a bank transfer. */
   long take(Tender tender, long amount) {
+    if (tender.equals(Tender.getDefaultInstance())) {
+      house.model.took("bank_transfer", amount);
+      return amount;
+    }
     long inCash = book(tender, amount);
     cash.merge(tender.getShift(), inCash, Long::sum);
     terminal.merge(tender.getShift(), amount - inCash, Long::sum);
