@@ -171,6 +171,8 @@ public enum ClusterFeature {
   SPENT_LOST_PAYMENTS(ClusterVersion.V9),
   /** Finance can write off an invoice. */
   BAD_DEBTS(ClusterVersion.V9),
+  /** An account keeps the request id of its change of password, so that it can be repeated. */
+  REPEATED_PASSWORD_CHANGES(ClusterVersion.V9),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 
