@@ -29,6 +29,7 @@ import dev.usher.house.model.ModelTicket;
 import dev.usher.house.world.EventLoop;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -325,10 +326,14 @@ final class RenewalClerks {
               .orElseThrow();
       var reservation = house.sold(purchase.forSubscriber(buyer, address), listed);
       // A renewal that the model enters late shows no deadline if it has lapsed or is cancelled.
+      Collection<Long> possibleMs =
+          listed.getCounter().getLapsed()
+              ? deadlinesMs
+              : missedDeadlinesMs.getOrDefault(user, Set.of());
       long payByMs =
           listed.getCounter().hasPayByTime()
               ? Timestamps.toMillis(listed.getCounter().getPayByTime())
-              : missedDeadlinesMs.getOrDefault(user, Set.of()).stream()
+              : possibleMs.stream()
                   .filter(timeMs -> timeMs <= house.loop.millis())
                   .reduce(Math::max)
                   .orElse(endMs);
