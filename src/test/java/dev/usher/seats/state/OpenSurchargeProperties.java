@@ -12,6 +12,7 @@ import dev.usher.seats.proto.ReversalRecord.State;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.purchase.SetOffPlan;
 import java.util.List;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Tag;
@@ -44,6 +45,17 @@ class OpenSurchargeProperties {
   @Property(tries = 5000)
   void onlyADearerKindRaisesTheInvoiceAndTheLedgerKnowsIt(
       @ForAll @Size(max = 10) List<Step> steps) {
+    play(steps);
+  }
+
+  @Example
+  void aWriteOffThatADisputeHasCutShortRaisesNoSurcharge() {
+    play(
+        List.of(
+            Step.LARGE_CREDIT, Step.DISPUTE_LOST, Step.WRITE_OFF, Step.DISPUTE_WON, Step.DEARER));
+  }
+
+  private static void play(List<Step> steps) {
     var group = new SeatGroupStateFixture().with(TestPrices.event());
     group.confirmed(ID, "ann", "a-1", "a-2");
     group.done(command(Step.CHEAPER, group));
