@@ -173,6 +173,8 @@ public enum ClusterFeature {
   BAD_DEBTS(ClusterVersion.V9),
   /** An account keeps the request id of its change of password, so that it can be repeated. */
   REPEATED_PASSWORD_CHANGES(ClusterVersion.V9),
+  /** A return states its whole refund, also if that takes the place of one by staff that failed. */
+  WHOLE_REFUNDS(ClusterVersion.V9),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

@@ -229,6 +229,15 @@ public final class Bookkeeper {
     return version.has(ClusterFeature.MAKE_UPS);
   }
 
+  /** Returns by how much a change has raised the refunds that Usher has to make. */
+  public long newlyDue(BookingRecord before, BookingRecord.Builder after) {
+    long covered =
+        version.has(ClusterFeature.WHOLE_REFUNDS)
+            ? BookingMoney.owedByStaff(before) - BookingMoney.owedByStaff(after)
+            : 0;
+    return BookingMoney.due(after) - BookingMoney.due(before) + covered;
+  }
+
   /** Whether an exchange notes that it has taken a booking's last tickets. */
   public boolean marksLastExchange() {
     return version.has(ClusterFeature.SETTLING);

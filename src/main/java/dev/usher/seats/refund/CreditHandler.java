@@ -523,7 +523,7 @@ public final class CreditHandler {
       var last = after.getRefundsList().getLast();
       long minor =
           BookingPayments.taken(before) > BookingPayments.takenAtProvider(before)
-              ? BookingMoney.due(after) - BookingMoney.due(before)
+              ? books.newlyDue(before, after)
               : last.getAmountMinor();
       record.setRefund(LedgerRefund.newBuilder().setNumber(last.getNumber()).setAmountMinor(minor));
       record

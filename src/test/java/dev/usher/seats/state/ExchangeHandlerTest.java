@@ -147,6 +147,23 @@ class ExchangeHandlerTest {
   }
 
   @Test
+  void aRefundByStaffThatHasFailedLeavesTheMoneyOfTwoPaymentsToBeCarried() {
+    group.done(TestCounter.correctKind("old", "cheaper", 1, "reduced", "a-1"));
+    group.done(
+        reversed(
+            "old",
+            reversal("re_1", ReversalRecord.State.STATE_REFUND_SUCCEEDED, 1000).toBuilder()
+                .setNumber(3)
+                .build()));
+    group.done(TestCounter.correctKind("old", "dearer", 1, "", "a-1"));
+    group.done(reversed("old", reversal("re_2", ReversalRecord.State.STATE_REFUND_FAILED, 4000)));
+
+    var sold = sell(order("old", "a-2", "new", "a-3"));
+
+    assertThat(Exchanges.carriedIn(sold)).isEqualTo(2500);
+  }
+
+  @Test
   void financeSeesARefundAtTheProviderOfMoneyThatNewTicketsHave() {
     group.done(giveBack("old", "ann", "a-2"));
     endAfter(sell(order("old", "a-1", "new", "a-3")));
