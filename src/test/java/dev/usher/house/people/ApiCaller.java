@@ -6,6 +6,7 @@ import com.google.protobuf.TextFormat;
 import com.google.protobuf.util.Timestamps;
 import com.google.rpc.Code;
 import com.google.rpc.ErrorInfo;
+import dev.usher.api.auth.v1.SignUpRequest;
 import dev.usher.api.booking.v1.CreateBookingRequest;
 import dev.usher.api.booking.v1.WatchSeatsRequest;
 import dev.usher.api.counter.v1.ReserveTicketsRequest;
@@ -127,6 +128,10 @@ final class ApiCaller {
     for (int failures = 0; ; failures++) {
       try {
         R answer = once(call, sent);
+        if (request instanceof SignUpRequest) {
+          // It has no request id, so a late copy makes a second account once the address is free.
+          waitedForLateCopies(sent);
+        }
         boolean isRefusal =
             answer instanceof ScanResult scan
                 && scan.getOutcome() != ScanResult.Outcome.OUTCOME_ADMITTED;

@@ -145,6 +145,7 @@ record OrderClerks(
   /** Enters the order that Settle has made of reservations. */
   void enter(Order told, String address, ModelOrder.Choice choice, SettleRequest.Builder settle) {
     var order = house.model.add(new ModelOrder(told.getName(), "", address, choice, ""));
+    order.reserved(cents(told.getTotal()), cents(settle.getExpectedBalance()));
     if (!settle.getReceived().equals(settle.getExpectedBalance())) {
       order.invoiced();
       order.mayShareDebt();
