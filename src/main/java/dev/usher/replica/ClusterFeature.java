@@ -175,6 +175,8 @@ public enum ClusterFeature {
   REPEATED_PASSWORD_CHANGES(ClusterVersion.V9),
   /** A return states its whole refund, also if that takes the place of one by staff that failed. */
   WHOLE_REFUNDS(ClusterVersion.V9),
+  /** A refund keeps how much of it a write-off has left out. */
+  SHORT_WRITE_OFFS(ClusterVersion.V9),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

@@ -4,7 +4,6 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecordOrBuilder;
 import dev.usher.seats.proto.RefundRecord;
 import java.time.Duration;
-import java.util.function.Predicate;
 
 /**
  * An invoice is no payment: its booking or order is confirmed, and has taken less than it needs.
@@ -95,20 +94,9 @@ public final class Invoices {
    * The refunds that are made or owed. They are to be paid again if their payment is taken back.
    */
   public static long paidBack(BookingRecordOrBuilder booking) {
-    long writtenOff = refunds(booking, RefundRecord.State.STATE_WRITTEN_OFF::equals);
-    // A write-off pays no more than a dispute has left. Older logs have counted the whole refund.
-    long notPaid =
-        booking.getCounter().getSetsOff()
-            ? Math.max(0, writtenOff - BookingMoney.writtenOff(booking))
-            : 0;
-    return refunds(booking, state -> state != RefundRecord.State.STATE_REPLACED) - notPaid;
-  }
-
-  private static long refunds(
-      BookingRecordOrBuilder booking, Predicate<RefundRecord.State> counts) {
     return booking.getRefundsList().stream()
-        .filter(refund -> counts.test(refund.getState()))
-        .mapToLong(RefundRecord::getAmountMinor)
+        .filter(refund -> refund.getState() != RefundRecord.State.STATE_REPLACED)
+        .mapToLong(refund -> refund.getAmountMinor() - refund.getLeftOutMinor())
         .sum();
   }
 

@@ -263,10 +263,12 @@ public final class ReversalHandler {
     var changed = booking.toBuilder().addStaffActions(staff);
     var records = new ArrayList<LedgerRecord.Builder>();
     for (var refund : refunds) {
+      long minor = Math.min(refund.getAmountMinor(), BookingMoney.refundable(changed));
       RefundRules.find(changed, refund.getNumber())
           .orElseThrow()
-          .setState(RefundRecord.State.STATE_WRITTEN_OFF);
-      long minor = Math.min(refund.getAmountMinor(), BookingMoney.refundable(changed));
+          .setState(RefundRecord.State.STATE_WRITTEN_OFF)
+          .setLeftOutMinor(
+              version.has(ClusterFeature.SHORT_WRITE_OFFS) ? refund.getAmountMinor() - minor : 0);
       records.add(writeOff(changed, refund.getNumber(), minor, staff));
     }
     if (number == 0) {

@@ -55,6 +55,19 @@ class OpenSurchargeProperties {
             Step.LARGE_CREDIT, Step.DISPUTE_LOST, Step.WRITE_OFF, Step.DISPUTE_WON, Step.DEARER));
   }
 
+  @Example
+  void aSecondWriteOffDoesNotMakeUpForTheFirst() {
+    play(
+        List.of(
+            Step.LARGE_CREDIT,
+            Step.DEARER,
+            Step.DISPUTE_LOST,
+            Step.WRITE_OFF,
+            Step.DISPUTE_WON,
+            Step.STAFF_REFUND_FAILS,
+            Step.WRITE_OFF));
+  }
+
   private static void play(List<Step> steps) {
     var group = new SeatGroupStateFixture().with(TestPrices.event());
     group.confirmed(ID, "ann", "a-1", "a-2");
