@@ -56,10 +56,10 @@ public record VoucherCodes(LinkSigner signer) {
   }
 
   /**
-   * Finds the voucher whose code was typed. With {@code orReplaced} it also accepts a code that was
-   * replaced and no longer pays.
+   * Finds the voucher whose code was typed. With {@code orEnded} it also accepts a code that no
+   * longer pays, because it was replaced or its import was taken back.
    */
-  public Optional<VoucherStatus> find(String typed, OrderView vouchers, boolean orReplaced) {
+  public Optional<VoucherStatus> find(String typed, OrderView vouchers, boolean orEnded) {
     var digits = keyOf(typed).replace('O', '0').replace('I', '1').replace('L', '1');
     int number =
         digits
@@ -70,19 +70,19 @@ public record VoucherCodes(LinkSigner signer) {
         .voucher(number)
         .filter(
             found ->
-                versions(found, orReplaced)
+                versions(found, orEnded)
                     .anyMatch(each -> LinkSigner.isEqual(digits, digits(found.record(), each))))
         .or(
             () ->
                 vouchers
                     .voucher(idOfImported(typed))
-                    .filter(found -> orReplaced || found.record().getCodeVersion() == 0))
-        .filter(found -> !found.record().getTakenBack());
+                    .filter(found -> orEnded || found.record().getCodeVersion() == 0))
+        .filter(found -> orEnded || !found.record().getTakenBack());
   }
 
-  private static IntStream versions(VoucherStatus voucher, boolean orReplaced) {
+  private static IntStream versions(VoucherStatus voucher, boolean orEnded) {
     int current = voucher.record().getCodeVersion();
-    return IntStream.rangeClosed(orReplaced ? 0 : current, current);
+    return IntStream.rangeClosed(orEnded ? 0 : current, current);
   }
 
   private static String keyOf(String typed) {

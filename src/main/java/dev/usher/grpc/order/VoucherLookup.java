@@ -44,7 +44,7 @@ public record VoucherLookup(LinkSigners signers, CallLimiter limits) {
 
   /**
    * Returns the vouchers that pay an order. A repeated request for the order may use codes that
-   * were replaced since.
+   * were replaced or taken back since.
    */
   List<VoucherStatus> find(List<String> typed, String orderId, CallContext call) {
     if (typed.isEmpty()) {

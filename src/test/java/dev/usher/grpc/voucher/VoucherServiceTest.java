@@ -139,6 +139,23 @@ class VoucherServiceTest {
   }
 
   @Test
+  void aCodeThatAnOrderDidNotNeedStillRepeatsItAfterItsImportIsTakenBack() {
+    importFile("code,balance\nOLD-CODE-1,20", "");
+    var spare = "name: '" + importFile("code,balance\nOLD-CODE-2,5", "").getImportName() + "'";
+    var sale =
+        "items { holds: '$counterHold' voucher_codes: ['OLD-CODE-1', 'OLD-CODE-2'] } $cash"
+            + " request_id: 'a'";
+    var order = scene.call(Order.class, "clerk", "SellOrder", sale);
+
+    scene.call(PastImport.class, "FINANCE", "TakeBackImport", spare);
+
+    assertThat(scene.call(Order.class, "clerk", "SellOrder", sale).getName())
+        .isEqualTo(order.getName());
+    assertThat(scene.refusal("clerk", "SellOrder", sale.replace("'a'", "'b'")))
+        .isEqualTo("VOUCHER_UNKNOWN");
+  }
+
+  @Test
   void aFileThatIsReadDifferentlyMakesNoSecondVoucherAndSaysWhatStays() {
     var file = "Code,Printed,Balance,Until\n20260002,JJ81KQ27AB,60.00,2090-01-31";
     importFile(file, "");
