@@ -1,6 +1,7 @@
 package dev.usher.seats.booking;
 
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.MoneyMovement;
 
 /** What the counter can correct in a booking. */
 public final class Corrections {
@@ -15,8 +16,16 @@ public final class Corrections {
 
   public static boolean allowsMethod(BookingRecord booking) {
     return hasRoom(booking)
-        && (BookingPayments.sum(booking, CounterMoney::isRecorded) > 0
+        && (BookingPayments.of(booking).stream()
+                .filter(row -> CounterMoney.isRecorded(row.getMethod()) && row.getAmountMinor() > 0)
+                .anyMatch(row -> isWhole(booking, row))
             || !CounterMoney.payouts(booking).isEmpty());
+  }
+
+  /** Whether the booking still has all of a payment. A transfer can be taken back in part. */
+  public static boolean isWhole(BookingRecord booking, MoneyMovement payment) {
+    return CounterMoney.isAtTill(payment.getMethod())
+        || BookingPayments.sum(booking, payment.getMethod()::equals) >= payment.getAmountMinor();
   }
 
   /** Whether the ticket is valid, and has had no credit. */

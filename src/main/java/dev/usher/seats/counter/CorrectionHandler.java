@@ -145,7 +145,7 @@ record CorrectionHandler(
     if (CounterMoney.isAtTill(wrong.getMethod())) {
       return Optional.empty();
     }
-    if (BookingPayments.sum(booking, wrong.getMethod()::equals) < wrong.getAmountMinor()) {
+    if (!Corrections.isWhole(booking, wrong)) {
       return Optional.of(": some of this bank transfer has been taken back already.");
     }
     return right.stream().anyMatch(each -> CounterMoney.isAtTill(each.getMethod()))

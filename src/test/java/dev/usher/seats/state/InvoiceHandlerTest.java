@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.error.ErrorReason;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.CounterView.Page;
+import dev.usher.seats.booking.Corrections;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.counter.CounterItems;
@@ -61,6 +62,16 @@ class InvoiceHandlerTest {
     assertOpenOwedAndKept(0, 0, 5000);
     assertThat(group.done(fence(1)).getShift().getCashInMinor()).isEqualTo(3000);
     group.refused(ErrorReason.BANK_TRANSFER_REFUSED, bankTransfer("b1", "t2", -2001));
+  }
+
+  @Test
+  void aTransferThatIsTakenBackInPartIsNotOfferedForCorrection() {
+    group.done(bankTransfer("b1", "t1", 4000));
+    assertThat(Corrections.allowsMethod(booking())).isTrue();
+
+    group.done(bankTransfer("b1", "t2", -1500));
+
+    assertThat(Corrections.allowsMethod(booking())).isFalse();
   }
 
   @Test
