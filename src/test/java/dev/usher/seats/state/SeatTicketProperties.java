@@ -211,13 +211,14 @@ class SeatTicketProperties {
         || booking.getCounter().getCorrectionIdsCount() > 0
         || booking.getCounter().getSetsOff()) {
       handedBack = CounterProperties.handBacksDue(booking);
+      long lost = BookingMoney.sum(booking, ReversalRecord.State.STATE_DISPUTE_LOST);
       assertThat(
               BookingMoney.kept(booking)
                   + Invoices.open(booking)
                   - CounterMoney.payoutDue(booking)
                   - handedBack)
-          .as("only what was too much goes back, or what was refunded at the provider")
-          .isBetween(booking.getTotalMinor() - atProvider, booking.getTotalMinor());
+          .as("only what was too much goes back, or what has left at the provider: %s", booking)
+          .isBetween(booking.getTotalMinor() - atProvider - lost, booking.getTotalMinor());
     } else {
       assertThat(booking.getCapturedMinor()).isEqualTo(booking.getTotalMinor());
       assertThat(booking.getRefundedMinor())
