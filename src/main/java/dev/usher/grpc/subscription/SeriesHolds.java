@@ -72,7 +72,15 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
 
   /** The refusals of a request whose holds another copy has made, and the buyer may be using. */
   private static final Set<ErrorReason> AFTER_ANOTHER_COPY =
-      Set.of(ErrorReason.REQUEST_ID_REUSED, ErrorReason.HOLD_PAYING, ErrorReason.HOLD_EXPIRED);
+      Set.of(ErrorReason.REQUEST_ID_REUSED, ErrorReason.HOLD_PAYING);
+
+  /** The refusals of a quote whose holds nobody can buy as a subscription. */
+  private static final Set<ErrorReason> USELESS_HOLDS =
+      Set.of(
+          ErrorReason.HOLD_EXPIRED, ErrorReason.KIND_NOT_SOLD, ErrorReason.SUBSCRIPTION_INCOMPLETE);
+
+  /** One call begins at most this many attempts, since each further copy can end one of them. */
+  private static final int MAX_ATTEMPTS = 4;
 
   /** The series, and the seats that it keeps for the caller. */
   record Offer(SeriesRecord series, List<String> kept) {
@@ -322,11 +330,36 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
       AgreedSeats.read(series, eventIds, Set.copyOf(holds.getFirst().getSeatIdsList()), "", call)
           .requireNone();
     }
-    var quote =
-        holds.stream().allMatch(hold -> isHeld(hold, call))
-            ? quote(holds, in.getAtCounter(), call)
-            : holdAll(offer, holds, in.getAtCounter(), call);
-    return quote.toBuilder().addAllNotKept(notKept).build();
+    return holdOrRepeat(offer, holds, in.getAtCounter(), call).toBuilder()
+        .addAllNotKept(notKept)
+        .build();
+  }
+
+  /**
+   * Quotes the holds of an earlier copy of the request, or else makes them. A copy whose quote is
+   * refused gives its holds back, and the log does not keep the reason. So a call that misses one
+   * of them begins anew, and finds that reason itself.
+   */
+  private Order holdOrRepeat(
+      Offer offer, List<CreateHold> holds, boolean atCounter, CallContext call) {
+    if (holds.stream().allMatch(hold -> isHeld(hold, call))) {
+      try {
+        return quote(holds, atCounter, call);
+      } catch (ApiErrors.CallException error) {
+        if (!USELESS_HOLDS.contains(error.reason())) {
+          throw error;
+        }
+      }
+    }
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return holdAll(offer, holds, atCounter, call);
+      } catch (ApiErrors.CallException error) {
+        if (error.reason() != ErrorReason.HOLD_EXPIRED || attempt == MAX_ATTEMPTS) {
+          throw error;
+        }
+      }
+    }
   }
 
   /** Whether an earlier copy of the request has made this hold. */
