@@ -2,6 +2,7 @@ package dev.usher.grpc.subscription;
 
 import static dev.usher.environment.Waiting.await;
 
+import dev.usher.api.order.v1.Subscription;
 import dev.usher.grpc.CallContext;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
@@ -50,6 +51,14 @@ record NextSubscription(String name, boolean isOpen) {
       }
     }
     return found.stream().max(Comparator.comparing(NextSubscription::isOpen));
+  }
+
+  /** Reads the open invitation, unless it has just been paid or has no date to come. */
+  static Optional<HeldSubscription> invitationOf(HeldSubscription held, CallContext call) {
+    return of(held, call)
+        .filter(NextSubscription::isOpen)
+        .map(next -> HeldSubscription.read(next.name(), call))
+        .filter(next -> next.state() == Subscription.State.STATE_RESERVED);
   }
 
   private static boolean renews(SubscriptionRow row, String userId) {

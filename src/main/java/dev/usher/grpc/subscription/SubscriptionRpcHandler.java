@@ -40,7 +40,6 @@ import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Reservations;
-import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
@@ -48,6 +47,7 @@ import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.HoldLock;
 import dev.usher.seats.proto.OpenOrder;
 import dev.usher.seats.proto.OrderPart;
+import dev.usher.seats.proto.OrderTerms;
 import dev.usher.seats.proto.TicketLine;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -99,7 +99,7 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
       call.fields().required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
     }
     var held = HeldSubscription.read(in.getName(), call);
-    var id = orderId(in.getRequestId(), call);
+    var id = ResourceIds.orderId(call.userId(), "subscription/" + in.getRequestId());
     var saga = OrderReads.saga(call);
     var digest = RequestIds.sha256(HexFormat.of().formatHex(in.toByteArray()));
     var order = OpenOrder.newBuilder().setUserId(call.userId()).setTtlMillis(TTL.toMillis());
@@ -117,15 +117,13 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
     // A repeated call sends only its digest, and goes on with the order of the first.
     if (await(saga.read(id)).isEmpty()) {
       try {
-        var change = plan(in, declines, held, call);
-        prepare(in, id, change.bookings(), held, call).forEach(terms::addParts);
+        add(in, plan(in, declines, held, call), held, terms, call);
         if (declines && in.getAllowEnded() && storesRows(call)) {
-          declineInvitation(held, id, call);
+          // Somebody who leaves does not want next season's seats either.
+          NextSubscription.invitationOf(held, call)
+              .ifPresent(next -> add(in, SubscriptionPlan.decline(next), next, terms, call));
         }
-        if (storesRows(call)) {
-          var write = terms.getSubscriptionWriteBuilder().setChanges(true).addRows(change.row());
-          held.holder().remove(held.rows(), write);
-        } else if (terms.getPartsCount() == 0) {
+        if (terms.getPartsCount() == 0 && !terms.hasSubscriptionWrite()) {
           return outcome(in, held, call);
         }
         order.setCurrency(held.currency());
@@ -148,31 +146,15 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
         });
   }
 
-  private static String orderId(String requestId, CallContext call) {
-    return ResourceIds.orderId(call.userId(), "subscription/" + requestId);
-  }
-
-  /** Somebody who leaves does not want next season's seats either. */
-  private void declineInvitation(HeldSubscription held, String requestId, CallContext call) {
-    NextSubscription.of(held, call)
-        .filter(NextSubscription::isOpen)
-        .map(next -> ChangeSubscriptionRequest.newBuilder().setName(next.name()))
-        .ifPresent(request -> change(request.setRequestId(requestId).build(), true, call));
-    // A call that broke off may have decided that decline, and not have reached all its dates.
-    var saga = OrderReads.saga(call);
-    await(saga.read(orderId(requestId, call)))
-        .filter(StoredOrder::isKept)
-        .ifPresent(order -> await(saga.finish(order)));
-  }
-
-  /** The parts of the order with their payments; none if nothing changes. */
-  private static List<OrderPart.Builder> prepare(
+  /** Adds to the order a subscription's new row, and a part for each booking that changes. */
+  private static void add(
       ChangeSubscriptionRequest in,
-      String orderId,
-      Map<BookingRecord, List<TicketLine>> changes,
+      SubscriptionPlan.Change change,
       HeldSubscription held,
+      OrderTerms.Builder terms,
       CallContext call) {
-    var parts = parts(in, orderId, changes, call);
+    var changes = change.bookings();
+    var parts = parts(in, terms.getKeeping().getId(), changes, call);
     requireExpected(
         in.getExpectedTotal(), new ChangePreview(held, changes).sums().getNewTotal(), call);
     if (!parts.isEmpty()) {
@@ -180,7 +162,11 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
       parts.getLast().getRebookingBuilder().setMails(true);
       passAddressesOn(List.copyOf(changes.keySet()), parts, call);
     }
-    return parts;
+    parts.forEach(terms::addParts);
+    if (storesRows(call)) {
+      var write = terms.getSubscriptionWriteBuilder().setChanges(true).addRows(change.row());
+      held.holder().remove(held.rows(), write);
+    }
   }
 
   private static boolean storesRows(CallContext call) {

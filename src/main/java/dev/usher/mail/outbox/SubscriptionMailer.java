@@ -35,12 +35,25 @@ import java.util.stream.Stream;
  * calls block, and throw if a group cannot be reached.
  */
 record SubscriptionMailer(OrderMailer orders) {
+  /**
+   * Returns the parts that this mail is about. An order that ends two subscriptions has their parts
+   * one after the other, and the last part of each has queued a mail.
+   */
   private List<OrderPart> parts() {
-    var id = orders.job().getRebookingId();
-    return orders
-        .read(BookingName.ORDERS, view -> view.orders().find(id))
-        .map(order -> order.terms().getPartsList())
-        .orElse(List.of());
+    var job = orders.job();
+    var all =
+        orders
+            .read(BookingName.ORDERS, view -> view.orders().find(job.getRebookingId()))
+            .map(order -> order.terms().getPartsList())
+            .orElse(List.of());
+    for (int i = 0; i < all.size() - 1; i++) {
+      if (all.get(i).getRebooking().getMails()) {
+        return all.get(i).getBooking().getBookingId().equals(job.getBookingId())
+            ? all.subList(0, i + 1)
+            : all.subList(i + 1, all.size());
+      }
+    }
+    return all;
   }
 
   private Optional<BookingPapers.Stored> find(String eventId, String bookingId) {

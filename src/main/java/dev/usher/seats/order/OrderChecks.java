@@ -64,13 +64,18 @@ final class OrderChecks {
                 part.getReservation() || part.hasRebooking()
                     ? Exchanges.name(part.getBooking())
                     : part.getBooking().getEventId(),
-            Orders.MAX_PARTS)
+            maxParts(terms))
         && areDistinct(terms.getGiftsList(), GiftRecord::getVoucherId, Orders.MAX_GIFTS)
         && terms.getPartsList().stream().allMatch(part -> isAmount(part.getAmountMinor(), 0))
         && terms.getGiftsList().stream()
             .allMatch(gift -> isAmount(gift.getAmountMinor(), 1) && !gift.getReturned())
         && isAmount(terms.getDonationMinor(), 0)
         && (terms.getPartsCount() > 0 || Orders.totalMinor(terms) > 0 || isChange(terms));
+  }
+
+  /** A decline can have the dates of two series: the subscription's, and its invitation's. */
+  private static int maxParts(OrderTerms terms) {
+    return Orders.MAX_PARTS * (terms.getSubscriptionWrite().getChanges() ? 2 : 1);
   }
 
   private static boolean isChange(OrderTerms terms) {

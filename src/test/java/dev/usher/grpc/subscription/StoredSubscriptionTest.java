@@ -14,6 +14,7 @@ import dev.usher.booking.recovery.SetOffRecovery;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.Interruption;
 import dev.usher.mail.outbox.TestOutbox;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.proto.SubscriptionRow;
 import java.time.Duration;
 import java.util.BitSet;
@@ -322,6 +323,18 @@ class StoredSubscriptionTest {
   }
 
   @Test
+  void whoLeavesAfterTheInvitationGetsOneMailForEachSeries() {
+    office.play("sell A a-1; begin 1; invite all");
+    newMails("A");
+
+    office.play("decline A");
+
+    assertThat(newMails("A"))
+        .map(text -> Stream.of(1, 2, 3, 4, 5, 6).filter(n -> text.contains("Play " + n)).toList())
+        .containsExactlyInAnyOrder(List.of(2, 3, 4), List.of(5, 6));
+  }
+
+  @Test
   void aRenewedSubscriptionThatIsOverLeadsToTheNewOne() {
     office.play("sell A a-1;" + SEASON).renew();
     assertThat(office.subscription("A").getActionsList())
@@ -399,6 +412,17 @@ class StoredSubscriptionTest {
 
     assertThat(office.subscribers()).isEqualTo("A a-1, B b-2");
     assertThat(office.rows()).hasSize(2);
+  }
+
+  @Test
+  void aSeatThatIsPaidAtOneDateStaysAgreedAfterAnErasure() {
+    office.play("sell A a-1; reserve A a-2");
+    var date = Exchanges.name(Exchanges.refOf(office.stored("A").getLast()));
+    office.scene.call(
+        "clerk", "PayBooking", "name: '%s' $cash".formatted(date) + office.requestId());
+    office.play("matinee A a-4;" + SEASON + "; erase A");
+
+    assertThat(office.subscribers()).isEqualTo(" a-1 a-2");
   }
 
   @Test

@@ -71,7 +71,7 @@ final class SubscriptionOffice {
     return scene.fill("s$n");
   }
 
-  private void saveSeries(String id, String... dates) {
+  void saveSeries(String id, String... dates) {
     scene.call(
         "ORGANIZER",
         "SaveSeries",

@@ -210,7 +210,6 @@ record SubscriptionClerks(
     }
   }
 
-  /** A call that is refused at the old dates may have ended the invitation before. */
   private void declineBoth(
       DeclineSubscriptionRequest.Builder request,
       Predicate<CallRefused> isOutdated,
@@ -220,26 +219,18 @@ record SubscriptionClerks(
             house.circumstances.mayBePast(each.payByMs())
                 || each.show().wasAsked(ModelShow.Kind.CANCEL);
     var errands = invited.stream().map(ModelBooking::take).toList();
-    CallRefused refusal = null;
     try {
       counter
           .clerk()
           .callExpecting(request, isOutdated.or(any -> invited.stream().anyMatch(mayHaveEnded)));
-    } catch (CallRefused refused) {
-      refusal = refused;
-    }
-    if (read(invited.getFirst().name()).getState() == Subscription.State.STATE_DECLINED) {
-      new ModelSubscription(house.model, invited, List.of(), invited.size()).declined();
-      house.count(Reached.DECLINE_ENDS_AN_INVITATION);
-    } else {
-      Expect.that(
-          refusal != null || invited.stream().anyMatch(mayHaveEnded),
-          "%s has left an invitation open",
-          request);
-    }
-    errands.forEach(ModelBooking.Errand::close);
-    if (refusal != null) {
-      throw refusal;
+      if (read(invited.getFirst().name()).getState() == Subscription.State.STATE_DECLINED) {
+        new ModelSubscription(house.model, invited, List.of(), invited.size()).declined();
+        house.count(Reached.DECLINE_ENDS_AN_INVITATION);
+      } else {
+        Expect.that(invited.stream().anyMatch(mayHaveEnded), "%s has left an invitation", request);
+      }
+    } finally {
+      errands.forEach(ModelBooking.Errand::close);
     }
   }
 
