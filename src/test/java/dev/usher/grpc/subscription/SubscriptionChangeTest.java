@@ -334,7 +334,11 @@ class SubscriptionChangeTest {
         .containsExactly(
             Action.ACTION_PRINT, Action.ACTION_PAY, Action.ACTION_RESEND, Action.ACTION_SETTLE);
     assertThat(scene.call(Order.class, "FINANCE", "GetOrder", "name: '$invoiced'").getActionsList())
-        .containsExactly(Action.ACTION_PRINT, Action.ACTION_BANK_TRANSFER, Action.ACTION_SETTLE);
+        .containsExactly(
+            Action.ACTION_PRINT,
+            Action.ACTION_BANK_TRANSFER,
+            Action.ACTION_SETTLE,
+            Action.ACTION_WRITE_OFF_INVOICE);
     assertThat(scene.call(Booking.class, "clerk", "GetBooking", "name: '$date'").getActionsList())
         .contains(Action.ACTION_SETTLE)
         .doesNotContain(Action.ACTION_PAY);
