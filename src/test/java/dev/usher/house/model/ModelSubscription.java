@@ -176,12 +176,16 @@ public final class ModelSubscription {
     return kinds;
   }
 
-  /** All dates end. Returns what is refunded. */
-  public long declined() {
+  /** All dates end. The last has the mail; without an etag, its show may no longer be the last. */
+  public void declined(boolean isLastKnown) {
     agreements.forEach(each -> each.isDeclined = true);
     long refund = dates.stream().mapToLong(ModelSubscription::end).sum();
-    expectMail(dates.getLast(), refund);
-    return refund;
+    if (isLastKnown) {
+      expectMail(dates.getLast(), refund);
+    } else {
+      dates.forEach(date -> date.mail.allow("subscription", date.mail.buyer()));
+      dates.forEach(date -> date.mail.sums.subscriptionRefunds.add(new Refund(refund, dates)));
+    }
   }
 
   private static long end(ModelBooking date) {

@@ -174,7 +174,7 @@ record SubscriptionClerks(
         first.isPaid() ? ModelSubscription.isInvoiced(first) ? "INVOICED" : "PAID" : "RESERVED";
     if (declines) {
       decline(named.name(), shown);
-      subscription.declined();
+      subscription.declined(true);
       house.count(Reached.valueOf(state + "_SUBSCRIPTION_IS_DECLINED"));
     } else if (subscription.isRegular()) {
       change(subscription, dates, shown, usual);
@@ -218,13 +218,15 @@ record SubscriptionClerks(
         each ->
             house.circumstances.mayBePast(each.payByMs())
                 || each.show().wasAsked(ModelShow.Kind.CANCEL);
+    Predicate<ModelBooking> mayHaveMoved = each -> each.show().wasAsked(ModelShow.Kind.MOVE);
     var errands = invited.stream().map(ModelBooking::take).toList();
     try {
       counter
           .clerk()
           .callExpecting(request, isOutdated.or(any -> invited.stream().anyMatch(mayHaveEnded)));
       if (read(invited.getFirst().name()).getState() == Subscription.State.STATE_DECLINED) {
-        new ModelSubscription(house.model, invited, List.of(), invited.size()).declined();
+        new ModelSubscription(house.model, invited, List.of(), invited.size())
+            .declined(invited.stream().noneMatch(mayHaveEnded.or(mayHaveMoved)));
         house.count(Reached.DECLINE_ENDS_AN_INVITATION);
       } else {
         Expect.that(invited.stream().anyMatch(mayHaveEnded), "%s has left an invitation", request);
