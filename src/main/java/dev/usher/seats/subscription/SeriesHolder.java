@@ -191,10 +191,11 @@ public record SeriesHolder(
     return List.copyOf(kindsBySeat(sold()).keySet());
   }
 
-  /** Returns how many of the sold dates still have tickets. */
+  /** Returns how many of the sold dates still have tickets, at whichever event. */
   public int dateCount() {
     var agreed = sold().stream().flatMap(row -> row.getEventIdsList().stream());
-    var kept = bookings.stream().filter(this::isKept).map(BookingRecord::getEventId);
+    var kept =
+        bookings.stream().filter(this::isKept).map(this::originOf).map(BookingRecord::getEventId);
     return (int) Math.min(agreed.distinct().count(), kept.distinct().count());
   }
 

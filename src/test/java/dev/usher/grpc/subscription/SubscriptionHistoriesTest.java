@@ -2,6 +2,7 @@ package dev.usher.grpc.subscription;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.api.customer.v1.CustomerFile;
 import dev.usher.booking.recovery.SubscriptionUpgrade;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.replica.ClusterVersion;
@@ -115,6 +116,27 @@ class SubscriptionHistoriesTest {
     var office = new SubscriptionOffice(edge).play("sell A a-1; sell B a-2;" + orders);
 
     assertThat(office.states()).isEqualTo(states);
+  }
+
+  /** {@code swap A 2 3 a-4} exchanges the second date for a further seat at the third. */
+  @ParameterizedTest
+  @CsvSource({
+    "begin 1, 4",
+    "return A 3, 3",
+    "cancel 3, 3",
+    "matinee A a-4, 4",
+    "matinee A a-4; return A m, 3",
+    "swap A 2 3 a-4, 4",
+    "return A 1; change A a-2, 3"
+  })
+  void theCustomersFileCountsTheDatesThatHaveTicketsOrWereExchanged(String orders, int dates) {
+    var office = new SubscriptionOffice(edge).play("sell A a-1;" + orders);
+
+    var file =
+        office.scene.call(
+            CustomerFile.class, "clerk", "GetCustomer", "name: '%s'".formatted(office.user("A")));
+
+    assertThat(file.getSubscriptions(0).getDateCount()).isEqualTo(dates);
   }
 
   @Test

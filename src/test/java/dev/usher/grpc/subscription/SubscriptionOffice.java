@@ -220,6 +220,16 @@ final class SubscriptionOffice {
               "ExchangeTickets",
               "name: '%s' new_event: '%s' choice { %s } free_change: true"
                   .formatted(ticketsOf(who, event("2")), event("m"), choice(event("m"), rest)));
+      case "swap" -> {
+        var event = event(more.getFirst());
+        yield clerk(
+            "ExchangeTickets",
+            "name: '%s' new_event: '%s' choice { %s } pay_later: true"
+                .formatted(
+                    ticketsOf(who, event(rest.getFirst())),
+                    event,
+                    choice(event, more.subList(1, more.size()))));
+      }
       default -> throw new AssertionError(verb);
     };
   }

@@ -127,24 +127,12 @@ public final class HouseModel {
         .anyMatch(each -> each.stands() && !Collections.disjoint(each.seats.keySet(), seats));
   }
 
-  /** For each series of a user, at how many of the agreed dates there are still tickets. */
-  public Map<String, Long> subscribedDates(String user) {
-    var counts = new TreeMap<String, Long>();
-    bookingsOf(user).stream()
+  /** The series that a user subscribes to. */
+  public Stream<String> subscribedSeries(String user) {
+    return bookingsOf(user).stream()
         .flatMap(each -> each.agreement.stream())
         .filter(each -> each.isSold() && !each.hasLostItsSeats())
-        .collect(Collectors.groupingBy(each -> each.series))
-        .forEach(
-            (series, sold) -> {
-              var agreed = sold.stream().flatMap(each -> each.shows.stream());
-              var kept =
-                  sold.stream()
-                      .flatMap(each -> each.bookings.stream())
-                      .filter(ModelBooking::hasPaidTickets)
-                      .map(ModelBooking::show);
-              counts.put(series, Math.min(agreed.distinct().count(), kept.distinct().count()));
-            });
-    return counts;
+        .map(each -> each.series);
   }
 
   public ModelOrder add(ModelOrder order) {

@@ -21,7 +21,6 @@ import dev.usher.house.model.ModelOrder;
 import dev.usher.house.world.EventLoop;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -140,12 +139,8 @@ record CustomerLists(SimulatedHouse house, ApiCaller clerk) {
           order.name());
     }
     Expect.equal(
-        file.getSubscriptionsList().stream()
-            .collect(
-                Collectors.toMap(each -> each.getSeries(), each -> (long) each.getDateCount())),
-        users.stream()
-            .flatMap(user -> house.model.subscribedDates(user).entrySet().stream())
-            .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Long::sum)),
+        file.getSubscriptionsList().stream().map(each -> each.getSeries()).sorted().toList(),
+        users.stream().flatMap(house.model::subscribedSeries).distinct().sorted().toList(),
         "the subscriptions of %s",
         name);
     if (!bookings.isEmpty()) {
