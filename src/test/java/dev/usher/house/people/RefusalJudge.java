@@ -276,6 +276,8 @@ final class RefusalJudge {
             known
                 .shows(call)
                 .anyMatch(show -> show.wasAsked(Kind.MOVE) || show.wasAsked(Kind.CANCEL)));
+    // The free change ends with the return period.
+    allow("PRICE_CHANGED", "ChangeNight", call -> known.mayBePast(Deadline.RETURN_END, call));
     allow("PRICE_CHANGED", "PayReservation", call -> known.hasRival(call, "UpdateReservation"));
     allow("PRICE_CHANGED", "SellOrder", known::hasAVoucherChangedSinceTheQuote);
   }
