@@ -231,8 +231,9 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
    * @param held the seats that their subscribers have reserved or bought, or get again with a
    *     changed night. They stay as they are, so that a night which was changed is not blocked
    *     again.
+   * @param isFirst whether no renewal of the series has been stored yet
    */
-  private record Seats(Set<String> all, Set<String> held) {}
+  private record Seats(Set<String> all, Set<String> held, boolean isFirst) {}
 
   /**
    * Returns the seats to keep for the subscribers. A repeated invitation leaves out the seats that
@@ -254,7 +255,7 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
     } else {
       subscribers.values().forEach(former -> seats.addAll(former.seatIds()));
     }
-    return new Seats(seats, held);
+    return new Seats(seats, held, series.getRenewedSeriesId().isEmpty());
   }
 
   /** Blocks the seats, and then stores the series. */
@@ -277,6 +278,9 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
       kept.removeAll(taken);
       dates.subList(0, i).forEach(earlier -> undoBlock(earlier, taken));
     }
+    if (theirs.isFirst()) {
+      dates.forEach(date -> freeLeftovers(date, Sets.difference(theirs.all(), kept)));
+    }
     if (toBlock.isEmpty() && (!kept.isEmpty() || series.getRenewGraceMillis() > 0)) {
       dates.forEach(date -> moveRelease(date.event().eventId()));
     }
@@ -284,6 +288,21 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
     return answer
         .setKeptCount(kept.size())
         .addAllTakenSeatIds(theirs.all().stream().filter(id -> !kept.contains(id)).toList());
+  }
+
+  /** Frees the seats that a call has blocked before it broke off, and that are taken elsewhere. */
+  private void freeLeftovers(SeriesHolds.Hall date, Set<String> taken) {
+    var label = Subscriptions.renewalBlock(series.getSeriesId());
+    for (var seat : date.seats()) {
+      if (taken.contains(seat.seatId()) && seat.block().equals(label)) {
+        var command = SeatCommand.newBuilder();
+        command
+            .getUnblockSeatsBuilder()
+            .setEventId(date.event().eventId())
+            .setSelection(SeatSelection.newBuilder().addSeatIds(seat.seatId()));
+        proposeUnlessTaken(command);
+      }
+    }
   }
 
   /** Gives the new end to a block whose seats are all reserved or sold, if the date has one. */

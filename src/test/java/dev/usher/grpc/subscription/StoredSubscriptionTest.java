@@ -15,6 +15,7 @@ import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.Interruption;
 import dev.usher.mail.outbox.TestOutbox;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.proto.SubscriptionRow;
 import java.time.Duration;
 import java.util.BitSet;
@@ -417,7 +418,8 @@ class StoredSubscriptionTest {
   @Test
   void aSeatThatIsPaidAtOneDateStaysAgreedAfterAnErasure() {
     office.play("sell A a-1; reserve A a-2");
-    var date = Exchanges.name(Exchanges.refOf(office.stored("A").getLast()));
+    var reserved = office.stored("A").stream().filter(Reservations::isOpen).toList();
+    var date = Exchanges.name(Exchanges.refOf(reserved.getLast()));
     office.scene.call(
         "clerk", "PayBooking", "name: '%s' $cash".formatted(date) + office.requestId());
     office.play("matinee A a-4;" + SEASON + "; erase A");

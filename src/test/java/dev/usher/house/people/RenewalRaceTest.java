@@ -23,14 +23,16 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A seat sells while a renewal is between two of its dates. */
 class RenewalRaceTest {
   private static final List<String> SEATS = List.of("stalls-c-1", "stalls-c-2", "stalls-c-3");
 
-  @Test
-  void theRenewalListsItAsTakenAndKeepsTheOthersAtAllDates() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theRenewalListsItAsTakenAndKeepsTheOthersAtAllDates(boolean breaksOff) {
     var loop = new EventLoop(1);
     var people = new SimulatedProcess(loop, "people");
     loop.run(
@@ -39,12 +41,13 @@ class RenewalRaceTest {
           try (var cluster = new SimulatedCluster(loop)) {
             renewWhileASeatSells(
                 new SimulatedHouse(
-                    people, cluster, new HouseFaults(people, cluster, Set.of(), Set.of())));
+                    people, cluster, new HouseFaults(people, cluster, Set.of(), Set.of())),
+                breaksOff);
           }
         });
   }
 
-  private static void renewWhileASeatSells(SimulatedHouse house) {
+  private static void renewWhileASeatSells(SimulatedHouse house, boolean breaksOff) {
     house.sleep(Duration.ofSeconds(5));
     var operators = new Operators(house);
     operators.setUp();
@@ -71,7 +74,8 @@ class RenewalRaceTest {
                   house.loop.millis(),
                   places -> places.anyMatch(place -> SEATS.contains(place.id()) && !place.isFree()))
               && isPaused.complete(true)) {
-            node.pause(Duration.ofSeconds(1));
+            // After a long pause the call has ended, and another node gets its repetition.
+            node.pause(Duration.ofMillis(breaksOff ? 20_000 : 80));
           }
           return false;
         });
@@ -97,6 +101,8 @@ class RenewalRaceTest {
                 .setRenewEndTime(end));
 
     assertThat(sold).isDone();
+    assertThat(house.story.lines().stream().filter(line -> line.contains(" RenewSeries name:")))
+        .hasSize(breaksOff ? 2 : 1);
     assertThat(renewal.getTakenSeatIdsList()).containsExactly("stalls-c-2");
     assertThat(renewal.getKeptCount()).isEqualTo(2);
     for (var date : dates) {
