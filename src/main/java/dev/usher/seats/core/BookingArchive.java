@@ -507,7 +507,7 @@ public final class BookingArchive {
           && !SettlementIndex.isIndexed(booking)
           && booking.getIssuesList().stream().allMatch(each -> each.getPreviousSeatIdsCount() == 0)
           && booking.getLinesCount() == booking.getSeatIdsCount()
-          && booking.getLinesList().equals(Bookkeeper.linesAsSold(event, booking));
+          && Bookkeeper.listedLines(event, booking).equals(Optional.of(booking.getLinesList()));
     }
 
     /** With the seats of returned tickets. */

@@ -142,17 +142,25 @@ public final class Bookkeeper {
 
   /** The lines that follow from the price list, for a booking that has returned no ticket. */
   static List<TicketLine> linesAsSold(EventTable.LiveEvent event, BookingRecordOrBuilder booking) {
+    return listedLines(event, booking)
+        .orElseThrow(() -> new IllegalStateException("no price for " + booking));
+  }
+
+  /** Returns nothing if a ticket has a kind that the list does not sell in its seat's category. */
+  static Optional<List<TicketLine>> listedLines(
+      EventTable.LiveEvent event, BookingRecordOrBuilder booking) {
     var prices = event.priceList(booking.getPriceList());
     var lines = new ArrayList<TicketLine>(booking.getSeatIdsCount());
     for (int i = 0; i < booking.getSeatIdsCount(); i++) {
       var seatId = booking.getSeatIds(i);
       var kindId = booking.getKindIdsCount() == 0 ? "" : booking.getKindIds(i);
-      var price =
-          TicketPrice.of(prices, event.categoryOf(seatId, booking.getPriceList()), kindId)
-              .orElseThrow(() -> new IllegalStateException("no price for " + booking));
-      lines.add(TicketLines.sold(seatId, price));
+      var price = TicketPrice.of(prices, event.categoryOf(seatId, booking.getPriceList()), kindId);
+      if (price.isEmpty()) {
+        return Optional.empty();
+      }
+      lines.add(TicketLines.sold(seatId, price.get()));
     }
-    return lines;
+    return Optional.of(lines);
   }
 
   /**
