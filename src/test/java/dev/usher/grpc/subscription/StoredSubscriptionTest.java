@@ -14,9 +14,12 @@ import dev.usher.booking.recovery.SetOffRecovery;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.Interruption;
 import dev.usher.mail.outbox.TestOutbox;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Reservations;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.SubscriptionRow;
+import dev.usher.seats.state.SeatGroupStateFixture;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
@@ -71,6 +74,41 @@ class StoredSubscriptionTest {
 
     assertThat(office.renew()).isEqualTo("B a-1 a-2");
     office.assertBooksAgree();
+  }
+
+  @Test
+  void aChildsTicketThatWasMovedToACategoryWithoutItsKindIsArchivedWithItsPrice() {
+    try (var own = new EdgeFixture()) {
+      SubscriptionOffice.prepare(own);
+      office = new SubscriptionOffice(own);
+      office.play("sell A a-1:child; move A 3 a-1 b-1; change A a-1:child a-2");
+      office.scene.call(
+          "clerk",
+          "Settle",
+          "name: '%s' expected_balance %s $cash".formatted(office.booking("A"), euros(120))
+              + office.requestId());
+      var before = office.stored("A");
+      assertThat(office.dates("A")).contains("a-2=30 b-1=10");
+
+      own.groups().forEach(group -> group.advanceTime(Duration.ofDays(500)));
+      // Each entry archives the bookings or the seats of one date, and each date has two bookings.
+      for (var booking : before) {
+        var anyEntry = SeatGroupStateFixture.publish(booking.getEventId()).build();
+        own.seats.propose("", anyEntry, EdgeFixture.TIMEOUT).toCompletableFuture().join();
+      }
+
+      assertThat(
+              Stream.of(own.first, own.second)
+                  .map(
+                      group ->
+                          group.readStale(SeatGroupView::tableSizes).toCompletableFuture().join())
+                  .mapToInt(sizes -> sizes.get("archived_bookings"))
+                  .sum())
+          .isEqualTo(before.size());
+      assertThat(office.stored("A"))
+          .map(BookingRecord::getLinesList)
+          .isEqualTo(before.stream().map(BookingRecord::getLinesList).toList());
+    }
   }
 
   @Test
