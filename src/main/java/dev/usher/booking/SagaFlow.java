@@ -32,6 +32,7 @@ import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.PaymentState;
 import dev.usher.payment.PaymentProvider.RequestRejected;
 import dev.usher.payment.PaymentProvider.RequiresAction;
+import dev.usher.payment.PaymentProvider.Voided;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.ProposalOutcome.Reason;
 import dev.usher.seats.SeatOutcome;
@@ -491,6 +492,12 @@ public final class SagaFlow {
               ? refusals.restoreHoldBefore(intent, steps.end(new Refused(refusal)))
               : refusals.refuse(intent, refusal, Reserved.NOTHING);
         }
+        // Another node has run this order. The reason that it left in the log wins over this one.
+        case Voided voided ->
+            refusals.refuse(
+                intent,
+                BookingRefusals.declined(order.way(), "payment_voided", "the payment was voided"),
+                Reserved.NOTHING);
         case RequestRejected(var code, var message)
             when code.equals(OTHER_ORDERS_PAYMENT) && before == Reserved.NOTHING ->
             findEarlierPrice(intent, Duration.ZERO);

@@ -236,6 +236,9 @@ public interface PaymentProvider {
    */
   record Declined(String declineCode, String message) implements AuthorizeOutcome, MethodOutcome {}
 
+  /** An earlier request has made this payment, and it has been voided since. */
+  record Voided(String paymentId) implements AuthorizeOutcome {}
+
   /**
    * The provider did not get or did not accept the request, because there are too many requests:
    * nothing was done. Make the same request again.

@@ -67,6 +67,7 @@ public final class FakePaymentProvider implements PaymentProvider {
   private int holdBackUntil;
   private Optional<List<Payment>> searchIndex = Optional.empty();
   private final List<Runnable> heldBack = new ArrayList<>();
+  private Optional<CompletableFuture<AuthorizeOutcome>> nextAnswer = Optional.empty();
   private final Set<String> failedRefunds = new HashSet<>();
 
   /**
@@ -86,6 +87,12 @@ public final class FakePaymentProvider implements PaymentProvider {
   /** Holds back the responses to authorizations until there are {@code count} of them. */
   synchronized void answerAuthorizationsTogether(int count) {
     holdBackUntil = count;
+  }
+
+  /** The next authorization does nothing, and waits for the answer that the test gives. */
+  synchronized CompletableFuture<AuthorizeOutcome> answerNextAuthorization() {
+    nextAnswer = Optional.of(new CompletableFuture<>());
+    return nextAnswer.get();
   }
 
   /**
@@ -132,6 +139,11 @@ public final class FakePaymentProvider implements PaymentProvider {
     }
     if (fault.equals(Optional.of(ProviderFault.NOT_SENT))) {
       return done(new NotSent(Duration.ofMillis(1)));
+    }
+    if (nextAnswer.isPresent()) {
+      var answer = nextAnswer.get();
+      nextAnswer = Optional.empty();
+      return answer;
     }
     var key = request.bookingId() + "/" + request.attempt();
     if (!sameMoney(request, keys.computeIfAbsent(key, first -> request))) {

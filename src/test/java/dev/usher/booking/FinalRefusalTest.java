@@ -14,6 +14,7 @@ import dev.usher.booking.FakePaymentProvider.ProviderFault;
 import dev.usher.booking.FakePaymentProvider.ProviderOperation;
 import dev.usher.payment.PaymentProvider.CardUse;
 import dev.usher.payment.PaymentProvider.PaymentState;
+import dev.usher.payment.PaymentProvider.Voided;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatCommand.CommandCase;
@@ -72,6 +73,24 @@ class FinalRefusalTest {
     assertThat(await(first)).isEqualTo(refused);
     assertThat(provider.count(PaymentState.VOIDED)).isOne();
     assertThat(fixture.node().book(order("ann", "r1", "a-1"))).isEqualTo(refused);
+  }
+
+  @Test
+  void aRepetitionThatFindsItsPaymentVoidedLearnsThatTheSeatIsTaken() {
+    var answer = provider.answerNextAuthorization();
+    var repetition = node.book(order("ann", "r1", "a-1"), BookingFixture.TIMEOUT);
+    eventually(() -> assertThat(provider.count(ProviderOperation.AUTHORIZE)).isOne());
+    provider.answerAuthorizationsTogether(2);
+    var first = fixture.node().book(order("ann", "r1", "a-1"), BookingFixture.TIMEOUT);
+    eventually(() -> assertThat(provider.count(ProviderOperation.AUTHORIZE)).isEqualTo(2));
+    fixture.hold("bob", "h1", "a-1");
+    node.book(order("bob", "r1", "a-2"));
+    assertThat(reasonOf(await(first))).isEqualTo("SEAT_UNAVAILABLE");
+    eventually(() -> assertThat(provider.count(PaymentState.VOIDED)).isOne());
+
+    answer.complete(new Voided(provider.payments().getFirst().paymentId()));
+
+    assertThat(reasonOf(await(repetition))).isEqualTo("SEAT_UNAVAILABLE");
   }
 
   @Test

@@ -125,6 +125,7 @@ public final class NonBookingPaymentRpcHandler {
         switch (outcome) {
           case PaymentProvider.Authorized(var id) -> find(id, call);
           case PaymentProvider.RequiresAction(var id, var page) -> find(id, call);
+          case PaymentProvider.Voided(var id) -> find(id, call);
           case PaymentProvider.Declined no -> throw PaymentGrpcService.PaymentMessages.declined(no);
           case PaymentProvider.RequestRejected no -> throw rejected(no);
           case PaymentProvider.NotSent no -> throw ApiErrors.overloaded();

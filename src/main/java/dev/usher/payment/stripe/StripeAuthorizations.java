@@ -17,6 +17,7 @@ import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.PaymentState;
 import dev.usher.payment.PaymentProvider.RequestRejected;
 import dev.usher.payment.PaymentProvider.RequiresAction;
+import dev.usher.payment.PaymentProvider.Voided;
 import dev.usher.payment.stripe.StripeHttpClient.HttpResult;
 import dev.usher.payment.stripe.StripeHttpClient.HttpResult.Inconclusive;
 import dev.usher.payment.stripe.StripeHttpClient.HttpResult.JsonResponse;
@@ -340,7 +341,7 @@ final class StripeAuthorizations {
       case REQUIRES_ACTION -> requiresAction(payment.paymentId(), payment.nextActionUri());
       case DECLINED ->
           new Declined(payment.declineCode().orElse("generic_decline"), "the payment was declined");
-      case VOIDED -> new Declined("payment_voided", "the payment was voided");
+      case VOIDED -> new Voided(payment.paymentId());
     };
   }
 

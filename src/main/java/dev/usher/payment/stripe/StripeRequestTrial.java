@@ -17,6 +17,7 @@ import dev.usher.payment.PaymentProvider.PaymentLabel;
 import dev.usher.payment.PaymentProvider.RequestRejected;
 import dev.usher.payment.PaymentProvider.RequiresAction;
 import dev.usher.payment.PaymentProvider.Settled;
+import dev.usher.payment.PaymentProvider.Voided;
 import dev.usher.payment.Reversal;
 import dev.usher.payment.stripe.StripeHttpClient.HttpResult;
 import dev.usher.payment.stripe.StripeHttpClient.HttpResult.Inconclusive;
@@ -214,6 +215,7 @@ final class StripeRequestTrial {
       case Inconclusive none -> none.message();
       case RequestRejected(var code, var message) -> message + " (" + code + ")";
       case Declined(var code, var message) -> message + " (" + code + ")";
+      case Voided(var id) -> id + " has been cancelled";
       case OutcomeUnknown(var message) -> message;
       case LookupFailed<?>(var message) -> message;
       case NotSent busy -> "the account is at its rate limit";

@@ -19,6 +19,7 @@ import dev.usher.payment.PaymentProvider.MethodOutcome;
 import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.PaymentLabel;
 import dev.usher.payment.PaymentProvider.RequestRejected;
+import dev.usher.payment.PaymentProvider.Voided;
 import dev.usher.payment.sandbox.SandboxFixture;
 import dev.usher.payment.stripe.StripePaymentMethods.StripePaymentMethodId;
 import io.micrometer.core.instrument.Timer;
@@ -159,6 +160,15 @@ class StripeAuthorizationsTest {
 
     assertThat(authorize(request)).isEqualTo(first);
     assertThat(await(otherNode.authorize(request))).isEqualTo(first);
+  }
+
+  @Test
+  void aVoidedPaymentIsNoDeclineForAnotherNode() {
+    var request = request(CardUse.ONCE);
+    var id = ((Authorized) authorize(request)).paymentId();
+    await(fixture.provider.voidAuthorization(id, "b1"));
+
+    assertThat(await(otherNode.authorize(request))).isEqualTo(new Voided(id));
   }
 
   @ParameterizedTest
