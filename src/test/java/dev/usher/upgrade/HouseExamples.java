@@ -47,7 +47,10 @@ final class HouseExamples {
             .toList());
     names.put("$order", pick(orders));
     names.put("$voucher", pick(list("ListVouchers", "", "vouchers")));
-    names.put("$series", all(list("ListSeries", "", "series")));
+    var series = all(list("ListSeries", "", "series"));
+    names.put("$series", series);
+    names.put(
+        "$nextSeries", series.stream().filter(name -> name.startsWith("series/next-")).toList());
     var shifts = all(list("ListShifts", "parent: 'tills/-'", "shifts"));
     names.put("$till", shifts.stream().map(shift -> shift.split("/", -1)[1]).toList());
   }
