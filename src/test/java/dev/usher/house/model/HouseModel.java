@@ -291,7 +291,7 @@ public final class HouseModel {
   public List<String> personOf(ModelPayer payer) {
     var user =
         switch (payer) {
-          case ModelBooking booking -> booking.user();
+          case ModelBooking booking -> booking.owner();
           case ModelOrder order -> order.user().isEmpty() ? order.customer() : order.user();
         };
     return customer(user)

@@ -122,7 +122,7 @@ record TelephoneOrders(
     move(old, house.anyShow());
   }
 
-  /** A date of a subscription keeps its series and its deadline. */
+  /** A date of a subscription keeps its series, and its deadline if that is before the start. */
   void move(ModelBooking old, ModelShow show) {
     if (show.equals(old.show())) {
       return;
@@ -146,10 +146,14 @@ record TelephoneOrders(
     house.model.close(purchase);
     var next = house.sold(purchase, moved);
     old.movedTo(next);
+    long toldMs = Timestamps.toMillis(moved.getCounter().getPayByTime());
+    if (!old.series().isEmpty() && show.earliestMs(ModelShow.Deadline.START, 0) <= payByMs) {
+      payByMs = Math.min(payByMs, toldMs);
+    }
     next.reserved(payByMs);
     if (!old.series().isEmpty() && moved.getState() == Booking.State.STATE_RESERVED) {
       Expect.equal(
-          List.of(moved.getSeries(), Timestamps.toMillis(moved.getCounter().getPayByTime())),
+          List.of(moved.getSeries(), toldMs),
           List.of(old.series(), payByMs),
           "the series and the deadline of %s",
           moved.getName());
