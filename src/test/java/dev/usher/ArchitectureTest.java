@@ -18,6 +18,7 @@ import com.tngtech.archunit.core.importer.Location;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -388,6 +389,26 @@ class ArchitectureTest {
         .orShould()
         .dependOnClassesThat()
         .areAssignableTo(java.util.Random.class)
+        .check(production);
+  }
+
+  /** One timeout from the real clock gives a seed of the house's simulator another course. */
+  @Test
+  void simulatedServicesTakeTheTimeFromTheirEnvironment() {
+    noClasses()
+        .that()
+        .resideInAnyPackage(
+            Stream.of("auth", "booking", "chat", "grpc", "mail", "payment", "webhook")
+                .map(name -> ROOT + "." + name + "..")
+                .toArray(String[]::new))
+        .and()
+        .resideOutsideOfPackage(ROOT + ".grpc.port")
+        .should()
+        .callMethod(System.class, "nanoTime")
+        .orShould()
+        .callMethod(System.class, "currentTimeMillis")
+        .orShould()
+        .callMethod(Instant.class, "now")
         .check(production);
   }
 

@@ -12,6 +12,7 @@ import dev.usher.booking.tender.SeatSteps;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.environment.Environment;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.limit.ClientAddress;
 import dev.usher.grpc.policy.EventScope;
@@ -105,9 +106,9 @@ public final class CallContext {
    *
    * @param isAbandoned ends the time at once
    */
-  public static CallContext ofStep(BooleanSupplier isAbandoned) {
-    long atNanos = System.nanoTime() + CallDeadline.MAX_TIMEOUT.toNanos();
-    LongSupplier nanoTime = () -> isAbandoned.getAsBoolean() ? atNanos : System.nanoTime();
+  public static CallContext ofStep(Environment environment, BooleanSupplier isAbandoned) {
+    long atNanos = environment.nanoTime() + CallDeadline.MAX_TIMEOUT.toNanos();
+    LongSupplier nanoTime = () -> isAbandoned.getAsBoolean() ? atNanos : environment.nanoTime();
     return detached(ClientAddress.UNKNOWN, new CallDeadline(atNanos, nanoTime));
   }
 

@@ -122,7 +122,7 @@ final class KeptBooks {
         readAgain(
             opening.group(),
             view -> view.ledger().range(first, opening.lastNumber()),
-            CallContext.ofStep(() -> false));
+            CallContext.ofStep(environment, () -> false));
     records
         .takeWhile(record -> record.getNumber() % 1_000 != 0 || books.size() <= MAX_KEPT_ENTRIES)
         .forEachOrdered(record -> add(basis, opening, books, record));

@@ -23,6 +23,7 @@ import dev.usher.document.sheet.LedgerRows;
 import dev.usher.document.sheet.SalesRows;
 import dev.usher.document.sheet.SheetWriter;
 import dev.usher.document.sheet.XlsxSheetWriter;
+import dev.usher.environment.Environment;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
@@ -36,7 +37,6 @@ import dev.usher.grpc.ledger.LedgerScan;
 import dev.usher.grpc.ledger.ScanPool;
 import java.io.ByteArrayOutputStream;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -78,7 +78,7 @@ final class ReportExports {
   private final SalesReports sales;
   private final Statements statements;
   private final ScanPool scans;
-  private final InstantSource clock;
+  private final Environment environment;
   private final String defaultShopUrl;
 
   ReportExports(
@@ -86,9 +86,9 @@ final class ReportExports {
       SalesReports sales,
       Statements statements,
       ScanPool scans,
-      InstantSource clock,
+      Environment environment,
       String defaultShopUrl) {
-    this.clock = clock;
+    this.environment = environment;
     this.sources = sources;
     this.sales = sales;
     this.statements = statements;
@@ -120,7 +120,7 @@ final class ReportExports {
                             step,
                             sheet,
                             file,
-                            CallContext.ofStep(gone::isDone)
+                            CallContext.ofStep(environment, gone::isDone)
                                 .withCaller(call.principal(), call.user()))))
         .mapConcat(messages -> messages)
         .zipWithIndex()
@@ -418,7 +418,7 @@ final class ReportExports {
     return (sheet, call) ->
         scans.run(
             () ->
-                new CustomerExport(sources, clock.millis(), call)
+                new CustomerExport(sources, environment.millis(), call)
                     .write(userId, sheet)
                     .map(this::customersAfter));
   }

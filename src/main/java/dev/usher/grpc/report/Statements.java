@@ -27,7 +27,6 @@ import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.ticket.BookingName;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.ZoneId;
@@ -98,7 +97,7 @@ public final class Statements {
   }
 
   private final ReportSources sources;
-  private final InstantSource clock;
+  private final Environment environment;
   private final KeptBooks kept;
   private volatile @Nullable YearMonth prepared;
 
@@ -112,9 +111,9 @@ public final class Statements {
             KeptBooks.MAX_BACKLOG));
   }
 
-  Statements(ReportSources sources, InstantSource clock, KeptBooks kept) {
+  Statements(ReportSources sources, Environment environment, KeptBooks kept) {
     this.sources = sources;
-    this.clock = clock;
+    this.environment = environment;
     this.kept = kept;
   }
 
@@ -167,9 +166,9 @@ public final class Statements {
    * @param isBusy ends the work early; the next call goes on from the last month that was read
    */
   public void prepare(BooleanSupplier isBusy) {
-    var call = CallContext.ofStep(isBusy);
+    var call = CallContext.ofStep(environment, isBusy);
     try {
-      var month = YearMonth.from(clock.instant().atZone(sources.houseZone(call)));
+      var month = YearMonth.from(environment.instant().atZone(sources.houseZone(call)));
       var request = GetStatementRequest.newBuilder();
       request.getDaysBuilder().setFirstDay(month.atDay(1).toString());
       if (!month.equals(prepared)) {
@@ -280,7 +279,7 @@ public final class Statements {
     var directory = sources.directory().replica();
     var house = read(directory, AccountDirectoryView::house, call);
     var zone = given.orElseGet(() -> house.zone(sources.clusterZone()));
-    var lastDay = days.last().orElseGet(() -> LocalDate.ofInstant(clock.instant(), zone));
+    var lastDay = days.last().orElseGet(() -> LocalDate.ofInstant(environment.instant(), zone));
     if (days.first().filter(lastDay::isBefore).isPresent()) {
       violations.add(
           "days.last_day",

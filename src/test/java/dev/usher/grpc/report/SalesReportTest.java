@@ -34,6 +34,7 @@ import dev.usher.api.report.v1.SalesRow;
 import dev.usher.api.report.v1.SearchBookingsRequest;
 import dev.usher.api.report.v1.SearchBookingsResponse;
 import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.environment.Environment;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.TestCalls;
 import dev.usher.grpc.testing.ReportsFixture;
@@ -177,7 +178,7 @@ class SalesReportTest {
         TestCalls.start(
                 () ->
                     new OwedReports(sources(house.books.edge.seats))
-                        .report(2, CallContext.ofStep(() -> false)))
+                        .report(2, CallContext.ofStep(Environment.system(), () -> false)))
             .join();
     assertThat(cut.getOmittedCount()).isEqualTo(1);
     assertThat(cut.getTotalsList()).isEqualTo(owed.getTotalsList());
@@ -287,7 +288,8 @@ class SalesReportTest {
       var again = requests.get(i).addAllEnds(first.getEndsList()).setTimeZone(first.getTimeZone());
       assertThat(first.getCurrencies(0).getRowsList()).isNotEmpty();
       assertThat(report(again)).isEqualTo(first);
-      assertThat(run(other, again.build(), CallContext.ofStep(() -> false))).isEqualTo(first);
+      assertThat(run(other, again.build(), CallContext.ofStep(Environment.system(), () -> false)))
+          .isEqualTo(first);
     }
   }
 
@@ -389,14 +391,18 @@ class SalesReportTest {
   void aReportEndsAtItsLimitOfRowsAndWhenItsCallerHasGone() {
     var sources = sources(house.books.edge.seats);
     var request = by(Grouping.GROUPING_DAY).build();
-    var wanted = CallContext.ofStep(() -> false);
+    var wanted = CallContext.ofStep(Environment.system(), () -> false);
 
     assertThat(run(new SalesReports(sources, 2), request, wanted).getCurrencies(0).getRowsCount())
         .isEqualTo(2);
     assertThatThrownBy(() -> run(new SalesReports(sources, 1), request, wanted))
         .hasMessageContaining("choose fewer days");
     assertThatThrownBy(
-            () -> run(new SalesReports(sources), request, CallContext.ofStep(() -> true)))
+            () ->
+                run(
+                    new SalesReports(sources),
+                    request,
+                    CallContext.ofStep(Environment.system(), () -> true)))
         .hasMessageContaining("deadline");
   }
 }

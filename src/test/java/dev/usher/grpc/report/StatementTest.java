@@ -447,7 +447,10 @@ class StatementTest {
     var scans = new ScanPool(environment);
     Supplier<Statement> get =
         () ->
-            TestCalls.start(() -> statements.get(request, scans, CallContext.ofStep(() -> false)))
+            TestCalls.start(
+                    () ->
+                        statements.get(
+                            request, scans, CallContext.ofStep(environment, () -> false)))
                 .join();
 
     assertThat(get.get()).isEqualTo(Statement.newBuilder().setPreparingPercent(0).build());
