@@ -68,6 +68,15 @@ class SettleCommandTest {
   }
 
   @Test
+  void anInvoiceIsWrittenOffOnlyWithItsFlag() {
+    var line = "settlement write-off $invoice --reason insolvent";
+
+    assertThat(run(line)).doesNotContain("Written off");
+    assertThat(run(line + " --invoice")).startsWith("Written off: ");
+    assertThat(run("settle $invoice")).contains("of it bad debt 12.50 EUR");
+  }
+
+  @Test
   void optionsThatDoNotFitChangeNothing() {
     assertThat(run("settle $owed --cash --transfer")).contains("only one of");
     assertThat(run("settle $owed --amount 5")).contains("--amount needs");
