@@ -460,7 +460,7 @@ class StoredSubscriptionTest {
     var date = Exchanges.name(Exchanges.refOf(reserved.getLast()));
     office.scene.call(
         "clerk", "PayBooking", "name: '%s' $cash".formatted(date) + office.requestId());
-    office.play("matinee A a-4;" + SEASON + "; erase A");
+    office.play("matinee A a-4 for a-1;" + SEASON + "; erase A");
 
     assertThat(office.subscribers()).isEqualTo(" a-1 a-2");
   }

@@ -1,5 +1,6 @@
 package dev.usher.grpc.subscription;
 
+import static com.google.common.collect.MoreCollectors.onlyElement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.api.booking.v1.Booking;
@@ -211,15 +212,22 @@ final class SubscriptionOffice {
             "MoveTicket",
             "name: '%s' %s %s"
                 .formatted(
-                    ticketsOf(who, event),
+                    ticketsOf(who, event, more.subList(0, 1)),
                     seats(event, "seats", more.subList(0, 1)),
                     seats(event, "new_seats", more.subList(1, 2))));
       }
-      case "matinee" ->
-          clerk(
-              "ExchangeTickets",
-              "name: '%s' new_event: '%s' choice { %s } free_change: true"
-                  .formatted(ticketsOf(who, event("2")), event("m"), choice(event("m"), rest)));
+      case "matinee" -> {
+        // A customer with several bookings needs "matinee A a-4 for a-1".
+        int split = rest.contains("for") ? rest.indexOf("for") : rest.size();
+        var oldSeats = rest.stream().skip(split + 1L).toList();
+        yield clerk(
+            "ExchangeTickets",
+            "name: '%s' new_event: '%s' choice { %s } free_change: true"
+                .formatted(
+                    ticketsOf(who, event("2"), oldSeats),
+                    event("m"),
+                    choice(event("m"), rest.subList(0, split))));
+      }
       case "swap" -> {
         var event = event(more.getFirst());
         yield clerk(
@@ -336,7 +344,7 @@ final class SubscriptionOffice {
         .join();
   }
 
-  /** Returns the name of a customer's booking that has seats at an event. */
+  /** Returns the name of a customer's only booking with seats at an event. Fails if several fit. */
   String ticketsOf(String who, String event) {
     return ticketsOf(who, event, List.of());
   }
@@ -346,8 +354,7 @@ final class SubscriptionOffice {
         .filter(each -> seats.stream().allMatch(id -> each.getSeatIdsList().contains("hall-" + id)))
         .filter(each -> event.equals("events/" + each.getEventId()) && BookingStatus.hasSeats(each))
         .map(each -> Exchanges.name(Exchanges.refOf(each)))
-        .findFirst()
-        .orElseThrow();
+        .collect(onlyElement());
   }
 
   Subscription subscription(String who) {
