@@ -31,9 +31,13 @@ public record Configuration(
   /** No members: the configuration of a node that waits to be added to a group. */
   public static final Configuration EMPTY = of(new TreeSet<>());
 
+  public static final int MAX_MEMBERS = 64;
+
   private static final String HISTORY_ROLE = "h";
-  private static final int MAX_MEMBERS = 64;
   private static final int MAX_ENCODED_BYTES = 64 << 10;
+
+  /** Room for what a leader adds later: roles, directory ids and the history. */
+  private static final int SPARE_BYTES = 8 << 10;
 
   /**
    * Distinguishes a member from others that had the same node id, and says where it listens.
@@ -81,6 +85,11 @@ public record Configuration(
 
   public boolean isJoint() {
     return !outgoing.isEmpty();
+  }
+
+  /** False if {@link #decode} would refuse this configuration for its size. */
+  public boolean isWithinLimits() {
+    return members.size() <= MAX_MEMBERS && encode().size() <= MAX_ENCODED_BYTES - SPARE_BYTES;
   }
 
   /** True for voters of either half of a joint configuration. */

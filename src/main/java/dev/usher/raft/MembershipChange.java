@@ -26,7 +26,7 @@ public sealed interface MembershipChange {
     BUSY,
     /** The learner to promote is too far behind or does not respond. Try again. */
     NOT_CAUGHT_UP,
-    /** The node is already, or not, a member; or no voter would remain. */
+    /** The node is already, or not, a member; no voter would remain; or the group is full. */
     NOT_POSSIBLE,
     /** Leadership was lost before the change was committed. It may still happen. */
     UNKNOWN

@@ -1,5 +1,7 @@
 package dev.usher.replica;
 
+import java.util.Optional;
+
 /**
  * The addresses of a node, as it reports them and as the groups' configurations store them.
  *
@@ -18,6 +20,15 @@ public record MemberAddress(PeerAddress peers, String clients) {
     return blank < 0
         ? new MemberAddress(PeerAddress.parse(text), "")
         : new MemberAddress(PeerAddress.parse(text.substring(0, blank)), text.substring(blank + 1));
+  }
+
+  /** Parses what another node has sent or logged; empty if that is missing or invalid. */
+  public static Optional<MemberAddress> tryParse(String text) {
+    try {
+      return text.isEmpty() ? Optional.empty() : Optional.of(parse(text));
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
   }
 
   /** {@code peers} or {@code peers clients}. */

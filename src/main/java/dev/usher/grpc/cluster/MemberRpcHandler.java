@@ -86,7 +86,12 @@ public final class MemberRpcHandler {
   private static Optional<PeerAddress> parseAddress(String text, Violations violations) {
     if (!violations.required("peer_address", text, MAX_ADDRESS_LENGTH).isBlank()) {
       try {
-        return Optional.of(PeerAddress.parse(text));
+        var address = PeerAddress.parse(text);
+        if (address.hasValidHost()) {
+          return Optional.of(address);
+        }
+        violations.add(
+            "peer_address", "needs an IP address, or a name of letters, digits, hyphens and dots");
       } catch (IllegalArgumentException e) {
         violations.add("peer_address", "must be host:port, for example 10.0.0.4:7201");
       }

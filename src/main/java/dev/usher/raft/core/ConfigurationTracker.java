@@ -3,6 +3,7 @@ package dev.usher.raft.core;
 import dev.usher.raft.Configuration;
 import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.LogEntry;
+import dev.usher.raft.LoggedMembers;
 import dev.usher.raft.NodeId;
 import dev.usher.raft.RaftSettings;
 import dev.usher.raft.RecoveredState;
@@ -31,6 +32,9 @@ final class ConfigurationTracker {
   private List<NodeId> others = List.of();
   private List<NodeId> otherVoters = List.of();
   private boolean selfVoter;
+
+  /** A configuration before the beginning of the log has named this node and its directory. */
+  private boolean wasMemberBeforeBase;
 
   /** Reported by members whose directory id is not in the configuration yet. */
   private final Map<NodeId, DataDirectoryId> reportedDirectories = new HashMap<>();
@@ -71,6 +75,37 @@ final class ConfigurationTracker {
   /** False on a node whose disk was wiped, even if its node id is still a voter's. */
   boolean isSelfVoter() {
     return selfVoter;
+  }
+
+  /** True if this node was a voter at {@code commitIndex}, and a later entry removes it. */
+  boolean isSelfLeaving(long commitIndex) {
+    return !current.isMember(self) && isSelfVoterOf(at(commitIndex));
+  }
+
+  private boolean isSelfVoterOf(Configuration configuration) {
+    return configuration.isVoter(self) && configuration.recognizes(self, directory);
+  }
+
+  LoggedMembers members(long commitIndex) {
+    return new LoggedMembers(
+        current,
+        currentIndex(),
+        at(commitIndex),
+        commitIndex,
+        current.recognizes(self, directory),
+        hasBeenMember(commitIndex));
+  }
+
+  /** A founder's name alone does not count, since any configuration file can claim it. */
+  private boolean hasBeenMember(long untilIndex) {
+    return wasMemberBeforeBase
+        || namesThisDisk(base)
+        || inLog.stream().anyMatch(entry -> entry.index() <= untilIndex && namesThisDisk(entry));
+  }
+
+  private boolean namesThisDisk(IndexedConfiguration entry) {
+    Configuration.Identity identity = entry.configuration().members().get(self);
+    return identity != null && directory.isKnown() && identity.directory().equals(directory);
   }
 
   /** True if the node is a member and still has the disk that it had as a member. */
@@ -122,6 +157,7 @@ final class ConfigurationTracker {
 
   /** The log now begins with this snapshot. */
   void resetTo(SnapshotMeta snapshot) {
+    wasMemberBeforeBase = hasBeenMember(snapshot.lastIndex());
     base = new IndexedConfiguration(snapshot.lastIndex(), snapshot.configuration());
     inLog.removeIf(entry -> entry.index() <= snapshot.lastIndex());
     refresh();
@@ -133,7 +169,7 @@ final class ConfigurationTracker {
     others.remove(self);
     reportedDirectories.keySet().removeIf(node -> !lacksDirectory(node));
     otherVoters = others.stream().filter(current::isVoter).toList();
-    selfVoter = current.isVoter(self) && current.recognizes(self, directory);
+    selfVoter = isSelfVoterOf(current);
   }
 
   private boolean lacksDirectory(NodeId node) {

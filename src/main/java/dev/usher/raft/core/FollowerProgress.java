@@ -19,7 +19,10 @@ final class FollowerProgress {
   enum Mode {
     /** Searches for the index where the logs agree, with one request at a time. */
     PROBE,
-    /** Sends entries without waiting for responses, within a window of messages and bytes. */
+    /**
+     * Sends full requests without waiting for responses, within a window of messages and bytes. The
+     * remaining entries wait for a response.
+     */
     REPLICATE,
     /** Sends a snapshot, because the leader no longer has the entries that the follower needs. */
     SNAPSHOT

@@ -3,6 +3,7 @@ package dev.usher.raft.core;
 import dev.usher.raft.Configuration;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.Input;
+import dev.usher.raft.LoggedMembers;
 import dev.usher.raft.Message;
 import dev.usher.raft.NodeId;
 import dev.usher.raft.Output;
@@ -108,6 +109,11 @@ public final class RaftCore {
   /** The configuration in effect on this node, committed or not. */
   public Configuration configuration() {
     return state.configurations.current();
+  }
+
+  /** What this node's log says about the members. */
+  public LoggedMembers members() {
+    return state.configurations.members(state.knownCommitIndex());
   }
 
   /** The position of a state machine that has applied every {@link Output.Apply} so far. */

@@ -128,6 +128,11 @@ final class RaftState {
     return commitIndex;
   }
 
+  /** The last entry in the log that is known to be committed, also from before a restart. */
+  long knownCommitIndex() {
+    return Math.max(commitIndex, Math.min(recoveredCommitIndex, log.lastIndex()));
+  }
+
   long appliedIndex() {
     return appliedIndex;
   }
@@ -252,9 +257,15 @@ final class RaftState {
     return isLeader() || now.monotonicMs() - leaderHeardMs < settings.electionTimeoutMinMs();
   }
 
-  /** False if the node could not write its vote, may lack committed entries, or is not a voter. */
+  /**
+   * False if the node could not write its vote, may lack committed entries, or is not a voter. A
+   * voter campaigns until its removal is committed (thesis §4.2.2): it may be the only one with the
+   * entry that removes it, and the others may need its vote.
+   */
   boolean mayCampaign() {
-    return !isDiskStuck() && !logRepair.isPending() && configurations.isSelfVoter();
+    return !isDiskStuck()
+        && !logRepair.isPending()
+        && (configurations.isSelfVoter() || configurations.isSelfLeaving(knownCommitIndex()));
   }
 
   /** True if the disk failed or has not confirmed a write for an election timeout. */

@@ -57,7 +57,8 @@ final class Reconfiguration {
               current.learners().contains(node) ? current.jointWithVoter(node) : current;
           case MembershipChange.Remove remove -> withoutMember(current, node);
         };
-    if (next.equals(current)) {
+    boolean isAddition = request.change() instanceof MembershipChange.AddLearner;
+    if (next.equals(current) || (isAddition && !next.isWithinLimits())) {
       return Outcome.NOT_POSSIBLE;
     }
     if (request.change() instanceof MembershipChange.Promote && !hasCaughtUp(node)) {

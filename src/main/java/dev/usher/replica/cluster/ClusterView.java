@@ -1,6 +1,7 @@
 package dev.usher.replica.cluster;
 
 import dev.usher.raft.Configuration;
+import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.NodeId;
 import dev.usher.raft.RaftStatus;
@@ -53,8 +54,23 @@ public record ClusterView(List<NodeStatus> nodes) {
     return configurations;
   }
 
-  SortedSet<NodeId> reachable() {
-    return nodes.stream().map(NodeStatus::node).collect(Collectors.toCollection(TreeSet::new));
+  /**
+   * True if the node answers, and its vote would count. A voter whose disk was emptied answers too,
+   * but its own log does not have the directory that the group has recorded for it.
+   */
+  private boolean counts(GroupId group, NodeId node) {
+    Configuration members = configurations().getOrDefault(group, Configuration.EMPTY);
+    return replica(group, node)
+        .filter(
+            own ->
+                !members.isVoter(node)
+                    || directory(own.configuration(), node).equals(directory(members, node)))
+        .isPresent();
+  }
+
+  private static Optional<DataDirectoryId> directory(Configuration configuration, NodeId node) {
+    return Optional.ofNullable(configuration.members().get(node))
+        .map(Configuration.Identity::directory);
   }
 
   Optional<NodeStatus> status(NodeId node) {
@@ -148,8 +164,13 @@ public record ClusterView(List<NodeStatus> nodes) {
       return Optional.of("group " + group + " would have no voter left");
     }
     SortedSet<NodeId> available = new TreeSet<>(voters);
-    available.retainAll(reachable());
+    available.removeIf(node -> !counts(group, node));
     int quorum = voters.size() / 2 + 1;
+    String emptied =
+        voters.stream()
+            .filter(node -> !available.contains(node) && status(node).isPresent())
+            .map(node -> "; " + node + " has another data directory, so replace that node first")
+            .collect(Collectors.joining());
     return available.size() >= quorum
         ? Optional.empty()
         : Optional.of(
@@ -160,6 +181,7 @@ public record ClusterView(List<NodeStatus> nodes) {
                 + " only "
                 + available
                 + " answer, and it needs "
-                + quorum);
+                + quorum
+                + emptied);
   }
 }

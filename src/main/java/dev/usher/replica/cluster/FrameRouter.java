@@ -3,11 +3,9 @@ package dev.usher.replica.cluster;
 import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.NodeId;
-import dev.usher.replica.MemberAddress;
 import dev.usher.replica.engine.HostedGroup;
 import dev.usher.replica.engine.RaftActor;
 import dev.usher.replica.peer.Frame;
-import dev.usher.replica.peer.KnownNodes;
 import dev.usher.replica.peer.PeerTransport;
 import dev.usher.replica.peer.ProposalForwarder;
 import java.util.Optional;
@@ -25,18 +23,12 @@ final class FrameRouter implements PeerTransport.Receiver {
   private static final int MAX_LOGGED_UNKNOWN_GROUPS = 100;
 
   private final ReplicaManager replicas;
-  private final KnownNodes nodes;
   private final PeerTransport transport;
   private final ProposalForwarder forwarder;
   private final Set<String> unknownGroups = ConcurrentHashMap.newKeySet();
 
-  FrameRouter(
-      ReplicaManager replicas,
-      KnownNodes nodes,
-      PeerTransport transport,
-      ProposalForwarder forwarder) {
+  FrameRouter(ReplicaManager replicas, PeerTransport transport, ProposalForwarder forwarder) {
     this.replicas = replicas;
-    this.nodes = nodes;
     this.transport = transport;
     this.forwarder = forwarder;
   }
@@ -78,12 +70,6 @@ final class FrameRouter implements PeerTransport.Receiver {
       log.warn("frame refused: peer={} cause=unknown group {}", from, id);
     }
     return group;
-  }
-
-  @Override
-  public void connected(
-      NodeId peer, DataDirectoryId directory, Optional<MemberAddress> address, long commitIndex) {
-    nodes.peerConnected(peer, directory, address, commitIndex);
   }
 
   @Override

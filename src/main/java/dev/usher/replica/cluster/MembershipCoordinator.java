@@ -44,25 +44,57 @@ final class MembershipCoordinator implements MemberControl {
 
   @Override
   public CompletionStage<MemberOutcome> add(NodeId node, PeerAddress address, Duration timeout) {
+    PeerAddress own = replicas.ownAddress();
+    if (!own.hasValidHost()) {
+      return completed(
+          new MemberOutcome.Rejected(
+              "%s could not connect to %s: %s. Correct usher.cluster.nodes on %2$s, and restart it"
+                  .formatted(node, replicas.self(), own.invalidHostReason())));
+    }
     DeadlineRetry retry = DeadlineRetry.of(timeout);
+    return withHandshake(node, address, "", retry, found -> addAtOwnAddress(found, address, retry));
+  }
+
+  /** The log gets the address that the node reports, so that address must lead to it too. */
+  private CompletionStage<MemberOutcome> addAtOwnAddress(
+      NodeHandshake found, PeerAddress called, DeadlineRetry retry) {
+    PeerAddress reported = found.address().peers();
+    return reported.equals(called)
+        ? addToGroups(found, retry)
+        : withHandshake(
+            found.node(),
+            reported,
+            ", its address in its own usher.cluster.nodes",
+            retry,
+            again -> addToGroups(found, retry));
+  }
+
+  private CompletionStage<MemberOutcome> withHandshake(
+      NodeId node,
+      PeerAddress address,
+      String remark,
+      DeadlineRetry retry,
+      Function<NodeHandshake, CompletionStage<MemberOutcome>> next) {
+    String problem = "cannot reach " + node + " at " + address + remark + ": ";
+    if (!address.hasValidHost()) {
+      return completed(new MemberOutcome.Rejected(problem + address.invalidHostReason()));
+    }
     return handshakeClient
         .handshake(node, address, retry.capped(HANDSHAKE_TIMEOUT))
         .handle(
             (handshake, failure) ->
                 failure == null
-                    ? addToGroups(handshake, retry)
-                    : completed(unreachable(node, address, failure)))
+                    ? next.apply(handshake)
+                    : completed(new MemberOutcome.Incomplete(problem + reason(failure))))
         .thenCompose(Function.identity());
   }
 
-  private static MemberOutcome unreachable(NodeId node, PeerAddress address, Throwable failure) {
+  private static String reason(Throwable failure) {
     Throwable cause =
         failure instanceof CompletionException && failure.getCause() != null
             ? failure.getCause()
             : failure;
-    String reason =
-        cause instanceof TimeoutException ? "no answer" : String.valueOf(cause.getMessage());
-    return new MemberOutcome.Incomplete("cannot reach " + node + " at " + address + ": " + reason);
+    return cause instanceof TimeoutException ? "no answer" : String.valueOf(cause.getMessage());
   }
 
   private CompletionStage<MemberOutcome> addToGroups(NodeHandshake handshake, DeadlineRetry retry) {
@@ -93,7 +125,9 @@ final class MembershipCoordinator implements MemberControl {
     return changeAllGroups(
         new MembershipChange.AddLearner(node, identity),
         group -> group.recognizes(node, handshake.directory()),
-        node + " is already a member, with another disk; remove it first",
+        replicas.knownNodes().members().contains(node)
+            ? node + " is already a member, with another disk; remove it first"
+            : "the cluster has no room for " + node + "; remove a node first",
         retry);
   }
 

@@ -7,6 +7,7 @@ import dev.usher.raft.Input;
 import dev.usher.raft.MembershipChange;
 import dev.usher.raft.NodeId;
 import dev.usher.replica.NodeStatus;
+import dev.usher.replica.PeerAddress;
 import dev.usher.replica.Replica;
 import dev.usher.replica.ReplicaSettings;
 import dev.usher.replica.TimeSource;
@@ -84,7 +85,7 @@ final class ReplicaManager {
     ProposalForwarder forwarder = new ProposalForwarder(transport, random.split());
     this.transport = transport;
     this.digests = new DigestCollector(knownNodes, this);
-    this.frames = new FrameRouter(this, knownNodes, transport, forwarder);
+    this.frames = new FrameRouter(this, transport, forwarder);
     NodeContext node =
         new NodeContext(
             settings.raft().withDirectory(directoryId),
@@ -200,6 +201,24 @@ final class ReplicaManager {
 
   NodeId self() {
     return settings.self();
+  }
+
+  /** Where the peers reach this node. */
+  PeerAddress ownAddress() {
+    return settings.ownAddress().peers();
+  }
+
+  /** Whether this node is the only voter of all its groups, according to its logs. */
+  CompletableFuture<Boolean> votesAlone() {
+    var all = CompletableFuture.completedFuture(true);
+    for (HostedGroup<?> group : groups.values()) {
+      var status = new CompletableFuture<NodeStatus.GroupStatus>();
+      group.raft().tell(new RaftActor.GetStatus(completeOnCallbacks(status)));
+      all =
+          all.thenCombine(
+              status, (alone, own) -> alone && own.configuration().voters().equals(Set.of(self())));
+    }
+    return all;
   }
 
   /** See {@link ReplicaNode#catchingUp}. */

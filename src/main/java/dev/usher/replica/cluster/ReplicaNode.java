@@ -89,7 +89,7 @@ public final class ReplicaNode implements ClusterControl {
    * @param onFatal called on any thread when the process must end: the disk or an actor has failed
    * @return fails with the exceptions of the log ({@code Disk.DirectoryInUseException}, {@code
    *     WriteAheadLog.CorruptLogException}, {@code WriteAheadLog.DiskFullException}) or when the
-   *     peer port cannot be opened; nothing is left running then
+   *     peers could not reach this node by its host name or port; nothing is left running then
    */
   public static CompletionStage<ReplicaNode> start(
       ActorSystem<?> system,
@@ -126,7 +126,6 @@ public final class ReplicaNode implements ClusterControl {
                   GrpcPeerTransport transport =
                       new GrpcPeerTransport(
                           context,
-                          nodes,
                           identity,
                           eventLoop,
                           PeerLinkActor.LinkTiming.ofHeartbeat(settings.raft().heartbeatMs()));
@@ -151,6 +150,7 @@ public final class ReplicaNode implements ClusterControl {
             Props.empty());
     return started
         .whenComplete((replicas, failure) -> closeOnFailure(storage.log(), failure))
+        .thenCompose(replicas -> requireValidHost(replicas, guardian, stopped))
         .thenCompose(replicas -> listen(settings, identity, disk, replicas, guardian, stopped));
   }
 
@@ -162,6 +162,30 @@ public final class ReplicaNode implements ClusterControl {
         failure.addSuppressed(e);
       }
     }
+  }
+
+  /** A node that needs no peers may have any host name. */
+  private static CompletionStage<ReplicaManager> requireValidHost(
+      ReplicaManager replicas,
+      ActorRef<ReplicaGuardian.Command> guardian,
+      CompletableFuture<Done> stopped) {
+    PeerAddress own = replicas.ownAddress();
+    var isValid =
+        own.hasValidHost() ? CompletableFuture.completedFuture(true) : replicas.votesAlone();
+    String problem =
+        "other nodes cannot connect to %s at its address in usher.cluster.nodes: %s"
+            .formatted(replicas.self(), own.invalidHostReason());
+    return isValid.thenCompose(
+        valid ->
+            valid
+                ? CompletableFuture.completedFuture(replicas)
+                : stopAndFail(guardian, stopped, new IOException(problem)));
+  }
+
+  private static <T> CompletableFuture<T> stopAndFail(
+      ActorRef<ReplicaGuardian.Command> guardian, CompletableFuture<Done> stopped, IOException e) {
+    guardian.tell(ReplicaGuardian.Command.STOP);
+    return stopped.thenCompose(done -> CompletableFuture.failedFuture(e));
   }
 
   private static CompletionStage<ReplicaNode> listen(
@@ -190,17 +214,10 @@ public final class ReplicaNode implements ClusterControl {
       return CompletableFuture.completedFuture(
           new ReplicaNode(replicas, memberControl, guardian, stopped, server, disk));
     } catch (IOException e) {
-      guardian.tell(ReplicaGuardian.Command.STOP);
-      return actorsStopped.thenCompose(
-          done ->
-              CompletableFuture.failedFuture(
-                  new IOException(
-                      "cannot listen for peers on "
-                          + address
-                          + " ("
-                          + rootMessage(e)
-                          + "): stop the process that uses the port, or choose another port",
-                      e)));
+      String problem =
+          "cannot listen for peers on %s (%s): stop the process that uses the port, or choose another port"
+              .formatted(address, rootMessage(e));
+      return stopAndFail(guardian, actorsStopped, new IOException(problem, e));
     }
   }
 

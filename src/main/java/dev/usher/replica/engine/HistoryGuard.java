@@ -86,8 +86,8 @@ final class HistoryGuard {
   }
 
   /**
-   * Reports to the node's connections how far the history is known, and its identity once
-   * committed. Only a committed identity counts, so there is never more than one.
+   * Reports the identity of the history to the node's connections, once it is committed. Only a
+   * committed identity counts, so there is never more than one.
    *
    * @return an input for the core that gives the history an identity, if this leader should: it has
    *     none, and all members can read it
@@ -97,7 +97,6 @@ final class HistoryGuard {
       return Optional.empty();
     }
     KnownNodes nodes = node.peers().nodes();
-    nodes.committed(core.status().commitIndex());
     if (nodes.history().isKnown()) {
       return Optional.empty();
     }

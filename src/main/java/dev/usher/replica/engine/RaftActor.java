@@ -175,6 +175,7 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
   private long versionCheckedMs;
   private int clusterVersion = ClusterVersion.V1;
   private long clocksCheckedMs;
+  private long publishedCommitIndex;
 
   /** This node's condition as last reported to the core. */
   private NodeCondition reported = NodeCondition.UNKNOWN;
@@ -226,7 +227,7 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
             4 * node.settings().maxInFlightProposals(),
             4 * node.settings().maxInFlightBytes(),
             environment.callbacks());
-    knownNodes.configurationChanged(group, core.configuration());
+    publishMembers();
     scheduleTicks(false);
   }
 
@@ -320,6 +321,9 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
     reportLag();
     long nowMs = step(new Input.Tick()).monotonicMs();
     publishClusterVersion();
+    if (core.status().commitIndex() != publishedCommitIndex) {
+      publishMembers();
+    }
     historyGuard.identify().ifPresent(this::step);
     if (!core.isTakingSnapshot() && lastCompaction == null) {
       afterSnapshot.run();
@@ -330,6 +334,11 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
       leaderTick(nowMs);
     }
     scheduleTicks(isLeader && core.configuration().members().size() == 1);
+  }
+
+  private void publishMembers() {
+    publishedCommitIndex = core.status().commitIndex();
+    knownNodes.logChanged(group, core.members());
   }
 
   /** Passes on the cluster version when the state machine has applied a new one. */
@@ -488,8 +497,7 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
       case Output.StateChanged changed -> stateChanged(changed);
       case Output.TransferAborted aborted ->
           pendingRequests.completeTransfers(TransferResult.ABORTED);
-      case Output.ConfigurationChanged changed ->
-          knownNodes.configurationChanged(group, changed.configuration());
+      case Output.ConfigurationChanged changed -> publishMembers();
       case Output.MembershipChangeResult result -> pendingRequests.completeChange(result);
       case Output.StartSnapshot start ->
           stateMachine.tell(new StateMachineActor.TakeSnapshot(start, snapshots));

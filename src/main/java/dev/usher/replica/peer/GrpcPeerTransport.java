@@ -1,11 +1,10 @@
 package dev.usher.replica.peer;
 
 import dev.usher.raft.NodeId;
-import dev.usher.replica.PeerAddress;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.Map;
-import java.util.SortedMap;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -26,11 +25,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GrpcPeerTransport implements PeerTransport, PeerLinkActor.Listener {
   private record Link(
-      PeerAddress address,
-      ActorRef<PeerLinkActor.Command> actor,
-      AtomicReference<@Nullable PeerStream> activeStream) {}
+      ActorRef<PeerLinkActor.Command> actor, AtomicReference<@Nullable PeerStream> activeStream) {}
 
-  private record UpdateAddresses(SortedMap<NodeId, PeerAddress> addresses) {}
+  private enum UpdateLinks {
+    NOW
+  }
 
   /** Changed by the link keeper only. */
   private final Map<NodeId, Link> links = new ConcurrentHashMap<>();
@@ -49,55 +48,40 @@ public final class GrpcPeerTransport implements PeerTransport, PeerLinkActor.Lis
   /** Starts the links as descendants of the context's actor. */
   public GrpcPeerTransport(
       ActorContext<?> context,
-      KnownNodes nodes,
       PeerIdentity identity,
       PeerEventLoop eventLoop,
       PeerLinkActor.LinkTiming timing) {
-    this.nodes = nodes;
+    this.nodes = identity.nodes();
     this.identity = identity;
     this.eventLoop = eventLoop;
     this.timing = timing;
     this.callbacks = context.getSystem().executionContext();
-    ActorRef<UpdateAddresses> keeper = context.spawn(linkKeeper(), "links");
-    nodes.subscribe(addresses -> keeper.tell(new UpdateAddresses(addresses)));
+    ActorRef<UpdateLinks> keeper = context.spawn(Behaviors.receive(this::updateLinks), "links");
+    nodes.subscribe(() -> keeper.tell(UpdateLinks.NOW));
   }
 
-  private Behavior<UpdateAddresses> linkKeeper() {
-    return Behaviors.receive(
-        (context, update) -> {
-          updateLinks(context, update.addresses());
-          return Behaviors.same();
-        });
-  }
-
-  private void updateLinks(
-      ActorContext<UpdateAddresses> context, SortedMap<NodeId, PeerAddress> addresses) {
+  private Behavior<UpdateLinks> updateLinks(ActorContext<UpdateLinks> context, UpdateLinks now) {
+    Set<NodeId> peers = nodes.addresses().keySet();
     links.forEach(
         (peer, link) -> {
-          if (!link.address().equals(addresses.get(peer))) {
+          if (peers.contains(peer)) {
+            link.actor().tell(PeerLinkActor.CheckAddress.NOW);
+          } else {
             links.remove(peer);
-            context.unwatch(link.actor());
             context.stop(link.actor());
           }
         });
-    addresses.forEach(
-        (peer, address) -> {
-          if (!peer.equals(identity.self()) && !links.containsKey(peer)) {
-            links.put(peer, openLink(context, peer, address));
-          }
-        });
+    peers.forEach(peer -> links.computeIfAbsent(peer, unused -> openLink(context, peer)));
+    return Behaviors.same();
   }
 
-  private Link openLink(ActorContext<UpdateAddresses> context, NodeId peer, PeerAddress address) {
+  private Link openLink(ActorContext<UpdateLinks> context, NodeId peer) {
     AtomicReference<@Nullable PeerStream> activeStream = new AtomicReference<>();
     PeerLinkActor.Dependencies dependencies =
-        new PeerLinkActor.Dependencies(
-            peer, address, identity, eventLoop, timing, activeStream, this);
+        new PeerLinkActor.Dependencies(peer, identity, eventLoop, timing, activeStream, this);
     String name = "link-" + peer + "-" + ++linkCount;
     var actor = context.spawn(PeerLinkActor.create(dependencies), name, eventLoop.dispatcher());
-    // The parent does not handle Terminated, so it fails when a link does.
-    context.watch(actor);
-    return new Link(address, actor, activeStream);
+    return new Link(actor, activeStream);
   }
 
   @Override
@@ -116,19 +100,11 @@ public final class GrpcPeerTransport implements PeerTransport, PeerLinkActor.Lis
   }
 
   @Override
-  public void linkUp(NodeId peer, boolean otherDisk) {
-    nodes.linkUp(peer, otherDisk);
-  }
-
-  @Override
-  public void linkDown(NodeId peer, PeerLinkActor.LinkLoss loss) {
-    nodes.linkDown(peer, loss.notMember());
-    if (loss.wasUp()) {
-      lostLinks.incrementAndGet();
-    }
+  public void linkLost(NodeId peer, boolean closedByPeer) {
+    lostLinks.incrementAndGet();
     Receiver target = receiver;
-    if (loss.wasUp() && target != null) {
-      target.disconnected(peer, loss.closedByPeer());
+    if (target != null) {
+      target.disconnected(peer, closedByPeer);
     }
   }
 

@@ -4,35 +4,36 @@ import dev.usher.raft.Configuration;
 import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.HistoryId;
+import dev.usher.raft.LoggedMembers;
 import dev.usher.raft.NodeId;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.MemberAddress;
 import dev.usher.replica.PeerAddress;
+import dev.usher.replica.proto.peer.Hello;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The nodes that this one knows and their addresses. Members are those of the groups'
- * configurations, as this node's logs have them. A node without a configuration waits to be added
- * and accepts every caller. Addresses take precedence in this order: the node's own report, the
- * log, the configuration file. Safe for any thread.
+ * The nodes that this one knows, and its own standing among them. {@link MemberLogs} has the
+ * members and {@link AddressBook} their addresses; this class keeps both up to date, and adds what
+ * the peers answer. Safe for any thread.
  */
-public final class KnownNodes implements PeerIdentity.Members {
-  /** Relation of this node to its cluster, as far as it can tell. */
+public final class KnownNodes {
+  /** Relation of this node to its cluster. */
   public enum MembershipStatus {
-    /** It has no configuration and waits to be added. */
+    /** It has never been a member, and waits to be added. */
     WAITING,
     MEMBER,
-    /** Its configurations do not contain it, or all peers that answer say so. */
+    /** It has been a member, and its removal from all groups is committed. */
     REMOVED,
     /**
      * The configurations of a majority of the members name another data directory for it: it was
@@ -41,38 +42,35 @@ public final class KnownNodes implements PeerIdentity.Members {
     OTHER_DISK
   }
 
+  /** What a peer has last said about this node. */
+  enum Answer {
+    /** The peer cannot be reached, or refuses this node for another reason. */
+    NONE,
+    ACCEPTED,
+    /** The peer accepts this node, but its configuration names another data directory. */
+    OTHER_DISK,
+    /** The peer does not know this node. Releases up to cluster version 9 never say more. */
+    NOT_A_MEMBER,
+    /** The peer has committed this node's latest configurations, and later ones without it. */
+    REMOVED
+  }
+
   private static final Logger log = LoggerFactory.getLogger(KnownNodes.class);
 
-  /** Limit for former members, and for callers while this node waits. */
-  private static final int MAX_NAMES = 256;
+  private static final int MAX_FORMER_MEMBERS = 256;
 
-  private final NodeId self;
+  private final AddressBook book;
+  private final Set<NodeId> formerMembers = new HashSet<>();
+  private final Map<NodeId, Answer> answers = new HashMap<>();
 
-  /** The members until a group has a configuration. */
-  private final SortedSet<NodeId> founders;
+  /** Peers that have proved this node's removal. Only a later configuration ends that proof. */
+  private final SortedSet<NodeId> removedAccordingTo = new TreeSet<>();
 
-  private final Map<NodeId, MemberAddress> configured;
-  private final Map<GroupId, Configuration> configurations = new ConcurrentHashMap<>();
-  private final Map<NodeId, MemberAddress> reportedAddresses = new ConcurrentHashMap<>();
-
-  /**
-   * Commit indexes of callers that are not members in this node's logs but are ahead of those logs,
-   * and so may have been added meanwhile.
-   */
-  private final Map<NodeId, Long> callersAhead = new ConcurrentHashMap<>();
-
-  private final Set<NodeId> formerMembers = ConcurrentHashMap.newKeySet();
-  private final Set<NodeId> notMemberAccordingTo = ConcurrentHashMap.newKeySet();
-  private final Set<NodeId> linkedPeers = ConcurrentHashMap.newKeySet();
-
-  /** Peers whose configuration names another data directory for this node. */
-  private final Set<NodeId> otherDiskAccordingTo = ConcurrentHashMap.newKeySet();
-
+  private Runnable listener = () -> {};
+  private volatile MemberLogs logs;
+  private volatile SortedMap<NodeId, List<PeerAddress>> addresses;
   private volatile int clusterVersion = ClusterVersion.V1;
-  private volatile Consumer<SortedMap<NodeId, PeerAddress>> listener = addresses -> {};
-  private volatile MembershipStatus loggedStatus = MembershipStatus.MEMBER;
-  private volatile HistoryId history = HistoryId.UNKNOWN;
-  private volatile long commitIndex;
+  private MembershipStatus loggedStatus = MembershipStatus.MEMBER;
 
   /**
    * Starts without any group.
@@ -82,83 +80,117 @@ public final class KnownNodes implements PeerIdentity.Members {
    */
   public KnownNodes(
       NodeId self, SortedSet<NodeId> founders, Map<NodeId, MemberAddress> configured) {
-    this.self = self;
-    this.founders = founders;
-    this.configured = Map.copyOf(configured);
+    this.logs = new MemberLogs(self, founders, new TreeMap<>(), HistoryId.UNKNOWN);
+    this.book = new AddressBook(configured);
+    this.addresses = book.peerAddresses(logs);
   }
 
-  /** Sets the listener that receives all addresses, now and after every change. */
-  synchronized void subscribe(Consumer<SortedMap<NodeId, PeerAddress>> newListener) {
+  /** Sets the listener that runs now, and after every change of {@link #addresses}. */
+  synchronized void subscribe(Runnable newListener) {
     listener = newListener;
-    newListener.accept(addresses());
+    newListener.run();
   }
 
-  public synchronized void configurationChanged(GroupId group, Configuration configuration) {
-    log.info(
-        "members: group={} voters={} learners={} outgoing={}",
-        group,
-        configuration.voters(),
-        configuration.learners(),
-        configuration.outgoing());
-    Configuration before = configurations.put(group, configuration);
-    if (before != null && formerMembers.size() < MAX_NAMES) {
-      formerMembers.addAll(before.members().keySet());
+  /** A group has started, committed further entries or changed its configuration. */
+  public synchronized void logChanged(GroupId group, LoggedMembers members) {
+    LoggedMembers before = logs.groups().get(group);
+    logs = logs.with(group, members);
+    boolean isNew = before == null || before.latestIndex() != members.latestIndex();
+    if (before == null || !before.latest().equals(members.latest())) {
+      isNew = true;
+      Configuration latest = members.latest();
+      log.info(
+          "members: group={} voters={} learners={} outgoing={}",
+          group,
+          latest.voters(),
+          latest.learners(),
+          latest.outgoing());
+      if (before != null && formerMembers.size() < MAX_FORMER_MEMBERS) {
+        formerMembers.addAll(before.latest().members().keySet());
+      }
     }
-    listener.accept(addresses());
-    logMembershipStatus();
+    if (isNew) {
+      removedAccordingTo.clear();
+    }
+    boolean isNewlyCommitted = before != null && !before.committed().equals(members.committed());
+    if (book.forgetRefused(logs) || isNew || isNewlyCommitted) {
+      changed();
+    }
+  }
+
+  /** The identity of the history is committed, or was read from the data directory. */
+  public synchronized void historyKnown(HistoryId id) {
+    logs = logs.with(id);
+  }
+
+  /** An accepted caller has opened a stream. */
+  synchronized void connected(Caller caller) {
+    book.add(caller);
+    changed();
   }
 
   /**
-   * A peer was accepted and reports its addresses.
+   * A link has come up, has ended, or has failed to connect.
    *
-   * @param peersCommitIndex in the group whose log has the identity of the history
+   * @param hello the one that the peer has answered
    */
-  public synchronized void peerConnected(
-      NodeId node,
-      DataDirectoryId directory,
-      Optional<MemberAddress> address,
-      long peersCommitIndex) {
-    if (address.isEmpty()
-        || hasOtherDisk(node, directory)
-        || reportedAddresses.size() >= MAX_NAMES) {
-      return;
-    }
-    boolean isAhead = !isKnown(node) && callersAhead.put(node, peersCommitIndex) == null;
-    if (!address.get().equals(reportedAddresses.put(node, address.get())) || isAhead) {
-      listener.accept(addresses());
-    }
-  }
-
-  /**
-   * The link to a peer is up.
-   *
-   * @param otherDisk the peer's configuration names another data directory for this node
-   */
-  synchronized void linkUp(NodeId peer, boolean otherDisk) {
-    linkedPeers.add(peer);
-    notMemberAccordingTo.remove(peer);
-    if (otherDisk) {
-      otherDiskAccordingTo.add(peer);
+  synchronized void answered(NodeId peer, Answer answer, Hello hello) {
+    if (answer == Answer.NONE) {
+      answers.remove(peer);
     } else {
-      otherDiskAccordingTo.remove(peer);
+      answers.put(peer, answer);
+    }
+    if (answer == Answer.REMOVED
+        && hello.getConfigurationIndexesMap().equals(logs.configurationIndexes())) {
+      removedAccordingTo.add(peer);
     }
     logMembershipStatus();
   }
 
-  /**
-   * The link to a peer is down, or an attempt to connect has failed.
-   *
-   * @param notMember the peer answered that this node is not a member
-   */
-  synchronized void linkDown(NodeId peer, boolean notMember) {
-    linkedPeers.remove(peer);
-    otherDiskAccordingTo.remove(peer);
-    if (notMember) {
-      notMemberAccordingTo.add(peer);
-    } else {
-      notMemberAccordingTo.remove(peer);
+  private void changed() {
+    var now = book.peerAddresses(logs);
+    if (!now.equals(addresses)) {
+      addresses = now;
+      listener.run();
     }
     logMembershipStatus();
+  }
+
+  public synchronized MembershipStatus membershipStatus() {
+    int majority = logs.members().size() / 2 + 1;
+    if (logs.waitsToBeAdded()) {
+      return MembershipStatus.WAITING;
+    }
+    // A single peer may be behind; a majority has at least one with the latest configuration.
+    if (logs.hasCommittedOwnRemoval()
+        || (logs.hasBeenMember() && (!removedAccordingTo.isEmpty() || isUnknownToMostVoters()))) {
+      return MembershipStatus.REMOVED;
+    }
+    if (saying(Answer.OTHER_DISK).size() >= majority) {
+      return MembershipStatus.OTHER_DISK;
+    }
+    // Only its own configuration file calls such a node a founder.
+    boolean isRefusedByAll =
+        !answers.isEmpty()
+            && answers.values().stream()
+                .allMatch(answer -> answer == Answer.NOT_A_MEMBER || answer == Answer.REMOVED);
+    return isRefusedByAll && !logs.hasBeenMember()
+        ? MembershipStatus.WAITING
+        : MembershipStatus.MEMBER;
+  }
+
+  /** Peers of earlier releases prove no removal, so it takes a majority of them. */
+  private boolean isUnknownToMostVoters() {
+    Set<NodeId> peers = saying(Answer.NOT_A_MEMBER);
+    return logs.groups().values().stream()
+        .map(group -> group.latest().voters())
+        .allMatch(voters -> 2 * voters.stream().filter(peers::contains).count() > voters.size());
+  }
+
+  private SortedSet<NodeId> saying(Answer answer) {
+    var peers = new TreeSet<>(answers.keySet());
+    peers.removeIf(peer -> answers.get(peer) != answer);
+    return peers;
   }
 
   private void logMembershipStatus() {
@@ -173,54 +205,39 @@ public final class KnownNodes implements PeerIdentity.Members {
             log.warn(
                 "membership=REMOVED according-to={}; this node was removed from its cluster and can"
                     + " be stopped",
-                new TreeSet<>(notMemberAccordingTo));
+                removedAccordingTo.isEmpty() ? saying(Answer.NOT_A_MEMBER) : removedAccordingTo);
         case OTHER_DISK ->
             log.warn(
                 "membership=OTHER_DISK according-to={}; the cluster knows {} with another data"
                     + " directory: check that the right one is configured and mounted. If its data"
                     + " is lost, remove the node from the cluster and add it again",
-                new TreeSet<>(otherDiskAccordingTo),
-                self);
+                saying(Answer.OTHER_DISK),
+                logs.self());
       }
     }
   }
 
-  public MembershipStatus membershipStatus() {
-    SortedSet<NodeId> members = membersOfGroups();
-    if (members.isEmpty()) {
-      return MembershipStatus.WAITING;
-    }
-    boolean allPeersSayRemoved = !notMemberAccordingTo.isEmpty() && linkedPeers.isEmpty();
-    if (!members.contains(self) || allPeersSayRemoved) {
-      return MembershipStatus.REMOVED;
-    }
-    // A single peer may be behind; a majority has at least one with the latest configuration.
-    return otherDiskAccordingTo.size() > members.size() / 2
-        ? MembershipStatus.OTHER_DISK
-        : MembershipStatus.MEMBER;
+  MemberLogs logs() {
+    return logs;
   }
 
-  private SortedSet<NodeId> membersOfGroups() {
-    SortedSet<NodeId> members = new TreeSet<>(configurations.isEmpty() ? founders : Set.of());
-    configurations.values().forEach(group -> members.addAll(group.members().keySet()));
-    return members;
+  /** Adds what this node knows of the members to its hello for a peer. */
+  synchronized Hello.Builder describe(NodeId peer, Hello.Builder hello) {
+    return hello
+        .setHistoryId(logs.history().value())
+        .setCommitIndex(logs.commitIndex())
+        .putAllConfigurationIndexes(logs.configurationIndexes())
+        .putAllHeardAddresses(book.heardAddresses(logs))
+        .setToDirectoryId(
+            logs.identities(peer)
+                .map(Configuration.Identity::directory)
+                .filter(DataDirectoryId::isKnown)
+                .findFirst()
+                .orElse(DataDirectoryId.UNKNOWN)
+                .value());
   }
 
-  /** True for every node while this one waits to be added. */
-  @Override
-  public boolean isKnown(NodeId node) {
-    SortedSet<NodeId> members = membersOfGroups();
-    return members.isEmpty() || members.contains(node);
-  }
-
-  @Override
-  public boolean hasOtherDisk(NodeId node, DataDirectoryId directory) {
-    return configurations.values().stream()
-        .anyMatch(group -> group.isMember(node) && !group.recognizes(node, directory));
-  }
-
-  /** The highest version of this node's groups. */
-  @Override
+  /** The highest version of this node's groups, which members must support. */
   public int clusterVersion() {
     return clusterVersion;
   }
@@ -230,97 +247,35 @@ public final class KnownNodes implements PeerIdentity.Members {
     clusterVersion = Math.max(clusterVersion, version);
   }
 
-  @Override
   public HistoryId history() {
-    return history;
-  }
-
-  /** The identity of the history is committed, or was read from the data directory. */
-  public void historyKnown(HistoryId id) {
-    history = id;
-  }
-
-  @Override
-  public long commitIndex() {
-    return commitIndex;
-  }
-
-  /** The group whose log has the identity of the history has committed entries up to this one. */
-  public void committed(long index) {
-    commitIndex = index;
-    if (!callersAhead.isEmpty()) {
-      removeCallersAhead(index);
-    }
-  }
-
-  /**
-   * This node has caught up with these callers, so its configurations show whether they are
-   * members.
-   */
-  private synchronized void removeCallersAhead(long caughtUpWith) {
-    if (callersAhead.values().removeIf(index -> index <= caughtUpWith)) {
-      listener.accept(addresses());
-    }
+    return logs.history();
   }
 
   /** True if a peer's configuration names another data directory for this node. */
-  public boolean hasOtherDiskAccordingToPeer() {
-    return !otherDiskAccordingTo.isEmpty();
+  public synchronized boolean hasOtherDiskAccordingToPeer() {
+    return answers.containsValue(Answer.OTHER_DISK);
   }
 
   /** True if the node was a member since this process started, or is in the configuration file. */
-  public boolean wasMember(NodeId node) {
-    return formerMembers.contains(node) || configured.containsKey(node);
+  public synchronized boolean wasMember(NodeId node) {
+    return formerMembers.contains(node) || book.isConfigured(node);
   }
 
   /** The members of all groups, and this node. */
   public SortedSet<NodeId> members() {
-    SortedSet<NodeId> members = membersOfGroups();
-    members.add(self);
+    MemberLogs now = logs;
+    SortedSet<NodeId> members = now.members();
+    members.add(now.self());
     return members;
   }
 
-  /**
-   * Peer addresses of the members, and of callers that this node must answer: all callers while it
-   * waits to be added, later only those that are ahead of it.
-   */
-  SortedMap<NodeId, PeerAddress> addresses() {
-    SortedSet<NodeId> nodes = members();
-    nodes.addAll(callersAhead.keySet());
-    if (nodes.size() == 1 && membershipStatus() == MembershipStatus.WAITING) {
-      nodes.addAll(reportedAddresses.keySet());
-    }
-    SortedMap<NodeId, PeerAddress> addresses = new TreeMap<>();
-    nodes.forEach(node -> address(node).ifPresent(address -> addresses.put(node, address.peers())));
+  /** The addresses to try for each node to which this one needs a link. */
+  SortedMap<NodeId, List<PeerAddress>> addresses() {
     return addresses;
   }
 
   /** host:port for clients; empty if unknown. */
-  public String clientAddress(NodeId node) {
-    return address(node).map(MemberAddress::clients).orElse("");
-  }
-
-  private Optional<MemberAddress> address(NodeId node) {
-    return Optional.ofNullable(reportedAddresses.get(node))
-        .or(() -> addressInLog(node))
-        .or(() -> Optional.ofNullable(configured.get(node)));
-  }
-
-  private Optional<MemberAddress> addressInLog(NodeId node) {
-    return configurations.values().stream()
-        .map(group -> group.members().getOrDefault(node, Configuration.Identity.UNKNOWN))
-        .map(Configuration.Identity::address)
-        .filter(text -> !text.isEmpty())
-        .findFirst()
-        .flatMap(KnownNodes::parse);
-  }
-
-  private static Optional<MemberAddress> parse(String text) {
-    try {
-      return Optional.of(MemberAddress.parse(text));
-    } catch (IllegalArgumentException e) {
-      log.warn("invalid address in the log: cause={}", e.getMessage());
-      return Optional.empty();
-    }
+  public synchronized String clientAddress(NodeId node) {
+    return book.addresses(node, logs).findFirst().map(MemberAddress::clients).orElse("");
   }
 }

@@ -31,7 +31,11 @@ public record NodeHandshake(
   /** Reads the identity of a node. */
   @FunctionalInterface
   public interface HandshakeClient {
-    /** Fails if the address does not answer, or belongs to another node or cluster. */
+    /**
+     * Fails if the address does not answer, or belongs to another node or cluster.
+     *
+     * @param at must have a valid host
+     */
     CompletionStage<NodeHandshake> handshake(NodeId node, PeerAddress at, Duration timeout);
   }
 
@@ -59,7 +63,7 @@ public record NodeHandshake(
     return new NodeHandshake(
         node,
         new DataDirectoryId(wire.getDirectoryId()),
-        PeerIdentity.parseAddress(wire.getAddress()).orElseGet(() -> new MemberAddress(at, "")),
+        MemberAddress.tryParse(wire.getAddress()).orElseGet(() -> new MemberAddress(at, "")),
         groups,
         NodeControlCodec.clusterVersion(wire.getClusterVersion()));
   }

@@ -25,31 +25,15 @@ public record PeerIdentity(
     MemberAddress address,
     SortedSet<GroupId> groups,
     int clusterVersion,
-    Members members) {
-  /** The members of the cluster at the moment. */
-  public interface Members {
-    boolean isKnown(NodeId node);
-
-    /** True if a member has this name, but another data directory. */
-    boolean hasOtherDisk(NodeId node, DataDirectoryId directory);
-
-    /** The {@link dev.usher.replica.ClusterVersion} that members must support. */
-    int clusterVersion();
-
-    /** The history that this node's data belongs to. */
-    HistoryId history();
-
-    /** Commit index of the group whose log has the identity of the history. */
-    long commitIndex();
-  }
-
+    KnownNodes nodes) {
   static final int FORMAT_VERSION = 1;
 
   /** Header of every call between nodes. */
   static final Metadata.Key<Hello> HELLO = ProtoUtils.keyForProto(Hello.getDefaultInstance());
 
   Hello helloTo(NodeId peer) {
-    return Hello.newBuilder()
+    return nodes
+        .describe(peer, Hello.newBuilder())
         .setFormatVersion(FORMAT_VERSION)
         .setCluster(cluster)
         .setFromNode(self.value())
@@ -57,8 +41,6 @@ public record PeerIdentity(
         .setDirectoryId(directoryId.value())
         .setAddress(address.toString())
         .setClusterVersion(clusterVersion)
-        .setHistoryId(members.history().value())
-        .setCommitIndex(members.commitIndex())
         .build();
   }
 
@@ -89,14 +71,15 @@ public record PeerIdentity(
     try {
       var unused = new NodeId(hello.getFromNode());
       HistoryId callersHistory = new HistoryId(hello.getHistoryId());
-      if (!callersHistory.isCompatibleWith(members.history())) {
+      if (!callersHistory.isCompatibleWith(nodes.history())) {
         return Optional.of(
             "the caller's data is of history "
                 + callersHistory
                 + ", this node's of history "
-                + members.history()
+                + nodes.history()
                 + ": these are two clusters with the same name, perhaps because some nodes were"
-                + " started with empty data directories. Stop the nodes whose data is wrong, and"
+                + " started with empty data directories, and without usher.cluster.join = true."
+                + " Stop the nodes whose data is wrong, and"
                 + " start them with the right directories");
       }
       return new DataDirectoryId(hello.getDirectoryId()).isKnown()
@@ -107,38 +90,24 @@ public record PeerIdentity(
     }
   }
 
-  /**
-   * True if the caller is a member, or may be one: this node is behind it, and so does not know the
-   * latest members. One of them may lead, and this node could not catch up without it. A removed
-   * node is not ahead of the nodes that know of its removal.
-   */
-  boolean isMember(Hello hello) {
-    return members.isKnown(new NodeId(hello.getFromNode()))
-        || (members.history().isKnown()
-            && members.history().value().equals(hello.getHistoryId())
-            && hello.getCommitIndex() > members.commitIndex());
+  /** True if this node has learned of its history or of other members since it made the hello. */
+  boolean isOutdated(Hello hello) {
+    MemberLogs logs = nodes.logs();
+    return !hello.getHistoryId().equals(logs.history().value())
+        || !hello.getConfigurationIndexesMap().equals(logs.configurationIndexes());
   }
 
   /** Why a member cannot take part; empty if it can. */
   Optional<String> unsupportedVersionReason(Hello hello) {
     int supported = NodeControlCodec.clusterVersion(hello.getClusterVersion());
-    return supported >= members.clusterVersion()
+    return supported >= nodes.clusterVersion()
         ? Optional.empty()
         : Optional.of(
             "the caller supports cluster version "
                 + supported
                 + ", this cluster has version "
-                + members.clusterVersion()
+                + nodes.clusterVersion()
                 + ": start the caller with the release of the other nodes");
-  }
-
-  /** Addresses reported by a node; empty if they are missing or invalid. */
-  static Optional<MemberAddress> parseAddress(String text) {
-    try {
-      return text.isEmpty() ? Optional.empty() : Optional.of(MemberAddress.parse(text));
-    } catch (IllegalArgumentException e) {
-      return Optional.empty();
-    }
   }
 
   /** Text from an unidentified caller, made safe for a log line. */

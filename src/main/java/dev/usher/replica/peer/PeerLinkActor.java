@@ -3,12 +3,20 @@ package dev.usher.replica.peer;
 import dev.usher.environment.Backoff;
 import dev.usher.raft.NodeId;
 import dev.usher.replica.PeerAddress;
+import dev.usher.replica.peer.KnownNodes.Answer;
+import dev.usher.replica.proto.peer.Hello;
 import io.grpc.Status;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.PreRestart;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
@@ -18,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  * Keeps a {@link PeerStream} to one peer open. TCP may take minutes to notice a broken connection,
  * so the link closes it if the peer acknowledges nothing for some time ({@link LinkTimeout}), and
  * connects again. Frames sent without a connection are dropped: Raft and the callers retry.
+ *
+ * <p>A link has no state to lose, so nothing that a peer is called or sends ends the node: an
+ * address that cannot be opened is a peer that cannot be reached, and a failed actor restarts.
  */
 public final class PeerLinkActor {
   /**
@@ -57,18 +68,14 @@ public final class PeerLinkActor {
     NOW
   }
 
-  private record Acknowledged(int connection, boolean otherDisk) implements Command {}
+  /** The addresses of some peer have changed. */
+  enum CheckAddress implements Command {
+    NOW
+  }
 
-  private record Closed(int connection, String cause, boolean notMember) implements Command {}
+  private record Acknowledged(Attempt attempt, boolean otherDisk) implements Command {}
 
-  /**
-   * How a link has ended.
-   *
-   * @param wasUp if so, frames sent before may be lost; otherwise an attempt to connect has failed
-   * @param closedByPeer the peer closed the connection; otherwise it was silent
-   * @param notMember the peer answered that this node is not a member
-   */
-  record LinkLoss(boolean wasUp, boolean closedByPeer, boolean notMember) {}
+  private record Closed(Attempt attempt, Status status) implements Command {}
 
   /**
    * Dependencies of a link.
@@ -77,177 +84,251 @@ public final class PeerLinkActor {
    */
   record Dependencies(
       NodeId peer,
-      PeerAddress address,
       PeerIdentity identity,
       PeerEventLoop eventLoop,
       LinkTiming timing,
       AtomicReference<@Nullable PeerStream> activeStream,
       Listener listener) {}
 
-  /** Receives changes of a link's state. */
   interface Listener {
     /**
-     * The link is up, or {@code otherDisk} has changed.
+     * A link that was up has ended, so frames sent before may be lost.
      *
-     * @param otherDisk the peer's configuration names another data directory for this node
+     * @param closedByPeer the peer closed the connection; otherwise it was silent
      */
-    void linkUp(NodeId peer, boolean otherDisk);
-
-    /** The link is down, or an attempt to connect has failed. */
-    void linkDown(NodeId peer, LinkLoss loss);
+    void linkLost(NodeId peer, boolean closedByPeer);
   }
 
-  private record Connection(int number, PeerStream stream) {}
+  /** One attempt to connect. Its number tells late messages of earlier attempts apart. */
+  private record Attempt(long number, PeerAddress address, Hello hello) {}
+
+  private static final AtomicLong ATTEMPTS = new AtomicLong();
+  private static final int MAX_LOGGED_CAUSES = 16;
 
   private final ActorContext<Command> context;
   private final TimerScheduler<Command> timers;
   private final Dependencies dependencies;
+  private final KnownNodes nodes;
   private final LinkTimeout timeout;
-  private int connections;
+
+  /** Since the link was last up. Each cause is logged once, not for every attempt. */
+  private final Set<String> loggedCauses = new HashSet<>();
+
+  /** Since the link was last up. Each attempt takes the peer's next address. */
+  private int failedAttempts;
+
   private Duration backoff;
-  private String lastCause = "";
-  private boolean otherDisk;
 
   private PeerLinkActor(
       ActorContext<Command> context, TimerScheduler<Command> timers, Dependencies dependencies) {
     this.context = context;
     this.timers = timers;
     this.dependencies = dependencies;
+    this.nodes = dependencies.identity().nodes();
     this.timeout = new LinkTimeout(dependencies.timing());
     this.backoff = dependencies.timing().minBackoff();
   }
 
   static Behavior<Command> create(Dependencies dependencies) {
-    return Behaviors.setup(
-        context ->
-            Behaviors.withTimers(
-                timers -> {
-                  context.setLoggerName(PeerLinkActor.class);
-                  return new PeerLinkActor(context, timers, dependencies).connect();
-                }));
+    Behavior<Command> link =
+        Behaviors.setup(
+            context ->
+                Behaviors.withTimers(
+                    timers -> {
+                      context.setLoggerName(PeerLinkActor.class);
+                      return new PeerLinkActor(context, timers, dependencies).connect();
+                    }));
+    Duration pause = dependencies.timing().maxBackoff();
+    return Behaviors.supervise(link)
+        .onFailure(SupervisorStrategy.restartWithBackoff(pause, pause, 0));
+  }
+
+  private List<PeerAddress> addresses() {
+    return nodes.addresses().getOrDefault(dependencies.peer(), List.of());
   }
 
   private Behavior<Command> connect() {
-    Connection connection = open();
+    List<PeerAddress> addresses = addresses();
+    if (addresses.isEmpty()) {
+      return waiting(addresses);
+    }
+    var attempt =
+        new Attempt(
+            ATTEMPTS.incrementAndGet(),
+            addresses.get(Math.floorMod(failedAttempts, addresses.size())),
+            dependencies.identity().helloTo(dependencies.peer()));
+    if (!attempt.address().hasValidHost()) {
+      return failed(attempt, false, Answer.NONE, attempt.address().invalidHostReason());
+    }
+    PeerStream stream;
+    try {
+      stream = open(attempt);
+    } catch (RuntimeException e) {
+      return failed(attempt, false, Answer.NONE, e.toString());
+    }
     timers.startTimerWithFixedDelay(CheckTimeout.NOW, dependencies.timing().keepAliveInterval());
     timeout.reset();
-    return opened(connection, false);
+    return new Connection(attempt, stream).behavior();
   }
 
-  /**
-   * A connection exists or is being opened.
-   *
-   * @param isUp the peer has acknowledged something on it
-   */
-  private Behavior<Command> opened(Connection connection, boolean isUp) {
-    return Behaviors.receive(Command.class)
-        .onMessage(Acknowledged.class, ack -> acknowledged(ack, connection, isUp))
-        .onMessage(CheckTimeout.class, check -> checkTimeout(connection, isUp))
-        .onMessage(
-            Closed.class,
-            closed ->
-                closed.connection() == connection.number()
-                    ? lost(connection, new LinkLoss(isUp, true, closed.notMember()), closed.cause())
-                    : Behaviors.same())
-        .onMessage(Connect.class, connect -> Behaviors.same())
-        .onSignal(PostStop.class, stop -> stopped(connection))
-        .build();
+  private PeerStream open(Attempt attempt) {
+    ActorRef<Command> self = context.getSelf();
+    return PeerStream.open(
+        dependencies.eventLoop().channel(attempt.address(), attempt.hello()),
+        ack -> self.tell(new Acknowledged(attempt, ack.getOtherDisk())),
+        status -> self.tell(new Closed(attempt, status)));
   }
 
-  private Behavior<Command> acknowledged(Acknowledged ack, Connection connection, boolean isUp) {
-    if (ack.connection() != connection.number()) {
+  /** A connection that exists or is being opened. */
+  private final class Connection {
+    private final Attempt attempt;
+    private final PeerStream stream;
+
+    /** The peer has acknowledged something on this connection. */
+    private boolean isUp;
+
+    private boolean otherDisk;
+
+    Connection(Attempt attempt, PeerStream stream) {
+      this.attempt = attempt;
+      this.stream = stream;
+    }
+
+    Behavior<Command> behavior() {
+      return Behaviors.receive(Command.class)
+          .onMessage(Acknowledged.class, ack -> isThis(ack.attempt()), this::acknowledged)
+          .onMessage(Closed.class, closed -> isThis(closed.attempt()), this::closedByPeer)
+          .onMessage(CheckTimeout.class, check -> checkTimeout())
+          .onMessage(
+              CheckAddress.class,
+              check -> addresses().contains(attempt.address()) ? Behaviors.same() : reconnect())
+          .onAnyMessage(late -> Behaviors.same())
+          .onSignal(PostStop.class, stop -> stopped())
+          .onSignal(PreRestart.class, restart -> stopped())
+          .build();
+    }
+
+    private boolean isThis(Attempt other) {
+      return other.number() == attempt.number();
+    }
+
+    private Behavior<Command> acknowledged(Acknowledged ack) {
+      // A peer that knows an earlier node of this name needs a hello that shows it to be behind.
+      if (ack.otherDisk() && dependencies.identity().isOutdated(attempt.hello())) {
+        return reconnect();
+      }
+      if (!isUp) {
+        backoff = dependencies.timing().minBackoff();
+        failedAttempts = 0;
+        loggedCauses.clear();
+        dependencies.activeStream().set(stream);
+        context
+            .getLog()
+            .info("peer connected: peer={} address={}", dependencies.peer(), attempt.address());
+      }
+      if (!isUp || ack.otherDisk() != otherDisk) {
+        otherDisk = ack.otherDisk();
+        report(attempt, otherDisk ? Answer.OTHER_DISK : Answer.ACCEPTED);
+      }
+      isUp = true;
+      timeout.acknowledged();
       return Behaviors.same();
     }
-    if (!isUp) {
-      backoff = dependencies.timing().minBackoff();
-      lastCause = "";
-      dependencies.activeStream().set(connection.stream());
-      context
-          .getLog()
-          .info("peer connected: peer={} address={}", dependencies.peer(), dependencies.address());
+
+    private Behavior<Command> checkTimeout() {
+      if (timeout.isExpired(isUp)) {
+        timeout.extend(isUp);
+        close(false);
+        String cause = "no acknowledgement for " + timeout.elapsed().toMillis() + " ms";
+        return failed(attempt, isUp, Answer.NONE, cause);
+      }
+      timeout.tick(isUp);
+      stream.sendKeepAlive();
+      return Behaviors.same();
     }
-    if (!isUp || ack.otherDisk() != otherDisk) {
-      otherDisk = ack.otherDisk();
-      dependencies.listener().linkUp(dependencies.peer(), otherDisk);
+
+    private Behavior<Command> closedByPeer(Closed closed) {
+      Status status = closed.status();
+      Answer answer =
+          status.getCode() == PeerServer.REMOVED.getCode()
+              ? Answer.REMOVED
+              : status.getCode() == PeerServer.NOT_A_MEMBER.getCode()
+                  ? Answer.NOT_A_MEMBER
+                  : Answer.NONE;
+      close(true);
+      return failed(attempt, isUp, answer, describe(status));
     }
-    timeout.acknowledged();
-    return isUp ? Behaviors.same() : opened(connection, true);
+
+    private Behavior<Command> reconnect() {
+      close(false);
+      failedAttempts = 0;
+      return connect();
+    }
+
+    private Behavior<Command> stopped() {
+      close(false);
+      report(attempt, Answer.NONE);
+      return Behaviors.same();
+    }
+
+    private void close(boolean closedByPeer) {
+      timers.cancel(CheckTimeout.NOW);
+      dependencies.activeStream().set(null);
+      stream.close();
+      if (isUp) {
+        dependencies.listener().linkLost(dependencies.peer(), closedByPeer);
+      }
+    }
   }
 
-  private Behavior<Command> checkTimeout(Connection connection, boolean isUp) {
-    if (timeout.isExpired(isUp)) {
-      timeout.extend(isUp);
-      String cause = "no acknowledgement for " + timeout.elapsed().toMillis() + " ms";
-      return lost(connection, new LinkLoss(isUp, false, false), cause);
-    }
-    timeout.tick(isUp);
-    connection.stream().sendKeepAlive();
-    return Behaviors.same();
+  private void report(Attempt attempt, Answer answer) {
+    nodes.answered(dependencies.peer(), answer, attempt.hello());
   }
 
-  private Behavior<Command> lost(Connection connection, LinkLoss loss, String cause) {
-    dependencies.activeStream().set(null);
-    connection.stream().close();
-    dependencies.listener().linkDown(dependencies.peer(), loss);
-    if (loss.wasUp() || !cause.equals(lastCause)) {
-      // Once for each cause, not for every attempt.
+  private Behavior<Command> failed(Attempt attempt, boolean wasUp, Answer answer, String cause) {
+    report(attempt, answer);
+    if (loggedCauses.size() < MAX_LOGGED_CAUSES && loggedCauses.add(attempt.address() + cause)) {
       context
           .getLog()
           .warn(
               "peer {}: peer={} address={} cause={}",
-              loss.wasUp() ? "disconnected" : "not reachable",
+              wasUp ? "disconnected" : "not reachable",
               dependencies.peer(),
-              dependencies.address(),
+              attempt.address(),
               cause);
     }
-    lastCause = cause;
-    timers.cancel(CheckTimeout.NOW);
+    failedAttempts += wasUp ? 0 : 1;
     timers.startSingleTimer(Connect.NOW, backoff);
     // Non-members back off longer, but retry often enough to notice being added.
-    Duration max = dependencies.timing().maxBackoff().multipliedBy(loss.notMember() ? 8 : 1);
+    Duration max = dependencies.timing().maxBackoff().multipliedBy(answer == Answer.NONE ? 1 : 8);
     backoff = new Backoff(dependencies.timing().minBackoff(), max).next(backoff);
-    return waiting();
+    return waiting(addresses());
   }
 
-  /** Between two connections. */
-  private Behavior<Command> waiting() {
+  /** Between two connections. A new address is tried at once. */
+  private Behavior<Command> waiting(List<PeerAddress> known) {
     return Behaviors.receive(Command.class)
         .onMessage(Connect.class, connect -> connect())
+        .onMessage(CheckAddress.class, check -> !addresses().equals(known), check -> connect())
         .onAnyMessage(dropped -> Behaviors.same())
+        .onSignal(
+            PostStop.class,
+            stop -> {
+              nodes.answered(dependencies.peer(), Answer.NONE, Hello.getDefaultInstance());
+              return Behaviors.same();
+            })
         .build();
   }
 
-  private Behavior<Command> stopped(Connection connection) {
-    dependencies.activeStream().set(null);
-    dependencies.listener().linkDown(dependencies.peer(), new LinkLoss(false, false, false));
-    connection.stream().close();
-    return Behaviors.same();
-  }
-
-  private Connection open() {
-    int number = ++connections;
-    ActorRef<Command> self = context.getSelf();
-    var hello = dependencies.identity().helloTo(dependencies.peer());
-    PeerStream stream =
-        PeerStream.open(
-            dependencies.eventLoop().channel(dependencies.address(), hello),
-            ack -> self.tell(new Acknowledged(number, ack.getOtherDisk())),
-            status -> self.tell(closed(number, status)));
-    return new Connection(number, stream);
-  }
-
-  private static Command closed(int number, Status status) {
+  private static String describe(Status status) {
     if (status.isOk()) {
-      return new Closed(number, "closed by the peer", false);
+      return "closed by the peer";
     }
     Throwable reason = status.getCause();
-    return new Closed(
-        number,
-        status.getCode()
-            + ": "
-            + status.getDescription()
-            + (reason == null ? "" : " (" + reason.getMessage() + ")"),
-        status.getCode() == PeerServer.NOT_A_MEMBER.getCode());
+    return status.getCode()
+        + ": "
+        + status.getDescription()
+        + (reason == null ? "" : " (" + reason.getMessage() + ")");
   }
 
   /**

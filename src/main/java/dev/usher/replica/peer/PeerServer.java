@@ -64,15 +64,16 @@ public final class PeerServer {
 
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
 
-  /**
-   * Status for callers that are not members, or were removed; other rejections use other statuses.
-   */
+  /** Status for a caller that this node does not know. Earlier releases take it for a removal. */
   static final Status NOT_A_MEMBER = Status.NOT_FOUND;
+
+  /** Status for a caller whose removal this node has committed. */
+  static final Status REMOVED = Status.FAILED_PRECONDITION;
 
   private static final int MAX_LOGGED_REJECTIONS = 100;
 
   /** The stream's caller. Set only while the stream starts, to avoid a cost per frame. */
-  private static final Context.Key<Hello> CALLER = Context.key("caller");
+  private static final Context.Key<Caller> CALLER = Context.key("caller");
 
   private final PeerIdentity identity;
   private final PeerTransport.Receiver receiver;
@@ -166,7 +167,7 @@ public final class PeerServer {
     /**
      * @param tls null without TLS
      */
-    private Hello accept(@Nullable Hello hello, @Nullable SSLSession tls, boolean isHandshake)
+    private Caller accept(@Nullable Hello hello, @Nullable SSLSession tls, boolean isHandshake)
         throws StatusException {
       if (hello == null) {
         throw rejection(Status.PERMISSION_DENIED, "unknown", "the call has no hello header");
@@ -185,17 +186,37 @@ public final class PeerServer {
       if (reason.isPresent()) {
         throw rejection(Status.PERMISSION_DENIED, name, reason.get());
       }
+      Caller caller = Caller.of(hello, identity.directoryId());
       if (isHandshake) {
-        return hello;
+        if (!identity.nodes().logs().mayBeAddedBy(caller)) {
+          throw rejection(
+              Status.PERMISSION_DENIED,
+              name,
+              "this node has been started as a founder of another cluster: stop it, empty its data"
+                  + " directory, and start it with usher.cluster.join = true");
+        }
+        return caller;
       }
-      if (!identity.isMember(hello)) {
-        throw rejection(NOT_A_MEMBER, name, "node " + name + " is not a member");
-      }
+      requireMember(caller);
       Optional<String> unsupported = identity.unsupportedVersionReason(hello);
       if (unsupported.isPresent()) {
         throw rejection(Status.PERMISSION_DENIED, name, unsupported.get());
       }
-      return hello;
+      return caller;
+    }
+  }
+
+  private void requireMember(Caller caller) throws StatusException {
+    Status refusal =
+        switch (identity.nodes().logs().admit(caller)) {
+          case ACCEPTED -> Status.OK;
+          case REMOVED -> REMOVED;
+          // A caller with a log of its own belongs to another cluster, which has not removed it.
+          case UNKNOWN -> caller.progress() == 0 ? NOT_A_MEMBER : Status.PERMISSION_DENIED;
+        };
+    if (!refusal.isOk()) {
+      String name = "'" + caller.node() + "'";
+      throw rejection(refusal, name, "node " + name + " is not a member");
     }
   }
 
@@ -306,7 +327,7 @@ public final class PeerServer {
    * loop.
    */
   private final class InboundStream implements StreamObserver<ExchangeRequest> {
-    private final Hello hello;
+    private final Caller caller;
     private final NodeId peer;
     private final DataDirectoryId directory;
     private final StreamObserver<ExchangeResponse> responses;
@@ -315,19 +336,22 @@ public final class PeerServer {
     private long acknowledgedAtMs;
     private boolean ended;
 
-    InboundStream(Hello hello, StreamObserver<ExchangeResponse> responses) {
-      this.hello = hello;
-      this.peer = new NodeId(hello.getFromNode());
-      this.directory = new DataDirectoryId(hello.getDirectoryId());
+    InboundStream(Caller caller, StreamObserver<ExchangeResponse> responses) {
+      this.caller = caller;
+      this.peer = caller.node();
+      this.directory = caller.directory();
       this.responses = responses;
       loggedRejections.clear();
-      receiver.connected(
-          peer, directory, PeerIdentity.parseAddress(hello.getAddress()), hello.getCommitIndex());
+      identity.nodes().connected(caller);
+    }
+
+    private boolean hasOtherDisk() {
+      return identity.nodes().logs().hasOtherDisk(peer, directory);
     }
 
     /** A connection starts with a keep-alive. */
     private void logAccepted() {
-      if (identity.members().hasOtherDisk(peer, directory)) {
+      if (hasOtherDisk()) {
         log.warn(
             "peer accepted, but the log names another data directory: peer={} directory={}",
             peer,
@@ -344,7 +368,8 @@ public final class PeerServer {
       }
       try {
         if (request.hasKeepAlive()) {
-          requireMember();
+          // The stream of a node that was removed meanwhile ends, so that it learns of its removal.
+          requireMember(caller);
           if (received == 0) {
             logAccepted();
           }
@@ -374,17 +399,7 @@ public final class PeerServer {
      * that this node knows it with another disk.
      */
     private boolean isFromNewCluster() {
-      PeerIdentity.Members members = identity.members();
-      return hello.getHistoryId().isEmpty()
-          && members.history().isKnown()
-          && members.hasOtherDisk(peer, directory);
-    }
-
-    /** Ends the stream of a node that was removed meanwhile, so that it learns of its removal. */
-    private void requireMember() throws StatusException {
-      if (!identity.isMember(hello)) {
-        throw rejection(NOT_A_MEMBER, peer.value(), "node '" + peer + "' is no longer a member");
-      }
+      return !caller.history().isKnown() && identity.nodes().history().isKnown() && hasOtherDisk();
     }
 
     private void end(StatusException reason) {
@@ -397,7 +412,7 @@ public final class PeerServer {
       responses.onNext(
           ExchangeResponse.newBuilder()
               .setReceived(received)
-              .setOtherDisk(identity.members().hasOtherDisk(peer, directory))
+              .setOtherDisk(hasOtherDisk())
               .setClusterVersion(identity.clusterVersion())
               .build());
     }

@@ -2,9 +2,7 @@ package dev.usher.replica.peer;
 
 import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.NodeId;
-import dev.usher.replica.MemberAddress;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
@@ -51,15 +49,6 @@ public interface PeerTransport {
      * @param directory the sender's, from its {@code Hello}
      */
     void received(NodeId from, DataDirectoryId directory, Frame frame);
-
-    /**
-     * A peer has connected to this node.
-     *
-     * @param address the peer's own addresses, if it sent them
-     * @param commitIndex the peer's, in the group whose log has the identity of the history
-     */
-    void connected(
-        NodeId peer, DataDirectoryId directory, Optional<MemberAddress> address, long commitIndex);
 
     /**
      * The connection to a peer is lost, and perhaps frames in either direction.

@@ -73,6 +73,18 @@ class MemberRpcHandlerTest {
         .containsExactlyInAnyOrder("name", "peer_address", "request_id");
   }
 
+  @Test
+  void aHostNameThatNoNodeCanConnectToIsRefused() {
+    var request =
+        AddMemberRequest.newBuilder().setName("nodes/node-4").setPeerAddress("usher_node:7201");
+
+    assertThat(
+            edge.client
+                .callExpectingError(method("Add"), request.build(), TestAccounts.OPERATOR)
+                .fields())
+        .containsExactly("peer_address");
+  }
+
   private static String method(String verb) {
     return ClusterService.name + "/" + verb + "Member";
   }

@@ -7,6 +7,7 @@ import static dev.usher.raft.core.TestNode.only;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.raft.Configuration;
+import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.Input;
 import dev.usher.raft.LogEntry;
 import dev.usher.raft.MembershipChange;
@@ -216,6 +217,39 @@ class ReconfigurationTest {
     assertThat(leader.status().role())
         .as("it does not campaign")
         .isEqualTo(RaftStatus.Role.FOLLOWER);
+  }
+
+  /**
+   * Thesis §4.2.2. The other voter still needs this one's vote, and its log is too short for it.
+   */
+  @Test
+  void leaderThatAloneHasItsRemovalCampaigns() {
+    TestNode leader = TestNode.ofThree().leadInStep();
+    leader.step(remove(1, 1));
+    leader.ack(2, 2);
+    assertThat(leader.core.configuration().isJoint()).isTrue();
+    leader.ack(3, 2);
+    assertThat(leader.core.configuration().isMember(n(1))).isFalse();
+
+    leader.advance(10_000);
+
+    assertThat(leader.status().role()).isEqualTo(RaftStatus.Role.PRE_CANDIDATE);
+  }
+
+  @Test
+  void configurationThatNoNodeCouldReadIsRefused() {
+    TestNode leader = TestNode.ofThree().leadInStep();
+    var huge = new Configuration.Identity(DataDirectoryId.UNKNOWN, "x".repeat(64 << 10));
+    var change = new Input.ChangeMembership(1, new MembershipChange.AddLearner(n(4), huge));
+    assertThat(outcomes(leader.step(change))).containsExactly(Outcome.NOT_POSSIBLE);
+
+    for (int node = 4; node <= Configuration.MAX_MEMBERS; node++) {
+      leader.step(add(node, node));
+      assertThat(outcomes(leader.ack(2, leader.status().lastIndex())))
+          .containsExactly(Outcome.DONE);
+    }
+
+    assertThat(outcomes(leader.step(add(99, 99)))).containsExactly(Outcome.NOT_POSSIBLE);
   }
 
   /** §6, hashicorp/raft#524: a removed node that does not know it must not replace the leader. */

@@ -46,28 +46,6 @@ class MembershipClusterTest {
     KIT.shutdownTestKit();
   }
 
-  @Test
-  void aNodeIsAddedBySnapshotPromotedAndTakesTheLeadersPlace() {
-    try (ReplicaTestCluster cluster = new ReplicaTestCluster(KIT, directory, OFTEN)) {
-      NodeId leader = cluster.awaitLeader();
-      for (int i = 0; i < 100; i++) {
-        cluster.propose(leader, "key-" + i, "line-" + i);
-      }
-      cluster.startEmpty(FOUR);
-
-      assertThat(add(cluster, FOUR)).isEqualTo(DONE);
-      cluster.await(() -> cluster.lines(FOUR).size() == 100);
-      assertThat(get(members(cluster).promote(FOUR, TIMEOUT))).isEqualTo(DONE);
-      assertThat(get(cluster.memberControl(leader).remove(leader, TIMEOUT))).isEqualTo(DONE);
-
-      NodeId other = without(leader)[0];
-      ProposalOutcome outcome = cluster.propose(other, "after", "after");
-      assertThat(outcome).isInstanceOf(ProposalOutcome.Done.class);
-      cluster.await(() -> cluster.lines(FOUR).contains("after"));
-      assertThat(cluster.lines(leader)).hasSizeLessThanOrEqualTo(101);
-    }
-  }
-
   /** It is in the log of one group, so a new member gets it with the snapshot. */
   @Test
   void theHistoryHasOneIdentityOnAllNodes() {

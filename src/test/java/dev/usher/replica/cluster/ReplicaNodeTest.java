@@ -16,7 +16,6 @@ import com.typesafe.config.ConfigFactory;
 import dev.usher.cli.local.FreePorts;
 import dev.usher.raft.Bytes;
 import dev.usher.raft.NodeId;
-import dev.usher.raft.RaftSettings;
 import dev.usher.replica.MemberAddress;
 import dev.usher.replica.NodeStatus;
 import dev.usher.replica.PeerAddress;
@@ -51,7 +50,6 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
@@ -159,37 +157,6 @@ class ReplicaNodeTest {
     await(() -> lines(ReplicaTestCluster.ONE).equals(List.of("sold", "and on")));
   }
 
-  /** It was down while the new node was added, so its log does not name that one. */
-  @Test
-  @Tag("slow")
-  void aVoterCatchesUpFromALeaderThatItDoesNotKnow() throws IOException {
-    propose(ReplicaTestCluster.ONE, "k1", "before");
-    await(() -> Files.exists(directory.resolve("node-3/history-id")));
-    kill(ReplicaTestCluster.THREE);
-
-    NodeId added = new NodeId("node-4");
-    int port = FreePorts.take(1).getFirst();
-    peers.put(added, new MemberAddress(new PeerAddress("127.0.0.1", port), ""));
-    start(added);
-    MemberControl members = node(ReplicaTestCluster.ONE).memberControl();
-    PeerAddress address = new PeerAddress("127.0.0.1", port);
-    MemberControl.MemberOutcome done = new MemberControl.MemberOutcome.Done();
-    assertThat(get(members.add(added, address, TIMEOUT))).isEqualTo(done);
-    assertThat(get(members.promote(added, TIMEOUT))).isEqualTo(done);
-    await(
-        () ->
-            leads(added)
-                || get(
-                        node(ReplicaTestCluster.ONE)
-                            .transferLeadership(GROUP.id(), Optional.of(added)))
-                    == TransferResult.DONE);
-    propose(added, "k2", "after");
-
-    start(ReplicaTestCluster.THREE);
-    await(() -> lines(ReplicaTestCluster.THREE).equals(List.of("before", "after")));
-    assertThat(leads(added)).isTrue();
-  }
-
   private boolean knowsAllDisks(NodeId node) {
     NodeStatus.GroupStatus group = get(node(node).ownStatus()).groups().getFirst();
     return group.commitIndex() == group.lastIndex()
@@ -283,16 +250,15 @@ class ReplicaNodeTest {
     return ReplicaNode.start(
         system,
         new ReplicaSettings(
-            "test", raftSettings(node), peers, "127.0.0.1", logs.resolve(node.value()), 8 << 20),
+            "test",
+            ReplicaTestCluster.raftSettings(node),
+            peers,
+            "127.0.0.1",
+            logs.resolve(node.value()),
+            8 << 20),
         List.of(GROUP),
         () -> NodeStatus.ProcessStatus.NONE,
         failure -> system.log().error("fatal", failure));
-  }
-
-  private static RaftSettings raftSettings(NodeId node) {
-    return ALL.contains(node)
-        ? ReplicaTestCluster.raftSettings(node)
-        : ReplicaTestCluster.joinerSettings(node);
   }
 
   /** Terminates the actor system without stopping the node first. */

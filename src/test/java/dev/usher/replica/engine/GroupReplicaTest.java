@@ -8,7 +8,6 @@ import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.NodeId;
 import dev.usher.raft.core.RaftCore;
-import dev.usher.replica.MemberAddress;
 import dev.usher.replica.Proposal;
 import dev.usher.replica.ProposalOutcome;
 import dev.usher.replica.peer.Frame;
@@ -204,13 +203,6 @@ class GroupReplicaTest {
     network.attach(
         PEER,
         new PeerTransport.Receiver() {
-          @Override
-          public void connected(
-              NodeId peer,
-              DataDirectoryId directory,
-              Optional<MemberAddress> address,
-              long commitIndex) {}
-
           @Override
           public void received(NodeId from, DataDirectoryId directory, Frame frame) {
             assertThat(frame).isInstanceOf(Frame.ForwardedProposal.class);

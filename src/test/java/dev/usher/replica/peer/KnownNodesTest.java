@@ -1,166 +1,204 @@
 package dev.usher.replica.peer;
 
+import static dev.usher.replica.peer.TestLogs.address;
+import static dev.usher.replica.peer.TestLogs.name;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.raft.Bytes;
 import dev.usher.raft.Configuration;
-import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.GroupId;
-import dev.usher.raft.NodeId;
-import dev.usher.replica.MemberAddress;
+import dev.usher.raft.LoggedMembers;
 import dev.usher.replica.PeerAddress;
-import java.nio.charset.StandardCharsets;
+import dev.usher.replica.peer.KnownNodes.Answer;
+import dev.usher.replica.peer.KnownNodes.MembershipStatus;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 class KnownNodesTest {
-  private static final GroupId SYSTEM = new GroupId("system");
-  private static final GroupId SEATS = new GroupId("seats-0");
-  private static final NodeId ONE = new NodeId("node-1");
-  private static final NodeId TWO = new NodeId("node-2");
-  private static final NodeId FOUR = new NodeId("node-4");
-  private static final DataDirectoryId DISK = new DataDirectoryId("disk-4");
+  private final TestLogs one =
+      new TestLogs("1", Map.of(name("2"), address("file-2"), name("7"), address("file-7")))
+          .committed(5, "1 2 3")
+          .withHistory();
 
-  private final Map<NodeId, MemberAddress> file =
-      Map.of(ONE, address("file-1"), TWO, address("file-2"));
+  private List<String> hostsOf(String machine) {
+    return one.nodes.addresses().getOrDefault(name(machine), List.of()).stream()
+        .map(PeerAddress::host)
+        .toList();
+  }
+
+  private TestLogs calls(String machine, long index, String voters) {
+    var caller = new TestLogs(machine).committed(index, voters).withHistory();
+    one.nodes.connected(caller.calling(one));
+    return caller;
+  }
+
+  private static void answer(TestLogs node, String peer, Answer answer) {
+    node.nodes.answered(name(peer), answer, node.identity.helloTo(name(peer)));
+  }
+
+  private static KnownNodes founder() {
+    var file = Map.of(name("1"), address("file-1"), name("2"), address("file-2"));
+    return new KnownNodes(name("1"), new TreeSet<>(file.keySet()), file);
+  }
 
   @Test
   void membersComeFromTheFileUntilThereIsALog() {
-    KnownNodes nodes = founder();
-    assertThat(nodes.membershipStatus()).isEqualTo(KnownNodes.MembershipStatus.MEMBER);
-    assertThat(nodes.members()).containsExactly(ONE, TWO);
+    assertThat(founder().membershipStatus()).isEqualTo(MembershipStatus.MEMBER);
+    assertThat(founder().members()).containsExactly(name("1"), name("2"));
 
-    nodes.configurationChanged(
-        SYSTEM, members("v\tnode-1\t\t\n", "v\tnode-4\tdisk-4\tlog-4:7201 log-4:7101\n"));
+    one.committed(9, "1 4");
 
-    assertThat(nodes.members()).containsExactly(ONE, FOUR);
-    assertThat(nodes.isKnown(TWO)).isFalse();
-    assertThat(nodes.addresses()).containsEntry(FOUR, new PeerAddress("log-4", 7201));
-    assertThat(nodes.addresses()).containsEntry(ONE, new PeerAddress("file-1", 7201));
-    assertThat(nodes.clientAddress(FOUR)).isEqualTo("log-4:7101");
-    assertThat(nodes.wasMember(TWO)).isTrue();
-    assertThat(nodes.wasMember(new NodeId("node-9"))).isFalse();
+    assertThat(one.nodes.members()).containsExactly(name("1"), name("4"));
+    assertThat(one.nodes.addresses()).containsOnlyKeys(name("4"));
+    assertThat(one.nodes.clientAddress(name("4"))).isEqualTo("log-4:7101");
+    assertThat(one.nodes.wasMember(name("3"))).isTrue();
+    assertThat(one.nodes.wasMember(name("7"))).isTrue();
+    assertThat(one.nodes.wasMember(name("9"))).isFalse();
   }
 
   @Test
   void membersOfAnyGroupAreMembers() {
-    KnownNodes nodes = founder();
-    nodes.configurationChanged(SYSTEM, members("v\tnode-1\t\t\n"));
-    nodes.configurationChanged(SEATS, members("v\tnode-1\t\t\n", "l\tnode-4\tdisk-4\t\n"));
+    var other = Configuration.of(new TreeSet<>(List.of(name("1"), name("4"))));
+    one.nodes.logChanged(new GroupId("system"), new LoggedMembers(other, 1, other, 1, true, true));
 
-    assertThat(nodes.isKnown(FOUR)).isTrue();
+    assertThat(one.nodes.members()).containsExactly(name("1"), name("2"), name("3"), name("4"));
   }
 
   @Test
-  void aReportedAddressCountsUnlessTheDirectoryIsAnother() {
-    KnownNodes nodes = founder();
-    AtomicReference<SortedMap<NodeId, PeerAddress>> addresses =
-        new AtomicReference<>(new TreeMap<>());
-    nodes.subscribe(addresses::set);
-    nodes.configurationChanged(
-        SYSTEM, members("v\tnode-1\t\t\n", "v\tnode-4\tdisk-4\tlog-4:7201\n"));
+  void everyKnownAddressIsTriedUntilTheNodeReportsItsOwn() {
+    var three = new TestLogs("3").committed(5, "1 2 3").withHistory();
+    three.nodes.connected(new TestLogs("2").committed(5, "1 2 3").withHistory().calling(three));
+    one.nodes.connected(three.calling(one));
+    assertThat(hostsOf("2")).containsExactly("log-2", "file-2", "own-2");
 
-    nodes.peerConnected(FOUR, new DataDirectoryId("another"), Optional.of(address("thief")), 0);
-    assertThat(addresses.get()).containsEntry(FOUR, new PeerAddress("log-4", 7201));
+    calls("2", 5, "1 2 3");
 
-    nodes.peerConnected(FOUR, DISK, Optional.of(address("moved-4")), 0);
-    assertThat(addresses.get()).containsEntry(FOUR, new PeerAddress("moved-4", 7201));
-    assertThat(nodes.clientAddress(FOUR)).isEqualTo("moved-4:7101");
+    assertThat(hostsOf("2")).containsExactly("own-2");
+    assertThat(one.nodes.clientAddress(name("2"))).isEqualTo("own-2:7101");
   }
 
   @Test
-  void aWaitingNodeAcceptsAndAnswersEveryCaller() {
-    KnownNodes nodes = new KnownNodes(FOUR, new TreeSet<>(), Map.of(FOUR, address("file-4")));
-    nodes.configurationChanged(SYSTEM, Configuration.EMPTY);
-    assertThat(nodes.membershipStatus()).isEqualTo(KnownNodes.MembershipStatus.WAITING);
-    assertThat(nodes.isKnown(ONE)).isTrue();
+  void aReportedAddressThatCannotBeOpenedIsIgnored() {
+    var hello = new TestLogs("2").committed(5, "1 2 3").withHistory().helloTo(one).toBuilder();
+    hello.setAddress("usher_node:7201");
+    one.nodes.connected(Caller.of(hello.build(), one.identity.directoryId()));
 
-    nodes.peerConnected(ONE, DataDirectoryId.UNKNOWN, Optional.of(address("called-1")), 0);
+    assertThat(hostsOf("2")).containsExactly("log-2", "file-2");
+  }
 
-    assertThat(nodes.addresses()).containsEntry(ONE, new PeerAddress("called-1", 7201));
+  @Test
+  void anotherMachineWithAMembersNameCountsOnlyIfItIsAhead() {
+    one.nodes.connected(new TestLogs("3c").calling(one));
+    assertThat(hostsOf("3")).containsExactly("log-3");
+
+    calls("3b", 9, "1 2 3b");
+    calls("3", 5, "1 2 3");
+
+    assertThat(hostsOf("3")).containsExactly("own-3b");
+  }
+
+  @Test
+  void theAddressOfAReplacedMachineIsForgotten() {
+    calls("3", 5, "1 2 3");
+
+    one.committed(9, "1 2 3b");
+
+    assertThat(hostsOf("3")).containsExactly("log-3b");
   }
 
   /** Its messages are accepted, so they need answers. */
   @Test
   void aCallerThatIsAheadHasALinkUntilThisNodeHasCaughtUp() {
-    KnownNodes nodes = founder();
-    nodes.committed(5);
-    nodes.peerConnected(FOUR, DISK, Optional.of(address("ahead-4")), 7);
-    assertThat(nodes.addresses()).containsEntry(FOUR, new PeerAddress("ahead-4", 7201));
-    assertThat(nodes.members()).doesNotContain(FOUR);
+    calls("4", 7, "1 2 3 4");
+    assertThat(hostsOf("4")).containsExactly("own-4");
+    assertThat(one.nodes.members()).doesNotContain(name("4"));
 
-    nodes.committed(6);
-    assertThat(nodes.addresses()).containsKey(FOUR);
-    nodes.committed(7);
-    assertThat(nodes.addresses()).doesNotContainKey(FOUR);
+    one.log(5, "1 2 3", 6, "1 2 3");
+    assertThat(hostsOf("4")).isNotEmpty();
+    one.log(5, "1 2 3", 7, "1 2 3");
+    assertThat(hostsOf("4")).isEmpty();
   }
 
   @Test
-  void aNodeThatIsNotInItsLogsConfigurationWasRemoved() {
-    KnownNodes nodes = founder();
-    nodes.configurationChanged(SYSTEM, members("v\tnode-4\tdisk-4\t\n"));
-    assertThat(nodes.membershipStatus()).isEqualTo(KnownNodes.MembershipStatus.REMOVED);
+  void aNewNodeWaitsWhileItReceivesTheConfigurationsFromBeforeItsAddition() {
+    var added = new TestLogs("3b");
+    added.nodes.connected(one.calling(added));
+    assertThat(added.nodes.addresses()).containsOnlyKeys(name("1"));
+
+    for (var voters : List.of("1", "1 2 3", "1 2")) {
+      added.committed(voters.length(), voters);
+      answer(added, "2", Answer.REMOVED);
+      assertThat(added.nodes.membershipStatus()).as(voters).isEqualTo(MembershipStatus.WAITING);
+    }
+    answer(added, "1", Answer.ACCEPTED);
+    added.committed(9, "1 2 3b");
+
+    assertThat(added.nodes.membershipStatus()).isEqualTo(MembershipStatus.MEMBER);
   }
 
   @Test
-  void aNodeWasRemovedWhenAllAnsweringPeersSaySo() {
-    KnownNodes nodes = founder();
-    nodes.linkUp(TWO, false);
-    nodes.linkDown(FOUR, true);
-    // A peer that is behind may have another configuration.
-    assertThat(nodes.membershipStatus()).isEqualTo(KnownNodes.MembershipStatus.MEMBER);
+  void aNodeThatHasCommittedItsRemovalKnowsIt() {
+    one.log(9, "2 3", 8, "1 2 3");
+    assertThat(one.nodes.membershipStatus()).isEqualTo(MembershipStatus.MEMBER);
 
-    nodes.linkDown(TWO, false);
-    assertThat(nodes.membershipStatus()).isEqualTo(KnownNodes.MembershipStatus.REMOVED);
-    nodes.linkDown(FOUR, false);
-    assertThat(nodes.membershipStatus()).isEqualTo(KnownNodes.MembershipStatus.MEMBER);
-    nodes.linkDown(TWO, true);
-    assertThat(nodes.membershipStatus()).isEqualTo(KnownNodes.MembershipStatus.REMOVED);
-    nodes.linkUp(TWO, false);
-    assertThat(nodes.membershipStatus()).isEqualTo(KnownNodes.MembershipStatus.MEMBER);
+    one.committed(9, "2 3");
+
+    assertThat(one.nodes.membershipStatus()).isEqualTo(MembershipStatus.REMOVED);
+  }
+
+  @Test
+  void aProvedRemovalHoldsUntilTheNodeIsAddedAgain() {
+    answer(one, "2", Answer.REMOVED);
+    answer(one, "2", Answer.NONE);
+    answer(one, "3", Answer.ACCEPTED);
+    assertThat(one.nodes.membershipStatus()).isEqualTo(MembershipStatus.REMOVED);
+
+    one.committed(20, "1 2 3");
+
+    assertThat(one.nodes.membershipStatus()).isEqualTo(MembershipStatus.MEMBER);
+  }
+
+  @Test
+  void theAnswerToAnOutdatedHelloProvesNothing() {
+    var hello = one.identity.helloTo(name("2"));
+    one.committed(9, "1 2 3 4");
+
+    one.nodes.answered(name("2"), Answer.REMOVED, hello);
+
+    assertThat(one.nodes.membershipStatus()).isEqualTo(MembershipStatus.MEMBER);
+  }
+
+  @Test
+  void peersOfEarlierReleasesRemoveANodeOnlyAsAMajorityOfItsVoters() {
+    answer(one, "4", Answer.NOT_A_MEMBER);
+    answer(one, "2", Answer.NOT_A_MEMBER);
+    assertThat(one.nodes.membershipStatus()).isEqualTo(MembershipStatus.MEMBER);
+
+    answer(one, "3", Answer.NOT_A_MEMBER);
+
+    assertThat(one.nodes.membershipStatus()).isEqualTo(MembershipStatus.REMOVED);
+  }
+
+  @Test
+  void aFounderThatItsPeersDoNotKnowWaitsToBeAdded() {
+    var nodes = founder();
+
+    nodes.answered(name("2"), Answer.NOT_A_MEMBER, one.identity.helloTo(name("2")));
+
+    assertThat(nodes.membershipStatus()).isEqualTo(MembershipStatus.WAITING);
   }
 
   @Test
   void aNodeHasAnotherDiskWhenAMajoritySaysSo() {
-    KnownNodes nodes = founder();
-    nodes.configurationChanged(
-        SYSTEM, members("v\tnode-1\t\t\n", "v\tnode-2\t\t\n", "v\tnode-4\t\t\n"));
-    nodes.linkUp(TWO, true);
+    answer(one, "2", Answer.OTHER_DISK);
     // A peer that is behind may know an older directory.
-    nodes.linkUp(FOUR, false);
-    assertThat(nodes.membershipStatus()).isEqualTo(KnownNodes.MembershipStatus.MEMBER);
+    answer(one, "3", Answer.ACCEPTED);
+    assertThat(one.nodes.membershipStatus()).isEqualTo(MembershipStatus.MEMBER);
 
-    nodes.linkUp(FOUR, true);
-    assertThat(nodes.membershipStatus()).isEqualTo(KnownNodes.MembershipStatus.OTHER_DISK);
-    nodes.linkDown(FOUR, false);
-    assertThat(nodes.membershipStatus()).isEqualTo(KnownNodes.MembershipStatus.MEMBER);
-  }
-
-  @Test
-  void theLogNamesTheDirectoryOfAMember() {
-    KnownNodes nodes = founder();
-    nodes.configurationChanged(SYSTEM, members("v\tnode-1\t\t\n", "v\tnode-4\tdisk-4\t\n"));
-
-    assertThat(nodes.hasOtherDisk(FOUR, DISK)).isFalse();
-    assertThat(nodes.hasOtherDisk(FOUR, new DataDirectoryId("another"))).isTrue();
-    assertThat(nodes.hasOtherDisk(TWO, DISK)).isFalse();
-  }
-
-  private KnownNodes founder() {
-    return new KnownNodes(ONE, new TreeSet<>(file.keySet()), file);
-  }
-
-  private static MemberAddress address(String host) {
-    return new MemberAddress(new PeerAddress(host, 7201), host + ":7101");
-  }
-
-  private static Configuration members(String... lines) {
-    return Configuration.decode(
-        Bytes.wrap(String.join("", lines).getBytes(StandardCharsets.UTF_8)));
+    answer(one, "3", Answer.OTHER_DISK);
+    assertThat(one.nodes.membershipStatus()).isEqualTo(MembershipStatus.OTHER_DISK);
+    answer(one, "3", Answer.NONE);
+    assertThat(one.nodes.membershipStatus()).isEqualTo(MembershipStatus.MEMBER);
   }
 }

@@ -1,11 +1,10 @@
 package dev.usher.replica.peer;
 
-import static dev.usher.replica.cluster.ReplicaTestCluster.ONE;
 import static dev.usher.replica.cluster.ReplicaTestCluster.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
-import dev.usher.raft.NodeId;
+import dev.usher.replica.MemberAddress;
 import dev.usher.replica.PeerAddress;
 import dev.usher.replica.cluster.ReplicaTestCluster;
 import dev.usher.replica.proto.peer.ExchangeRequest;
@@ -23,6 +22,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -50,10 +50,11 @@ class PeerLinkActorTest {
   private static final PeerEventLoop LOOP = PeerEventLoop.start(KIT.system(), Optional.empty());
 
   private final LinkedBlockingQueue<Hello> hellos = new LinkedBlockingQueue<>();
-  private final LinkedBlockingQueue<PeerLinkActor.LinkLoss> losses = new LinkedBlockingQueue<>();
-  private final LinkedBlockingQueue<NodeId> up = new LinkedBlockingQueue<>();
+  private final LinkedBlockingQueue<String> losses = new LinkedBlockingQueue<>();
   private final AtomicReference<@Nullable PeerStream> activeStream = new AtomicReference<>();
   private final Server peer;
+  private final TestLogs logs;
+  private volatile boolean saysOtherDisk;
 
   @AfterAll
   static void shutdown() {
@@ -69,6 +70,9 @@ class PeerLinkActorTest {
             .intercept(new HelloRecorder())
             .build()
             .start();
+    // No link can be opened to the log's address, which is tried first.
+    var listed = new MemberAddress(new PeerAddress("127.0.0.1", peer.getPort()), "");
+    logs = new TestLogs("1", Map.of(TWO, listed)).logAt("usher_node").committed(5, "1 2");
   }
 
   @AfterEach
@@ -81,7 +85,7 @@ class PeerLinkActorTest {
     ActorRef<PeerLinkActor.Command> link = open(SHORT_TIMING);
 
     assertThat(hellos.take().getToNode()).isEqualTo("node-2");
-    assertThat(losses.take()).isEqualTo(new PeerLinkActor.LinkLoss(true, false, false));
+    assertThat(losses.take()).isEqualTo("silent");
     assertThat(hellos.take().getFromNode()).isEqualTo("node-1");
     KIT.stop(link);
   }
@@ -89,11 +93,43 @@ class PeerLinkActorTest {
   @Test
   void aConnectionThatThePeerClosesIsReportedAsSuch() throws Exception {
     ActorRef<PeerLinkActor.Command> link = open(PeerLinkActor.LinkTiming.ofHeartbeat(60_000));
-    up.take();
+    awaitUp();
     peer.shutdownNow();
 
-    assertThat(losses.take()).isEqualTo(new PeerLinkActor.LinkLoss(true, true, false));
+    assertThat(losses.take()).isEqualTo("closed");
     KIT.stop(link);
+  }
+
+  @Test
+  void aLinkWhoseActorFailsIsOpenedAgain() throws Exception {
+    ActorRef<PeerLinkActor.Command> link = open(PeerLinkActor.LinkTiming.ofHeartbeat(60_000));
+    awaitUp();
+
+    link.<Object>unsafeUpcast().tell("no command of a link");
+
+    assertThat(losses.take()).isEqualTo("silent");
+    awaitUp();
+    KIT.stop(link);
+  }
+
+  @Test
+  void aPeerThatKnowsAnotherDiskGetsTheLatestHello() throws Exception {
+    saysOtherDisk = true;
+    ActorRef<PeerLinkActor.Command> link = open(PeerLinkActor.LinkTiming.ofHeartbeat(200));
+    awaitUp();
+
+    logs.committed(9, "1 2");
+
+    Hello hello = hellos.take();
+    while (!hello.getConfigurationIndexesMap().containsValue(9L)) {
+      hello = hellos.take();
+    }
+    assertThat(hello.getToDirectoryId()).isEqualTo("id-2");
+    KIT.stop(link);
+  }
+
+  private void awaitUp() {
+    KIT.createTestProbe().awaitAssert(() -> assertThat(activeStream.get()).isNotNull());
   }
 
   private ActorRef<PeerLinkActor.Command> open(PeerLinkActor.LinkTiming timing) {
@@ -101,28 +137,11 @@ class PeerLinkActorTest {
         PeerLinkActor.create(
             new PeerLinkActor.Dependencies(
                 TWO,
-                new PeerAddress("127.0.0.1", peer.getPort()),
-                PeerServerTest.identity(ONE, "id-1"),
+                logs.identity,
                 LOOP,
                 timing,
                 activeStream,
-                listener())));
-  }
-
-  private PeerLinkActor.Listener listener() {
-    return new PeerLinkActor.Listener() {
-      @Override
-      public void linkUp(NodeId peer, boolean otherDisk) {
-        up.add(peer);
-      }
-
-      @Override
-      public void linkDown(NodeId peer, PeerLinkActor.LinkLoss loss) {
-        if (loss.wasUp()) {
-          losses.add(loss);
-        }
-      }
-    };
+                (lost, closedByPeer) -> losses.add(closedByPeer ? "closed" : "silent"))));
   }
 
   private final class HelloRecorder implements ServerInterceptor {
@@ -134,8 +153,8 @@ class PeerLinkActorTest {
     }
   }
 
-  /** Acknowledges the first frame of a stream only. */
-  private static final class SilentPeer extends PeerServiceGrpc.PeerServiceImplBase {
+  /** Acknowledges only the first frame of a stream, unless it reports another disk. */
+  private final class SilentPeer extends PeerServiceGrpc.PeerServiceImplBase {
     @Override
     public StreamObserver<ExchangeRequest> exchange(StreamObserver<ExchangeResponse> responses) {
       return new StreamObserver<>() {
@@ -144,8 +163,9 @@ class PeerLinkActorTest {
         @Override
         public void onNext(ExchangeRequest frame) {
           if (!isSilent) {
-            isSilent = true;
-            responses.onNext(ExchangeResponse.newBuilder().setReceived(1).build());
+            isSilent = !saysOtherDisk;
+            responses.onNext(
+                ExchangeResponse.newBuilder().setReceived(1).setOtherDisk(saysOtherDisk).build());
           }
         }
 

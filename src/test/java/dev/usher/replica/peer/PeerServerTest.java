@@ -12,12 +12,10 @@ import dev.usher.raft.Bytes;
 import dev.usher.raft.Configuration;
 import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.GroupId;
-import dev.usher.raft.HistoryId;
 import dev.usher.raft.MembershipChange;
 import dev.usher.raft.Message;
 import dev.usher.raft.NodeId;
 import dev.usher.raft.RaftStatus;
-import dev.usher.replica.MemberAddress;
 import dev.usher.replica.NodeStatus;
 import dev.usher.replica.PeerAddress;
 import dev.usher.replica.TimeSource;
@@ -39,11 +37,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.Set;
-import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.apache.pekko.Done;
@@ -56,10 +50,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class PeerServerTest {
   private static final GroupId SYSTEM = new GroupId("system");
-  private static final HistoryId HISTORY = new HistoryId("h-1");
-  private static final long COMMIT_INDEX = 5;
-  private static final SortedSet<GroupId> GROUPS =
-      new TreeSet<>(List.of(new GroupId("seats-0"), SYSTEM));
   private static final NodeStatus STATUS =
       new NodeStatus(
           ONE,
@@ -96,8 +86,7 @@ class PeerServerTest {
               Optional.of(new NodeStatus.Vitals(1, 2, 3, 4, 5))));
 
   private static final LinkedBlockingQueue<Frame> RECEIVED = new LinkedBlockingQueue<>();
-  private static final LinkedBlockingQueue<MemberAddress> ADDRESSES = new LinkedBlockingQueue<>();
-  private static final Set<NodeId> MEMBERS = ConcurrentHashMap.newKeySet();
+  private static final TestLogs LOGS = member("1");
   private static final PeerEventLoop LOOP = new PeerEventLoop(Optional.empty());
   private static final PeerServer SERVER = listen();
   private static final PeerAddress ADDRESS = new PeerAddress("127.0.0.1", SERVER.port());
@@ -108,7 +97,7 @@ class PeerServerTest {
     try {
       return PeerServer.listen(
           LOOP,
-          identity(ONE, "id-1"),
+          LOGS.identity,
           new Receiver(),
           new Control(),
           TimeSource.system(),
@@ -121,9 +110,7 @@ class PeerServerTest {
   @BeforeEach
   void reset() {
     RECEIVED.clear();
-    ADDRESSES.clear();
-    MEMBERS.clear();
-    MEMBERS.addAll(ALL);
+    LOGS.committed(5, "1 2 3").nodes.clusterVersionRaised(2);
   }
 
   @AfterEach
@@ -145,7 +132,7 @@ class PeerServerTest {
 
     assertThat(responses.getLast().getReceived()).isEqualTo(2);
     assertThat(RECEIVED.take()).isEqualTo(frame);
-    assertThat(ADDRESSES.take().clients()).isEqualTo("node-2.example:7101");
+    assertThat(LOGS.nodes.clientAddress(TWO)).isEqualTo("own-2:7101");
   }
 
   @Test
@@ -160,7 +147,7 @@ class PeerServerTest {
   void aPeerLearnsThatTheLogNamesAnotherDirectoryForIt() {
     assertThat(get(exchange(hello(), keepAlive())).getLast().getOtherDisk()).isFalse();
 
-    Hello other = hello().toBuilder().setDirectoryId("id-lost").build();
+    Hello other = new TestLogs("2b").helloTo(LOGS);
 
     assertThat(get(exchange(other, keepAlive())).getLast().getOtherDisk()).isTrue();
   }
@@ -176,7 +163,7 @@ class PeerServerTest {
 
   @Test
   void aNodeWithDataOfAnotherHistoryIsRefused() {
-    Hello other = identity(TWO, "id-2", new HistoryId("h-2")).helloTo(ONE);
+    Hello other = hello().toBuilder().setHistoryId("h-2").build();
 
     assertThatThrownBy(() -> get(exchange(other, keepAlive())))
         .hasMessageContaining("PERMISSION_DENIED")
@@ -184,31 +171,24 @@ class PeerServerTest {
         .hasMessageContaining("start them with the right directories");
   }
 
-  /** It may have been added meanwhile, and lead. A removed node is not ahead. */
-  @Test
-  void anUnknownNodeThatIsAheadInTheSameHistoryIsAccepted() {
-    Hello ahead =
-        identity(new NodeId("node-9"), "id-9").helloTo(ONE).toBuilder()
-            .setCommitIndex(COMMIT_INDEX + 1)
-            .build();
+  @ParameterizedTest
+  @CsvSource({"h-1, 5, FAILED_PRECONDITION", "'', 5, PERMISSION_DENIED", "'', 0, NOT_FOUND"})
+  void theStatusTellsARemovedNodeFromAStranger(String history, long index, String code) {
+    Hello hello =
+        new TestLogs("9")
+            .committed(index, "1 9").helloTo(LOGS).toBuilder().setHistoryId(history).build();
 
-    assertThat(get(exchange(ahead, keepAlive())).getLast().getReceived()).isEqualTo(1);
-    for (Hello other :
-        List.of(
-            ahead.toBuilder().setCommitIndex(COMMIT_INDEX).build(),
-            ahead.toBuilder().clearHistoryId().build())) {
-      assertThatThrownBy(() -> get(exchange(other, keepAlive())))
-          .hasMessageContaining("NOT_FOUND")
-          .hasMessageContaining("node 'node-9' is not a member");
-    }
+    assertThatThrownBy(() -> get(exchange(hello, keepAlive())))
+        .hasMessageContaining(code)
+        .hasMessageContaining("node 'node-9' is not a member");
   }
 
   /** Its log must not replace this node's, but it is told that its disk is another one. */
   @Test
   void aNewClusterWithoutIdentityIsNotHeard() {
     Frame frame = new Frame.RaftMessage(SYSTEM, new Message.TimeoutNow(7), Optional.empty());
-    Hello emptied = identity(TWO, "id-lost", HistoryId.UNKNOWN).helloTo(ONE);
-    Hello replaced = identity(TWO, "id-lost", HISTORY).helloTo(ONE);
+    Hello emptied = new TestLogs("2b").helloTo(LOGS);
+    Hello replaced = new TestLogs("2b").committed(9, "1 2b 3").withHistory().helloTo(LOGS);
 
     List<ExchangeResponse> responses = get(exchange(emptied, PeerCodec.encode(frame), keepAlive()));
 
@@ -220,13 +200,16 @@ class PeerServerTest {
 
   @Test
   void aHandshakeNeedsNoMembership() {
-    NodeHandshake.HandshakeClient client =
-        NodeHandshake.overGrpc(LOOP, identity(new NodeId("node-9"), "id-9"));
+    NodeHandshake.HandshakeClient client = NodeHandshake.overGrpc(LOOP, member("9").identity);
 
     assertThat(get(client.handshake(ONE, ADDRESS, TIMEOUT)))
         .isEqualTo(
             new NodeHandshake(
-                ONE, new DataDirectoryId("id-1"), address(ONE), new TreeSet<>(GROUPS), 2));
+                ONE,
+                new DataDirectoryId("id-1"),
+                TestLogs.address("own-1"),
+                LOGS.identity.groups(),
+                2));
     assertThatThrownBy(() -> get(client.handshake(TWO, ADDRESS, TIMEOUT)))
         .hasMessageContaining("the call is for 'node-2', this node is 'node-1'");
   }
@@ -277,6 +260,7 @@ class PeerServerTest {
             .setFromNode(from)
             .setToNode(to)
             .setDirectoryId("id-" + from)
+            .setAddress("refused:7201 refused:7101")
             .build();
 
     assertThatThrownBy(() -> get(exchange(hello, keepAlive())))
@@ -285,7 +269,7 @@ class PeerServerTest {
     assertThatThrownBy(() -> get(control(hello).getStatus()))
         .hasMessageContaining(code)
         .hasMessageContaining(reason);
-    assertThat(ADDRESSES).isEmpty();
+    assertThat(LOGS.nodes.clientAddress(new NodeId(from))).isNotEqualTo("refused:7101");
   }
 
   @Test
@@ -301,18 +285,15 @@ class PeerServerTest {
 
   @Test
   void theStreamOfARemovedMemberEnds() {
-    NodeId five = new NodeId("node-5");
-    MEMBERS.add(five);
     Responses responses = new Responses();
-    StreamObserver<ExchangeRequest> stream =
-        stub(identity(five, "id-5").helloTo(ONE)).exchange(responses);
+    StreamObserver<ExchangeRequest> stream = stub(member("3").helloTo(LOGS)).exchange(responses);
     stream.onNext(keepAlive());
     get(responses.first);
-    MEMBERS.remove(five);
+    LOGS.committed(9, "1 2");
 
     stream.onNext(keepAlive());
 
-    assertThatThrownBy(() -> get(responses.all)).hasMessageContaining("NOT_FOUND");
+    assertThatThrownBy(() -> get(responses.all)).hasMessageContaining("FAILED_PRECONDITION");
   }
 
   @Test
@@ -333,27 +314,12 @@ class PeerServerTest {
         .isEqualTo("a?b?" + "x".repeat(59));
   }
 
-  static PeerIdentity identity(NodeId self, String directory) {
-    return identity(self, directory, HISTORY);
-  }
-
-  private static PeerIdentity identity(NodeId self, String directory, HistoryId history) {
-    return new PeerIdentity(
-        "test",
-        self,
-        new DataDirectoryId(directory),
-        address(self),
-        GROUPS,
-        2,
-        new Members(history));
-  }
-
-  private static MemberAddress address(NodeId node) {
-    return new MemberAddress(new PeerAddress(node + ".example", 7201), node + ".example:7101");
+  static TestLogs member(String machine) {
+    return new TestLogs(machine).committed(5, "1 2 3").withHistory();
   }
 
   private static Hello hello() {
-    return identity(TWO, "id-2").helloTo(ONE);
+    return member("2").helloTo(LOGS);
   }
 
   private static ExchangeRequest keepAlive() {
@@ -404,39 +370,10 @@ class PeerServerTest {
     }
   }
 
-  /** The log names another directory than "id-lost" for every member. */
-  private record Members(HistoryId history) implements PeerIdentity.Members {
-    @Override
-    public long commitIndex() {
-      return COMMIT_INDEX;
-    }
-
-    @Override
-    public boolean isKnown(NodeId node) {
-      return MEMBERS.contains(node);
-    }
-
-    @Override
-    public boolean hasOtherDisk(NodeId node, DataDirectoryId directory) {
-      return directory.value().equals("id-lost");
-    }
-
-    @Override
-    public int clusterVersion() {
-      return 2;
-    }
-  }
-
   static final class Receiver implements PeerTransport.Receiver {
     @Override
     public void received(NodeId from, DataDirectoryId directory, Frame frame) {
       RECEIVED.add(frame);
-    }
-
-    @Override
-    public void connected(
-        NodeId peer, DataDirectoryId directory, Optional<MemberAddress> address, long commitIndex) {
-      address.ifPresent(ADDRESSES::add);
     }
 
     @Override
@@ -473,7 +410,7 @@ class PeerServerTest {
 
     @Override
     public CompletableFuture<Optional<Bytes>> getDigest(GroupId group, long index) {
-      if (!GROUPS.contains(group)) {
+      if (!LOGS.identity.groups().contains(group)) {
         throw new IllegalArgumentException("no group " + group);
       }
       return CompletableFuture.completedFuture(

@@ -43,7 +43,7 @@ class PeerTlsTest {
     server =
         PeerServer.listen(
             loop,
-            PeerServerTest.identity(ONE, "id-1"),
+            PeerServerTest.member("1").identity,
             new PeerServerTest.Receiver(),
             new PeerServerTest.Control(),
             TimeSource.system(),
@@ -124,7 +124,8 @@ class PeerTlsTest {
   private NodeHandshake call(Optional<TlsCredentials> credentials, NodeId from, NodeId to)
       throws Exception {
     try (var callersLoop = new PeerEventLoop(credentials)) {
-      return NodeHandshake.overGrpc(callersLoop, PeerServerTest.identity(from, "id-" + from))
+      return NodeHandshake.overGrpc(
+              callersLoop, PeerServerTest.member(from.value().replace("node-", "")).identity)
           .handshake(to, new PeerAddress("127.0.0.1", server.port()), TIMEOUT)
           .toCompletableFuture()
           .get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
