@@ -27,7 +27,7 @@
     <pekko.grpc.version>1.1.1</pekko.grpc.version>
     <protobuf.version>4.36.2</protobuf.version>
     <grpc.version>1.85.1</grpc.version>
-    <jackson.version>2.23.0</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <errorprone.version>2.52.0</errorprone.version>
@@ -40,6 +40,8 @@
     <maven.test.skip>false</maven.test.skip>
     <usher.fast.skip>${maven.test.skip}</usher.fast.skip>
     <usher.slow.skip>${maven.test.skip}</usher.slow.skip>
+    <!-- Whether Maven prints two lines for each class of the fast tests. Otherwise TestProgress prints twenty in all. -->
+    <usher.fast.lists.classes>false</usher.fast.lists.classes>
     <!-- These slow tests only compute. Each line has a JVM of its own, which keeps the optimizing compiler. -->
     <usher.computing>**/CrashMatrixTest.java, **/IntentModelTest.java, **/ArchitectureTest.java</usher.computing>
     <usher.seasons>**/HouseSimulationTest.java</usher.seasons>
@@ -48,8 +50,7 @@
     <!-- Usher is no library. -->
     <maven.install.skip>true</maven.install.skip>
 
-    <usher.jvm.opens>--add-opens=java.base/java.nio=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED</usher.jvm.opens>
-    <usher.test.jvm>-Xmx2g -Dusher.build=${maven.build.timestamp} @src/build/jvm.options @src/build/simulator.options ${usher.jvm.opens} --add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED --add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</usher.test.jvm>
+    <usher.test.jvm>-Xmx2g -Dusher.build=${maven.build.timestamp} @src/build/jvm.options @src/build/simulator.options @src/build/test.options</usher.test.jvm>
   </properties>
 
   <dependencyManagement>
@@ -71,7 +72,7 @@
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
-        <version>4.2.21.Final</version>
+        <version>4.2.22.Final</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -200,7 +201,7 @@
     <dependency>
       <groupId>io.vertx</groupId>
       <artifactId>vertx-core</artifactId>
-      <version>5.2.3</version>
+      <version>5.2.5</version>
       <exclusions>
         <!-- A second Jackson. -->
         <exclusion>
@@ -623,6 +624,10 @@
                   <options>language=java,generate_client=false,server_power_apis=true</options>
                 </binaryMavenPlugin>
               </binaryMavenPlugins>
+              <environmentVariables>
+                <!-- That jar calls `java`, which is not on PATH if only JAVA_HOME names the JDK. -->
+                <PATH>${java.home}/bin${path.separator}${env.PATH}</PATH>
+              </environmentVariables>
             </configuration>
           </execution>
         </executions>
@@ -691,6 +696,8 @@
               <compileSourceRoots>
                 <compileSourceRoot>src/main/java</compileSourceRoot>
                 <compileSourceRoot>src/test/java</compileSourceRoot>
+                <compileSourceRoot>src/build/java</compileSourceRoot>
+                <compileSourceRoot>docs/examples/java/src/main/java</compileSourceRoot>
               </compileSourceRoots>
               <compilerArgs combine.children="append">
                 <arg>--should-stop=ifNoError=FLOW</arg>
@@ -734,6 +741,7 @@
             <configuration>
               <skip>${usher.fast.skip}</skip>
               <excludedGroups>${usher.fast.excluded}</excludedGroups>
+              <printSummary>${usher.fast.lists.classes}</printSummary>
               <systemPropertyVariables>
                 <usher.phase>fast tests</usher.phase>
               </systemPropertyVariables>
@@ -811,7 +819,7 @@
         <version>3.6.1</version>
         <configuration>
           <!-- This JVM also replays logs and runs the checks before a release, so it keeps the optimizing compiler. -->
-          <argLine>-XX:TieredStopAtLevel=4 -Xmx2g -Dusher.build=${maven.build.timestamp} @src/build/jvm.options @src/build/simulator.options ${usher.jvm.opens}</argLine>
+          <argLine>-XX:TieredStopAtLevel=4 -Xmx2g -Dusher.build=${maven.build.timestamp} @src/build/jvm.options @src/build/simulator.options @src/build/test.options</argLine>
           <includes>
             <include>**/*IT.java</include>
           </includes>
@@ -1082,6 +1090,24 @@
                   <annotationProcessorPaths combine.self="override"/>
                 </configuration>
               </execution>
+              <execution>
+                <!-- No other execution compiles these sources. It runs with the slow tests, and writes no classes. -->
+                <id>lint-build-and-example</id>
+                <phase>pre-integration-test</phase>
+                <goals>
+                  <goal>testCompile</goal>
+                </goals>
+                <configuration>
+                  <skip>${usher.slow.skip}</skip>
+                  <compileSourceRoots>
+                    <compileSourceRoot>src/build/java</compileSourceRoot>
+                    <compileSourceRoot>docs/examples/java/src/main/java</compileSourceRoot>
+                  </compileSourceRoots>
+                  <compilerArgs combine.children="append">
+                    <arg>--should-stop=ifNoError=FLOW</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
             </executions>
           </plugin>
         </plugins>
@@ -1097,6 +1123,7 @@
       </activation>
       <properties>
         <usher.fast.excluded/>
+        <usher.fast.lists.classes>true</usher.fast.lists.classes>
         <usher.slow.skip>true</usher.slow.skip>
       </properties>
     </profile>
