@@ -2,6 +2,7 @@ package dev.usher.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -113,11 +114,20 @@ class CommandCacheTest {
   }
 
   @Test
-  void theVersionGetsTheCommitOfACheckoutOrAPackage() throws Exception {
-    recordingJdk("");
-    program("jdk/bin/java", "#!/bin/sh\nprintf '%s\\n' \"$@\" | grep usher.commit");
+  void theVersionGetsTheCommitOfAPackageAndNoneOfAnArchive() throws Exception {
+    jdkThatPrintsTheCommit();
 
-    assertThat(sh("bin/usher --version")).as("without Git").isEqualTo("-Dusher.commit=\n");
+    assertThat(sh("bin/usher --version")).isEqualTo("-Dusher.commit=\n");
+
+    sh("mv jdk runtime; echo '0.1.0~20270101.1200 (commit 85fe96c7)' > release.txt");
+    assertThat(sh("USHER_NODES=none bin/usher --version")).isEqualTo("-Dusher.commit=85fe96c7\n");
+  }
+
+  @Test
+  @Tag("slow")
+  void theVersionGetsTheCommitOfACheckout() throws Exception {
+    assumeFalse(sh("command -v git || true").isEmpty(), "needs Git");
+    jdkThatPrintsTheCommit();
 
     var commit =
         sh(
@@ -125,9 +135,11 @@ class CommandCacheTest {
                 + " -c commit.gpgsign=false commit -qm First && git rev-parse --short=8 HEAD");
     assertThat(sh("bin/usher --version")).isEqualTo("-Dusher.commit=" + commit);
     assertThat(sh("echo >> bin/usher; bin/usher --version")).endsWith(" with changes\n");
+  }
 
-    sh("mv jdk runtime; echo '0.1.0~20270101.1200 (commit 85fe96c7)' > release.txt");
-    assertThat(sh("USHER_NODES=none bin/usher --version")).isEqualTo("-Dusher.commit=85fe96c7\n");
+  private void jdkThatPrintsTheCommit() throws IOException {
+    recordingJdk("");
+    program("jdk/bin/java", "#!/bin/sh\nprintf '%s\\n' \"$@\" | grep usher.commit");
   }
 
   /** Makes a JDK that notes in the file {@code calls} what it is asked, and what it could read. */
