@@ -96,6 +96,10 @@ public final class AuditLog implements AuditSink, AutoCloseable {
 
   private record Pending(AuditRecord record, CompletableFuture<Void> written) {}
 
+  /** Ends the writer's wait when the log is closed. It is not written. */
+  private static final Pending WAKE_UP =
+      new Pending(new AuditRecord(Instant.EPOCH, "", "", "", "", ""), new CompletableFuture<>());
+
   private final AuditFiles files;
   private final long maxFileBytes;
   private final Duration maxAge;
@@ -147,6 +151,7 @@ public final class AuditLog implements AuditSink, AutoCloseable {
         if (first != null) {
           batch.add(first);
           queue.drainTo(batch);
+          batch.remove(WAKE_UP);
           writeUntilDone(batch);
           places.release(batch.size());
           batch.forEach(pending -> pending.written().complete(null));
@@ -154,6 +159,7 @@ public final class AuditLog implements AuditSink, AutoCloseable {
         }
       }
     } catch (InterruptedException e) {
+      queue.remove(WAKE_UP);
       int lost = batch.size() + queue.size();
       log.error("audit records lost count={} directory={}", lost, files.directory());
     }
@@ -207,6 +213,7 @@ public final class AuditLog implements AuditSink, AutoCloseable {
   @Override
   public void close() {
     isClosed = true;
+    queue.add(WAKE_UP);
     try {
       if (isFailing || !writer.join(CLOSE_TIMEOUT)) {
         writer.interrupt();

@@ -7,7 +7,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
@@ -51,6 +53,8 @@ final class PageTable {
     }
   }
 
+  private static final Map<PageSet, PageTable> PACKAGED = new ConcurrentHashMap<>();
+
   private final JsonNode json;
   private final List<PageRow> rows = new ArrayList<>();
   private final List<String> frameModules;
@@ -87,6 +91,13 @@ final class PageTable {
               needed.apply(modules),
               row.path("title")));
     }
+  }
+
+  /** The table of the packaged files is made once for the process. */
+  static PageTable of(WebFiles files, PageSet set) {
+    return files.isEdited()
+        ? new PageTable(files, set)
+        : PACKAGED.computeIfAbsent(set, first -> new PageTable(files, set));
   }
 
   static JsonNode parse(String file, UnaryOperator<String> sources) {

@@ -103,11 +103,10 @@ final class ShopPages {
     this.packaged =
         CompletableFuture.supplyAsync(
             () -> {
-              var table = new PageTable(files, PageSet.SHOP);
+              var table = PageTable.of(files, PageSet.SHOP);
               var head = new PageHead(House.getDefaultInstance(), "", Subject.titled("/", ""));
               render(new Rendering(WebFiles.INDEX, table.frameModules(), head, false), table);
-              return Map.of(
-                  PageSet.SHOP, table, PageSet.STAFF, new PageTable(files, PageSet.STAFF));
+              return Map.of(PageSet.SHOP, table, PageSet.STAFF, PageTable.of(files, PageSet.STAFF));
             },
             // With two cores the common pool has one thread, which calls need too.
             task -> Thread.ofPlatform().name("usher-pages").daemon().start(task));
