@@ -34,6 +34,7 @@ public final class PropertySeeds implements AroundPropertyHook {
   @Override
   public PropertyExecutionResult aroundProperty(
       PropertyLifecycleContext context, PropertyExecutor property) throws Throwable {
+    TestRandom.enterProperty(context.targetMethod().toString());
     var attributes = context.attributes();
     boolean demandsCoverage = context.findAnnotation(DemandsCoverage.class).isPresent();
     int all = attributes.tries().orElse(JQWIK_DEFAULT_TRIES);

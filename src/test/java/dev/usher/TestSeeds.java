@@ -6,8 +6,9 @@ import java.util.EnumSet;
 import java.util.function.LongFunction;
 
 /**
- * The seed of properties and races. It is fixed, so that the same tree gets the same verdict.
- * {@code -Dusher.seed} names another seed, and {@code bin/search-faults} tries fresh ones.
+ * The seed of properties and races, of the fixtures' {@linkplain TestRandom ids}, and of the tests'
+ * {@linkplain TestOrder order}. It is fixed, so that the same tree gets the same verdict. {@code
+ * -Dusher.seed} names another seed, and {@code bin/search-faults} tries fresh ones.
  */
 public final class TestSeeds {
   public static final String PROPERTY = "usher.seed";
@@ -25,7 +26,7 @@ public final class TestSeeds {
 
   private TestSeeds() {}
 
-  static long current() {
+  public static long current() {
     var named = System.getProperty(PROPERTY);
     return named == null ? FIXED : Long.parseLong(named);
   }

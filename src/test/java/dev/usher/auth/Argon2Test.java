@@ -3,13 +3,14 @@ package dev.usher.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usher.TestRandom;
 import dev.usher.auth.AuthActorMessages.Secret;
 import dev.usher.auth.PasswordHasher.Argon2;
 import java.security.SecureRandom;
 import org.junit.jupiter.api.Test;
 
 class Argon2Test {
-  private final SecureRandom random = new SecureRandom();
+  private final SecureRandom random = TestRandom.of("salts");
 
   /** From the reference implementation's test.c (phc-winner-argon2, version 0x13, Argon2id). */
   @Test

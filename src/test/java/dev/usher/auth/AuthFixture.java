@@ -1,5 +1,6 @@
 package dev.usher.auth;
 
+import dev.usher.TestRandom;
 import dev.usher.auth.AuthActorMessages.AccountReply;
 import dev.usher.auth.AuthActorMessages.Authenticate;
 import dev.usher.auth.AuthActorMessages.AuthenticateReply;
@@ -20,10 +21,8 @@ import dev.usher.auth.AuthActorMessages.UpdateUser;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryState;
 import dev.usher.directory.AccountDirectoryView;
-import dev.usher.environment.Environment;
 import dev.usher.raft.GroupId;
 import dev.usher.replica.statemachine.LocalReplica;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -52,10 +51,12 @@ final class AuthFixture {
   AuthFixture(
       ActorTestKit kit, AuthActor.AuthSettings settings, Executor executor, int maxPending) {
     this.kit = kit;
-    var random = new SecureRandom();
+    var random = TestRandom.of("salts");
     var hasher = new PasswordHasher(executor, maxPending, random, HASH_MEMORY_KIB);
     this.auth =
-        kit.spawn(AuthActor.create(directory, hasher, Environment.system(clock()), settings));
+        kit.spawn(
+            AuthActor.create(
+                directory, hasher, TestRandom.environment("accounts", clock()), settings));
   }
 
   /** The leader's clock, which tests set. */

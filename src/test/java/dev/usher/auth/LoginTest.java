@@ -5,6 +5,7 @@ import static dev.usher.auth.AuthFixture.PASSWORD;
 import static dev.usher.auth.AuthFixture.reason;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.TestRandom;
 import dev.usher.auth.AuthActorMessages.Credentials;
 import dev.usher.auth.AuthActorMessages.LoggedIn;
 import dev.usher.auth.AuthActorMessages.LoginReply;
@@ -14,7 +15,6 @@ import dev.usher.directory.AccountDirectoryOutcome;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.environment.Environment;
 import dev.usher.replica.ProposalOutcome;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,7 +81,7 @@ class LoginTest {
         dev.usher.directory.proto.CreateUser.newBuilder()
             .setUserId(userId)
             .setEmail(email)
-            .setPasswordHash(PasswordHasher.Argon2.encode(password, new SecureRandom(), 64))
+            .setPasswordHash(PasswordHasher.Argon2.encode(password, TestRandom.of("salts"), 64))
             .addRoles("CUSTOMER");
     DeadlineDirectoryClient.begin(fixture.directory, Environment.system(), AuthFixture.TIMEOUT)
         .apply(

@@ -2,8 +2,8 @@ package dev.usher.auth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.TestRandom;
 import dev.usher.auth.AuthActorMessages.Secret;
-import java.security.SecureRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +18,7 @@ class PasswordHasherTest {
             work.run();
           },
           16,
-          new SecureRandom(),
+          TestRandom.of("salts"),
           64);
   private final String hash = hasher.hash(PASSWORD).join();
 

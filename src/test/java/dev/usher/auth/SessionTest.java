@@ -5,6 +5,7 @@ import static dev.usher.auth.AuthFixture.PASSWORD;
 import static dev.usher.auth.AuthFixture.reason;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.TestRandom;
 import dev.usher.auth.AuthActorMessages.Authenticated;
 import dev.usher.auth.AuthActorMessages.FoundUser;
 import dev.usher.auth.AuthActorMessages.LoggedIn;
@@ -16,7 +17,6 @@ import dev.usher.environment.Environment;
 import dev.usher.replica.Replica;
 import dev.usher.replica.statemachine.ForwardingReplica;
 import java.nio.charset.StandardCharsets;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -165,7 +165,7 @@ class SessionTest {
         KIT.spawn(
             AuthActor.create(
                 new AccountDirectoryClient(slow),
-                new PasswordHasher(Runnable::run, 1, new SecureRandom()),
+                new PasswordHasher(Runnable::run, 1, TestRandom.of("salts")),
                 Environment.system(fixture.clock()),
                 AuthActor.AuthSettings.DEFAULT));
     var probe = KIT.createTestProbe(AuthActorMessages.AuthenticateReply.class);

@@ -3,8 +3,8 @@ package dev.usher.auth;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.usher.TestRandom;
 import dev.usher.auth.AuthActorMessages.Secret;
-import java.security.SecureRandom;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,7 +42,7 @@ class TotpTest {
 
   @Test
   void aSecretIsReadAsItIsShown() {
-    var secret = Totp.newSecret(new SecureRandom());
+    var secret = Totp.newSecret(TestRandom.of("secrets"));
 
     assertThat(Totp.decode(secret)).map(ByteString::size).contains(20);
     assertThat(Totp.decode(new Secret("not base32"))).isEmpty();
@@ -53,7 +53,7 @@ class TotpTest {
 
   @Test
   void aRecoveryCodeMayBeTypedWithoutHyphensAndInLowerCase() {
-    var code = Totp.newRecoveryCodes(new SecureRandom()).getFirst();
+    var code = Totp.newRecoveryCodes(TestRandom.of("secrets")).getFirst();
 
     assertThat(code.value()).matches("([A-Z2-7]{4}-){3}[A-Z2-7]{4}");
     assertThat(

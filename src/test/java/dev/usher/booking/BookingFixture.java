@@ -3,6 +3,7 @@ package dev.usher.booking;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.usher.TestRandom;
 import dev.usher.booking.BookingCoordinator.Booked;
 import dev.usher.booking.BookingCoordinator.BookingRequest;
 import dev.usher.booking.BookingCoordinator.Refused;
@@ -17,7 +18,6 @@ import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryState;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.environment.Backoff;
-import dev.usher.environment.Environment;
 import dev.usher.payment.DeclineLimiter;
 import dev.usher.payment.PaymentActor;
 import dev.usher.payment.PaymentClient;
@@ -145,7 +145,7 @@ public final class BookingFixture implements AutoCloseable {
 
   public RoomFixture rooms() {
     return new RoomFixture(
-        new WaitingRooms(directory, seats, Optional.empty(), Environment.system()),
+        new WaitingRooms(directory, seats, Optional.empty(), TestRandom.environment("bookings")),
         () -> Instant.ofEpochMilli(directoryLog.time()),
         List.of(directoryLog));
   }

@@ -2,6 +2,7 @@ package dev.usher.booking;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.usher.TestActorSystems;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.journal.JournalSetup;
 import java.util.Map;
@@ -10,8 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import org.apache.pekko.actor.BootstrapSetup;
-import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -25,6 +24,13 @@ import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding.ShardComm
  * for passivation is stopped and gets no further messages (guarded by {@code entities}).
  */
 public final class LocalSagaStore implements SagaStore {
+  /** The configuration of a node's clustered system, without the cluster. */
+  private static final Config CONFIG =
+      ConfigFactory.parseString("pekko.actor.provider = local")
+          .withFallback(ConfigFactory.parseResources("usher-cluster.conf"))
+          .withFallback(ConfigFactory.defaultReferenceUnresolved())
+          .resolve();
+
   private final Map<String, ActorRef<PersistentSaga.Command>> entities = new ConcurrentHashMap<>();
   private final ActorTestKit kit;
   private final ActorRef<ShardCommand> self;
@@ -43,16 +49,7 @@ public final class LocalSagaStore implements SagaStore {
         ActorSystem.create(
             Behaviors.empty(),
             "sagas",
-            ActorSystemSetup.create(
-                BootstrapSetup.create(sagaConfig()), new JournalSetup(directory))));
-  }
-
-  /** The configuration of a node's clustered system, without the cluster. */
-  private static Config sagaConfig() {
-    return ConfigFactory.parseString("pekko.actor.provider = local")
-        .withFallback(ConfigFactory.parseResources("usher-cluster.conf"))
-        .withFallback(ConfigFactory.defaultReferenceUnresolved())
-        .resolve();
+            TestActorSystems.setup(CONFIG).and(new JournalSetup(directory))));
   }
 
   private Behavior<ShardCommand> behavior() {

@@ -2,6 +2,7 @@ package dev.usher.chat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.TestRandom;
 import dev.usher.auth.TestPrincipal;
 import java.time.Duration;
 import java.util.List;
@@ -20,10 +21,9 @@ class ChatFailoverTest {
   private static final ChatDirectoryFixture DIRECTORY = new ChatDirectoryFixture();
   private static final ActorTestKit FIRST = DIRECTORY.startNode("first");
   private static final ActorTestKit SECOND = DIRECTORY.startNode("second");
-  private static int conversations;
 
   private final ChatFixture fixture = new ChatFixture(DIRECTORY);
-  private final String id = "node-1~survivor-" + ++conversations;
+  private final String id = "node-1~survivor-" + TestRandom.id();
   private final ActorRef<ChatbotActor.Command> before = on(FIRST);
   private int turns;
 

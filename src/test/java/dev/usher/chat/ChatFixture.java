@@ -1,5 +1,8 @@
 package dev.usher.chat;
 
+import static com.google.common.collect.Iterables.getOnlyElement;
+import static com.google.common.collect.MoreCollectors.onlyElement;
+
 import dev.usher.auth.TestPrincipal;
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.BookingTerms;
@@ -220,7 +223,7 @@ final class ChatFixture {
   void chooseKindAtCheckout() {
     var hold =
         replica
-            .readStale(view -> view.holdsOf("anna").getFirst().hold())
+            .readStale(view -> getOnlyElement(view.holdsOf("anna")).hold())
             .toCompletableFuture()
             .join();
     var command = SeatCommand.newBuilder();
@@ -389,7 +392,7 @@ final class ChatFixture {
   void payAtCheckout(String userId) {
     var hold =
         replica
-            .readStale(view -> view.holdsOf(userId).getFirst().hold())
+            .readStale(view -> getOnlyElement(view.holdsOf(userId)).hold())
             .toCompletableFuture()
             .join();
     var request =
@@ -413,7 +416,7 @@ final class ChatFixture {
   void openOrder(boolean noReturn) {
     var hold =
         replica
-            .readStale(view -> view.holdsOf("anna").getFirst().hold())
+            .readStale(view -> getOnlyElement(view.holdsOf("anna")).hold())
             .toCompletableFuture()
             .join();
     var log = new SeatSteps(seats, TIMEOUT);
@@ -480,7 +483,7 @@ final class ChatFixture {
   void reverse(ReversalRecord.State state) {
     var booking =
         replica
-            .readStale(view -> view.bookingsAfter("", "", 1).getFirst())
+            .readStale(view -> getOnlyElement(view.bookingsAfter("", "", 2)))
             .toCompletableFuture()
             .join();
     var command = SeatCommand.newBuilder();
@@ -542,8 +545,7 @@ final class ChatFixture {
                     .filter(booking -> booking.getState() == BookingRecord.State.STATE_CONFIRMED)
                     .filter(booking -> booking.getSeatIdsList().contains(seatId))
                     .map(BookingRecord::getBookingId)
-                    .findFirst()
-                    .orElseThrow())
+                    .collect(onlyElement()))
         .toCompletableFuture()
         .join();
   }

@@ -3,6 +3,7 @@ package dev.usher.chat;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import dev.usher.TestRandom;
 import dev.usher.auth.TestPrincipal;
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.chat.conversation.DialogueReply;
@@ -19,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -34,7 +34,6 @@ import org.junit.jupiter.api.TestFactory;
 class ChatStoriesTest {
   private static final ChatDirectoryFixture DIRECTORY = new ChatDirectoryFixture();
   private static final ActorTestKit KIT = DIRECTORY.startNode("stories");
-  private static final AtomicInteger STORIES = new AtomicInteger();
   private static final Duration TIMEOUT = ChatFixture.TIMEOUT.multipliedBy(2);
   private static final Set<String> STEP_PARTS =
       Set.of(
@@ -158,8 +157,7 @@ class ChatStoriesTest {
 
     Story(String language, boolean inPage, boolean season) {
       fixture = new ChatFixture(DIRECTORY, season);
-      chat =
-          KIT.spawn(ChatbotActor.create("node-1~story-" + STORIES.incrementAndGet(), fixture.deps));
+      chat = KIT.spawn(ChatbotActor.create("node-1~story-" + TestRandom.id(), fixture.deps));
       this.inPage = inPage;
       this.language = language;
     }

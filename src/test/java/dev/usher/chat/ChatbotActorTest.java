@@ -2,23 +2,21 @@ package dev.usher.chat;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.TestRandom;
 import dev.usher.auth.AuthActor;
 import dev.usher.auth.AuthActorMessages;
 import dev.usher.auth.TestPasswordHasher;
 import dev.usher.auth.TestPrincipal;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryState;
-import dev.usher.environment.Environment;
 import dev.usher.raft.GroupId;
 import dev.usher.replica.statemachine.LocalReplica;
 import dev.usher.room.RoomFixture;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -35,7 +33,7 @@ class ChatbotActorTest {
   private static final ActorTestKit KIT = DIRECTORY.startNode("chats");
 
   private final ChatFixture fixture = new ChatFixture(DIRECTORY);
-  private final String id = "node-1~" + UUID.randomUUID();
+  private final String id = "node-1~" + TestRandom.id();
   private final TestProbe<ChatbotActor.TurnReply> user = KIT.createTestProbe();
 
   @AfterAll
@@ -320,8 +318,9 @@ class ChatbotActorTest {
         KIT.spawn(
             AuthActor.create(
                 DIRECTORY.directory,
-                TestPasswordHasher.cheap(new SecureRandom()),
-                Environment.system(() -> Instant.ofEpochMilli(DIRECTORY.replica.time())),
+                TestPasswordHasher.cheap(TestRandom.of("salts")),
+                TestRandom.environment(
+                    "accounts", () -> Instant.ofEpochMilli(DIRECTORY.replica.time())),
                 AuthActor.AuthSettings.DEFAULT));
     var login = KIT.<AuthActorMessages.AccountReply>createTestProbe();
     auth.tell(new AuthActorMessages.CreateGuest("en", TIMEOUT, login.ref()));

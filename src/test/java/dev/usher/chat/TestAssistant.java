@@ -1,5 +1,6 @@
 package dev.usher.chat;
 
+import dev.usher.TestRandom;
 import dev.usher.auth.TestPrincipal;
 import dev.usher.chat.conversation.DialogueAction;
 import dev.usher.grpc.testing.EdgeFixture;
@@ -7,7 +8,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -69,7 +69,7 @@ public final class TestAssistant {
     var reason = new CompletableFuture<String>();
     var hold =
         new DialogueAction.Hold(
-            UUID.randomUUID().toString(),
+            TestRandom.id(),
             eventId,
             new DialogueAction.SeatRequest.Named(seatIds),
             List.of(),

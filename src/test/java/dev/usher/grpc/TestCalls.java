@@ -1,12 +1,12 @@
 package dev.usher.grpc;
 
 import com.typesafe.config.ConfigFactory;
+import dev.usher.TestRandom;
 import dev.usher.auth.audit.AuditLogs;
 import dev.usher.backup.SalesClosure;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryState;
 import dev.usher.directory.AccountDirectoryView;
-import dev.usher.environment.Environment;
 import dev.usher.environment.trace.CallTracer;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.limit.ClientAddress;
@@ -55,7 +55,7 @@ public final class TestCalls {
             new AccountDirectoryClient(directory),
             new Random(1),
             new ExpensiveCalls(limits, system.executionContext()),
-            new CallThreads(Environment.system()),
+            new CallThreads(TestRandom.environment("api")),
             () -> SalesClosure.State.OPEN);
     return new CallAuthorizer(
         system,
@@ -70,7 +70,7 @@ public final class TestCalls {
 
   /** Runs a handler as a node does, on a thread that may wait. */
   public static <T> CompletableFuture<T> start(Supplier<T> handler) {
-    return CompletableFuture.supplyAsync(handler, Environment.system().virtualThreads());
+    return CompletableFuture.supplyAsync(handler, TestRandom.environment("api").virtualThreads());
   }
 
   /** Always has a minute left. */

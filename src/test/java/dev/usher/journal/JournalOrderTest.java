@@ -2,12 +2,12 @@ package dev.usher.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.TestRandom;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.replica.statemachine.HeldReplica;
 import java.time.Duration;
 import java.util.List;
-import java.util.UUID;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
@@ -42,7 +42,7 @@ class JournalOrderTest {
       Persistence.get(system)
           .journalFor("usher.journal", com.typesafe.config.ConfigFactory.empty());
   private final TestKit probe = new TestKit(system);
-  private final String id = "actor-" + UUID.randomUUID();
+  private final String id = "actor-" + TestRandom.id();
 
   @AfterAll
   static void shutdown() {

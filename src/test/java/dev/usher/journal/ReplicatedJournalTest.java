@@ -2,10 +2,10 @@ package dev.usher.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.TestRandom;
 import dev.usher.directory.AccountDirectoryLimits;
 import java.time.Duration;
 import java.util.List;
-import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.apache.pekko.actor.ActorRef;
@@ -41,8 +41,8 @@ class ReplicatedJournalTest {
       Persistence.get(system)
           .journalFor("usher.journal", com.typesafe.config.ConfigFactory.empty());
   private final TestKit probe = new TestKit(system);
-  private final String id = "actor-" + UUID.randomUUID();
-  private final String writer = UUID.randomUUID().toString();
+  private final String id = "actor-" + TestRandom.id();
+  private final String writer = TestRandom.id();
 
   @AfterAll
   static void shutdown() {

@@ -2,9 +2,9 @@ package dev.usher.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.TestRandom;
 import dev.usher.directory.AccountDirectoryLimits;
 import java.util.Optional;
-import java.util.UUID;
 import org.apache.pekko.actor.ActorRef;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.persistence.DeleteSnapshotSuccess;
@@ -35,7 +35,7 @@ class ReplicatedSnapshotStoreTest {
       Persistence.get(system)
           .snapshotStoreFor("usher.snapshot-store", com.typesafe.config.ConfigFactory.empty());
   private final TestKit probe = new TestKit(system);
-  private final String id = "actor-" + UUID.randomUUID();
+  private final String id = "actor-" + TestRandom.id();
   private final SnapshotMetadata[] saved = new SnapshotMetadata[6];
 
   @AfterAll

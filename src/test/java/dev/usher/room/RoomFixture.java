@@ -4,6 +4,7 @@ import static dev.usher.room.TurnPacer.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.usher.TestRandom;
 import dev.usher.booking.TurnCheck;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryOutcome;
@@ -15,7 +16,6 @@ import dev.usher.directory.proto.RoomTerms;
 import dev.usher.directory.room.RoomStatus;
 import dev.usher.directory.room.RoomView.Entrant;
 import dev.usher.directory.room.RoomView.Turn;
-import dev.usher.environment.Environment;
 import dev.usher.raft.GroupId;
 import dev.usher.replica.statemachine.LocalReplica;
 import dev.usher.seats.SeatGroupView;
@@ -67,7 +67,7 @@ public final class RoomFixture {
             new AccountDirectoryClient(system),
             new SeatGroups(List.copyOf(seats)),
             beacon,
-            Environment.system());
+            TestRandom.environment("rooms"));
     var all = new ArrayList<LocalReplica<?>>(seats);
     all.add(system);
     return new RoomFixture(rooms, () -> Instant.ofEpochMilli(system.time()), all);

@@ -5,13 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.house.model.Expect;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,10 +19,10 @@ class FaultSearchTest {
   @TempDir Path reports;
 
   @Test
-  void itGoesOnAfterFailuresAndGroupsThemByRule() throws IOException {
+  void itGoesOnAfterFailuresAndGroupsThemByRule() throws Exception {
     var search = searchOf(kind("seasons", 10, FaultSearchTest::checkTwoRules));
 
-    assertThat(search.run(Duration.ofMinutes(1), 1)).isFalse();
+    assertThat(search.run(new FaultSearch.Limit.Time(1), 1)).isFalse();
 
     assertThat(progress.toString(UTF_8)).hasLineCount(6).contains("0:30 of 1:00  FAILED  seed 3");
     assertThat(search.summary("abc"))
@@ -47,12 +44,21 @@ class FaultSearchTest {
   }
 
   @Test
-  void eachKindGetsHalfOfTheTime() throws IOException {
+  void eachKindGetsHalfOfTheTime() throws Exception {
     var search = searchOf(kind("seasons", 10, seed -> {}), kind("properties", 2, seed -> {}));
 
-    assertThat(search.run(Duration.ofMinutes(1), 1)).isTrue();
+    assertThat(search.run(new FaultSearch.Limit.Time(1), 1)).isTrue();
 
     assertThat(search.summary("abc")).contains("3 seasons, 15 properties. 0 failed.");
+  }
+
+  @Test
+  void aNumberOfRoundsIsPlayedHoweverLongTheyTake() throws Exception {
+    var search = searchOf(kind("rounds", 600, seed -> {}));
+
+    assertThat(search.run(new FaultSearch.Limit.Rounds(3), 5)).isTrue();
+
+    assertThat(progress.toString(UTF_8)).hasLineCount(3).contains("30:00  3 of 3  ok      seed 7");
   }
 
   private FaultSearch searchOf(FaultSearch.Kind... kinds) {
@@ -72,9 +78,9 @@ class FaultSearchTest {
     }
 
     @Override
-    public Optional<Failure> play(long seed) {
+    public List<Failure> play(long seed) {
       check.accept(seed);
-      return Optional.empty();
+      return List.of();
     }
   }
 }

@@ -1,8 +1,9 @@
 package dev.usher.search;
 
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+
 import com.google.common.base.Ascii;
-import com.google.common.base.Throwables;
-import dev.usher.house.model.Expect;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /** The failures of a search, grouped by the rule that each broke. Safe for any thread. */
 final class SearchResults {
@@ -26,32 +26,19 @@ final class SearchResults {
     this.directory = directory;
   }
 
-  synchronized void add(SeededRun run, long seed, SeededRun.Failure failure) throws IOException {
+  synchronized void add(long seed, Failure failure) throws IOException {
     var file =
         Files.createDirectories(directory)
-            .resolve(run.name().replace('#', '.') + "-" + seed + ".txt");
-    Files.writeString(file, run.command(seed) + "\n\n" + failure.report());
-    var message = String.valueOf(failure.cause().getMessage()).replaceAll("\\s+", " ").strip();
+            .resolve(failure.name().replace('#', '.') + "-" + seed + ".txt");
+    // Several cases of a parameterized test can fail with one seed.
+    Files.writeString(file, failure.command() + "\n\n" + failure.report(), CREATE, APPEND);
+    var message = failure.message().replaceAll("\\s+", " ").strip();
     byRule
-        .computeIfAbsent(rule(failure.cause()), first -> new ArrayList<>())
+        .computeIfAbsent(failure.rule(), first -> new ArrayList<>())
         .add(
             "  %s%n    repeat: %s%n    report: %s%n"
                 .formatted(
-                    Ascii.truncate(message, MAX_MESSAGE_LENGTH, "..."), run.command(seed), file));
-  }
-
-  /** A rule is known by the line that checks it, since messages differ in their ids and amounts. */
-  private static String rule(Throwable failure) {
-    return Throwables.getCausalChain(failure).reversed().stream()
-        .flatMap(cause -> Stream.of(cause.getStackTrace()))
-        .filter(frame -> frame.getClassName().startsWith("dev.usher."))
-        .filter(frame -> !frame.getClassName().equals(Expect.class.getName()))
-        .findFirst()
-        .map(
-            frame ->
-                "%s:%d (%s)"
-                    .formatted(frame.getFileName(), frame.getLineNumber(), frame.getMethodName()))
-        .orElse(failure.getClass().getName());
+                    Ascii.truncate(message, MAX_MESSAGE_LENGTH, "..."), failure.command(), file));
   }
 
   synchronized int count() {

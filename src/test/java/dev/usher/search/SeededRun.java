@@ -3,12 +3,12 @@ package dev.usher.search;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectPackage;
 
-import com.google.common.base.Throwables;
 import dev.usher.TestSeeds;
+import dev.usher.TestSelection;
 import dev.usher.house.HouseRun;
+import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import net.jqwik.api.Property;
 import org.junit.platform.engine.TestTag;
 import org.junit.platform.engine.discovery.ClassNameFilter;
@@ -19,18 +19,16 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
 /** A check whose course a seed decides. */
 interface SeededRun {
+  /** The classes that Maven runs as tests. */
+  ClassNameFilter TEST_CLASSES = ClassNameFilter.includeClassNamePatterns("[^$]*(Test|Properties)");
+
   String name();
 
   /** Returns the command that repeats the run on the same commit. */
   String command(long seed);
 
-  Optional<Failure> play(long seed);
-
-  record Failure(Throwable cause, String report) {
-    Failure(Throwable cause) {
-      this(cause, Throwables.getStackTraceAsString(cause));
-    }
-  }
+  /** Returns nothing if the run has passed. */
+  List<Failure> play(long seed) throws IOException, InterruptedException;
 
   record OfSeason() implements SeededRun {
     @Override
@@ -44,19 +42,21 @@ interface SeededRun {
     }
 
     @Override
-    public Optional<Failure> play(long seed) {
+    public List<Failure> play(long seed) {
       var run = HouseRun.of(seed);
-      return run.failure().map(cause -> new Failure(cause, run.report()));
+      return run.failure().stream()
+          .map(cause -> Failure.of(name(), command(seed), cause, run.report()))
+          .toList();
     }
   }
 
-  /** A property or a race. */
+  /** One test method that reads the seed, such as a property or a race. It runs in this JVM. */
   record OfTest(MethodSource method) implements SeededRun {
-    static List<SeededRun> allIn(String packageName) {
+    static List<SeededRun> propertiesAndRacesIn(String packageName) {
       var request =
           LauncherDiscoveryRequestBuilder.request()
               .selectors(selectPackage(packageName))
-              .filters(ClassNameFilter.includeClassNamePatterns(".*(Test|Properties)"))
+              .filters(TEST_CLASSES)
               .build();
       var plan = LauncherFactory.create().discover(request);
       return plan.getRoots().stream()
@@ -75,16 +75,16 @@ interface SeededRun {
 
     @Override
     public String name() {
-      return method.getJavaClass().getSimpleName() + "#" + method.getMethodName();
+      return TestSelection.of(method).toString();
     }
 
     @Override
     public String command(long seed) {
-      return "mvn -B -ntp test -Dtest='%s' -D%s=%d".formatted(name(), TestSeeds.PROPERTY, seed);
+      return TestSelection.of(method).command(seed);
     }
 
     @Override
-    public Optional<Failure> play(long seed) {
+    public List<Failure> play(long seed) {
       System.setProperty(TestSeeds.PROPERTY, Long.toString(seed));
       var request =
           LauncherDiscoveryRequestBuilder.request()
@@ -97,8 +97,9 @@ interface SeededRun {
         throw new IllegalStateException(name() + " did not run");
       }
       return summary.getFailures().stream()
-          .findFirst()
-          .map(each -> new Failure(each.getException()));
+          .limit(1)
+          .map(each -> Failure.of(name(), command(seed), each.getException()))
+          .toList();
     }
   }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.usher.TestRandom;
 import dev.usher.backup.MachineNote;
 import dev.usher.backup.RestoreMarker;
 import dev.usher.backup.SalesClosure;
@@ -36,7 +37,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -307,8 +307,7 @@ class InterviewTest {
 
   @Test
   void aTargetWithAnotherCopyIsRefused() throws IOException {
-    var generation =
-        Generation.create(UUID.randomUUID().toString(), "node-1", Environment.system());
+    var generation = Generation.create(TestRandom.id(), "node-1", Environment.system());
     Files.createDirectories(machine.path("/mnt/copy/" + generation));
     flags.put("--backup", machine.path("/mnt/copy").toString());
 

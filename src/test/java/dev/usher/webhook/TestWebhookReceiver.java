@@ -11,6 +11,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import dev.usher.TestRandom;
 import dev.usher.api.webhook.v1.CreateWebhookEndpointRequest;
 import dev.usher.api.webhook.v1.WebhookEndpoint;
 import dev.usher.api.webhook.v1.WebhookServiceGrpc;
@@ -25,7 +26,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -114,8 +114,7 @@ public final class TestWebhookReceiver implements AutoCloseable {
    * @param types none for all
    */
   public synchronized WebhookEndpoint subscribe(UsherClient operator, String... types) {
-    var request =
-        CreateWebhookEndpointRequest.newBuilder().setRequestId(UUID.randomUUID().toString());
+    var request = CreateWebhookEndpointRequest.newBuilder().setRequestId(TestRandom.id());
     request.getWebhookEndpointBuilder().setUri(uri()).addAllTypes(List.of(types));
     var endpoint =
         operator.call(WebhookServiceGrpc.getCreateWebhookEndpointMethod(), request.build());

@@ -7,6 +7,7 @@ import static dev.usher.grpc.testing.TestAccounts.BOX_OFFICE;
 import static dev.usher.grpc.testing.TestAccounts.OPERATOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.TestRandom;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.catalog.v1.Event;
 import dev.usher.api.webhook.v1.ListWebhookEndpointsRequest;
@@ -18,7 +19,6 @@ import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryState;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.integration.WebhookTable;
-import dev.usher.environment.Environment;
 import dev.usher.grpc.testing.BooksFixture;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.seats.SeatGroupView;
@@ -74,7 +74,8 @@ class WebhookDispatcherTest {
         edge.seats,
         new AccountDirectoryClient(edge.system),
         itsPoster,
-        Environment.system(() -> Instant.ofEpochMilli(edge.first.time()).plus(clockError)),
+        TestRandom.environment(
+            "webhooks", () -> Instant.ofEpochMilli(edge.first.time()).plus(clockError)),
         metrics);
   }
 

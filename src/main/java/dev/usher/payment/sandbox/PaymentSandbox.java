@@ -62,19 +62,21 @@ public final class PaymentSandbox implements AutoCloseable {
    * @param clock decides when idempotency keys expire and webhook events are sent
    */
   public static PaymentSandbox start(SandboxSettings settings, InstantSource clock) {
-    return start(settings, clock, PaymentSandbox::delay);
+    return start(settings, clock, PaymentSandbox::delay, new SecureRandom());
   }
 
   /**
    * @param delay completes after the given time; used by faults that delay responses
+   * @param random makes the ids of the sandbox's objects
    */
   static PaymentSandbox start(
       SandboxSettings settings,
       InstantSource clock,
-      Function<Duration, CompletionStage<Boolean>> delay) {
+      Function<Duration, CompletionStage<Boolean>> delay,
+      SecureRandom random) {
     var listener = listen(settings);
     try {
-      return start(settings, clock, delay, listener);
+      return start(settings, clock, delay, random, listener);
     } catch (RuntimeException e) {
       Closer.closeQuietly(listener);
       throw e;
@@ -85,6 +87,7 @@ public final class PaymentSandbox implements AutoCloseable {
       SandboxSettings settings,
       InstantSource clock,
       Function<Duration, CompletionStage<Boolean>> delay,
+      SecureRandom random,
       ServerSocket listener) {
     int port = listener.getLocalPort();
     var recovered =
@@ -94,7 +97,6 @@ public final class PaymentSandbox implements AutoCloseable {
             LedgerFile.RecoveredLedger.COMPACTION_THRESHOLD_BYTES,
             clock.millis());
     var ledger = new SandboxLedger(recovered.state(), recovered.file(), clock::millis);
-    var random = new SecureRandom();
     Function<String, String> newId = prefix -> newId(prefix, random);
     var faults = new FaultInjector.ActiveFaults();
     var pageUrl = "http://" + settings.host() + ":" + port + ThreeDSecurePage.PATH;
@@ -115,7 +117,7 @@ public final class PaymentSandbox implements AutoCloseable {
     return sandbox;
   }
 
-  private static CompletionStage<Boolean> delay(Duration time) {
+  static CompletionStage<Boolean> delay(Duration time) {
     return CompletableFuture.supplyAsync(
         () -> true,
         CompletableFuture.delayedExecutor(

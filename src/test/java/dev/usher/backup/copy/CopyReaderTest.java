@@ -3,6 +3,7 @@ package dev.usher.backup.copy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.usher.TestRandom;
 import dev.usher.backup.SavedSnapshot;
 import dev.usher.backup.proto.CopyBatch;
 import dev.usher.cli.TestCli;
@@ -20,7 +21,6 @@ import dev.usher.seats.storage.ScratchFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -179,7 +179,7 @@ class CopyReaderTest {
     assertThat(store.isForeign(OWN, isRestored, Instant.MAX)).isEqualTo(isForeign);
     assertThat(store.isForeign("", false, Instant.MAX)).as("without data").isTrue();
     assertThat(
-            new CopyStore(bucket, "08".repeat(32), new SecureRandom())
+            new CopyStore(bucket, "08".repeat(32), TestRandom.of("copy"))
                 .isForeign(OWN, isRestored, Instant.MAX))
         .as("with another key")
         .isTrue();

@@ -1,9 +1,9 @@
 package dev.usher.backup.copy;
 
+import dev.usher.TestRandom;
 import dev.usher.backup.proto.CopyBatch;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -22,7 +22,7 @@ public record MemoryBucket(NavigableMap<String, byte[]> objects) implements Obje
   }
 
   public CopyStore store() {
-    return new CopyStore(this, KEY, new SecureRandom());
+    return new CopyStore(this, KEY, TestRandom.of("copy"));
   }
 
   public CopyReader reader(Path scratch) {

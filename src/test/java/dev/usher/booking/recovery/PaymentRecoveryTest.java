@@ -1,5 +1,6 @@
 package dev.usher.booking.recovery;
 
+import static com.google.common.collect.MoreCollectors.onlyElement;
 import static dev.usher.booking.BookingFixture.PRICE;
 import static dev.usher.booking.BookingFixture.order;
 import static dev.usher.booking.BookingFixture.reasonOf;
@@ -379,8 +380,7 @@ public class PaymentRecoveryTest {
     var payment =
         fixture.fakeProvider.payments().stream()
             .filter(held -> held.bookingId().equals(order.bookingId()))
-            .findFirst()
-            .orElseThrow();
+            .collect(onlyElement());
     node.commit(order, payment.paymentId());
   }
 

@@ -3,6 +3,7 @@ package dev.usher.cli.event;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usher.TestRandom;
 import dev.usher.api.booking.v1.BookingService;
 import dev.usher.api.booking.v1.WatchSeatsRequest;
 import dev.usher.api.booking.v1.WatchSeatsResponse;
@@ -30,7 +31,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -44,9 +44,8 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class CorrectPlanCommandTest {
   @AutoClose private static final EdgeFixture edge = new EdgeFixture();
-  private static final AtomicInteger halls = new AtomicInteger();
 
-  private final String hall = "hall" + halls.incrementAndGet();
+  private final String hall = "hall" + TestRandom.id().substring(0, 8);
   private final List<String> events = Stream.of("-a", "-b", "-c", "-d").map(hall::concat).toList();
   private EdgeServer server = edge.server;
   @TempDir Path home;

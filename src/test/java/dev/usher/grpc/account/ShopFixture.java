@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigFactory;
+import dev.usher.TestRandom;
 import dev.usher.auth.TestTotp;
 import dev.usher.cli.TestCli;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.RoleSet;
 import dev.usher.directory.proto.UpdateUser;
-import dev.usher.environment.Environment;
 import dev.usher.grpc.EdgeServer;
 import dev.usher.grpc.limit.LimitSettings;
 import dev.usher.grpc.testing.EdgeFixture;
@@ -71,7 +71,7 @@ final class ShopFixture implements AutoCloseable {
   /** A shop whose limits never refill, however long a test takes. Logins have room for a school. */
   static ShopFixture withoutRefills() {
     var shop = new ShopFixture();
-    shop.edge.environment = new OtherNanoTime(Environment.system(), () -> 0);
+    shop.edge.environment = new OtherNanoTime(TestRandom.environment("api"), () -> 0);
     var limits =
         ConfigFactory.parseString("logins-per-address.burst = 100")
             .withFallback(ConfigFactory.parseResources("usher.conf").getConfig("usher.limits"));

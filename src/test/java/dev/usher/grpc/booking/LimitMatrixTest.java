@@ -1,5 +1,6 @@
 package dev.usher.grpc.booking;
 
+import static com.google.common.collect.Iterables.getOnlyElement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Empty;
@@ -603,7 +604,7 @@ class LimitMatrixTest {
     }
 
     private String ofHold() {
-      return "parent: '$event' request_id: 'f$n' hold: '" + holds().getFirst() + "' ";
+      return "parent: '$event' request_id: 'f$n' hold: '" + getOnlyElement(holds()) + "' ";
     }
 
     private String basket(String more) {

@@ -11,6 +11,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
+import dev.usher.TestRandom;
 import dev.usher.api.booking.v1.BestAvailable;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingService;
@@ -49,7 +50,6 @@ import dev.usher.grpc.testing.ApiError;
 import dev.usher.grpc.testing.BooksFixture;
 import dev.usher.replica.ClusterVersion;
 import java.time.Duration;
-import java.util.UUID;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -321,7 +321,7 @@ class CounterGrpcServiceTest {
         .setParent("events/" + eventId)
         .setChoice(best(count))
         .setTender(CASH)
-        .setRequestId(UUID.randomUUID().toString());
+        .setRequestId(TestRandom.id());
   }
 
   private Booking sell(SellTicketsRequest.Builder sale) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
+import dev.usher.TestRandom;
 import dev.usher.api.imports.v1.ImportCustomerListRequest;
 import dev.usher.api.imports.v1.ImportServiceGrpc;
 import dev.usher.api.report.v1.ExportReportRequest;
@@ -15,7 +16,6 @@ import dev.usher.cli.imports.ImportTicketsCommand;
 import dev.usher.directory.AccountDirectoryState;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.proto.DirectoryCommand;
-import dev.usher.environment.Environment;
 import dev.usher.grpc.BoundedPool;
 import dev.usher.grpc.TestCalls;
 import dev.usher.grpc.search.UserIndex;
@@ -50,7 +50,7 @@ class ManyCustomersTest {
   private final AccountDirectoryState state = new AccountDirectoryState();
   private final LocalReplica<AccountDirectoryView> replica =
       new LocalReplica<>(new GroupId("system"), state);
-  private final UserIndex users = new UserIndex(replica, Environment.system());
+  private final UserIndex users = new UserIndex(replica, TestRandom.environment("api"));
   private long index;
 
   @Test
@@ -196,7 +196,7 @@ class ManyCustomersTest {
           System.out.printf("%-24s %4d ms%n", typed, ms);
           return found;
         };
-    var pool = new BoundedPool(Environment.system(), "measure", 1, 1);
+    var pool = new BoundedPool(TestRandom.environment("api"), "measure", 1, 1);
     assertThat(pool.run(search).toCompletableFuture().join()).isNotEmpty();
   }
 }

@@ -175,7 +175,7 @@ class MergedCustomerTest {
           display_name: 'Other' telephone: '040 777 $n 0' | true
           display_name: 'Zinn$n, Ida' | true
           display_name: 'Zinn$n' | false
-          email: 'other$n@example.org' telephone: '041 888 $n 0' | false
+          email: 'other$n@example.org' telephone: '041 $n 888' | false
           """)
   void somebodyIsSuggestedForAnAddressANumberOrANameUntilTheyAreMerged(
       String other, boolean isSimilar) {

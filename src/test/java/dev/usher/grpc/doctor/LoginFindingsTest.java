@@ -2,12 +2,12 @@ package dev.usher.grpc.doctor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.TestRandom;
 import dev.usher.api.cluster.v1.SetupFinding;
 import dev.usher.auth.AuthActorMessages.Secret;
 import dev.usher.auth.PasswordHasher;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
-import java.security.SecureRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AutoClose;
@@ -25,7 +25,7 @@ class LoginFindingsTest {
   void theFirstPasswordAndStaffWithoutASecondFactorAreFoundUntilThatIsMended() {
     ApiScene.prepare(edge);
     var scene = new ApiScene(edge);
-    var hasher = new PasswordHasher(Runnable::run, 1, new SecureRandom());
+    var hasher = new PasswordHasher(Runnable::run, 1, TestRandom.of("salts"));
     var findings =
         new LoginFindings(
             edge.system, hasher, scene.get("$email"), new Secret(scene.get("$password")));

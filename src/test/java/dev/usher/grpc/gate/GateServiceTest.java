@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
+import dev.usher.TestRandom;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingService;
 import dev.usher.api.booking.v1.RedeemTicketRequest;
@@ -54,9 +55,8 @@ class GateServiceTest {
   private static final Timestamp DEVICE_TIME = Timestamp.newBuilder().setSeconds(1_000).build();
 
   @AutoClose private static final BooksFixture books = new BooksFixture();
-  private static int events;
 
-  private final String eventId = "play-" + ++events;
+  private final String eventId = "play-" + TestRandom.id();
   private final String event = "events/" + eventId;
   private Booking booking;
 

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assumptions.abort;
 import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
+import dev.usher.TestRandom;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.GetBookingRequest;
 import dev.usher.api.booking.v1.ReissueTicketRequest;
@@ -27,7 +28,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -160,7 +160,7 @@ class OfflineRulesTest {
   }
 
   private String online(String code) {
-    var scan = Scan.newBuilder().setScanId(UUID.randomUUID().toString()).setCode(code);
+    var scan = Scan.newBuilder().setScanId(TestRandom.id()).setCode(code);
     var request = ScanTicketRequest.newBuilder().setParent(EVENT).setScan(scan).build();
     return call("gate.v1.GateService/ScanTicket", request, ScanResult.getDefaultInstance())
         .getReason();

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
+import dev.usher.TestRandom;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.GetBookingRequest;
 import dev.usher.api.booking.v1.RedeemTicketRequest;
@@ -33,7 +34,6 @@ import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PriceRecord;
 import dev.usher.seats.proto.SeatCommand;
 import java.util.List;
-import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,9 +44,8 @@ class ImportServiceTest {
   private static final String REDEEM = "usher.booking.v1.BookingService/RedeemTicket";
 
   @AutoClose private static final BooksFixture books = new BooksFixture();
-  private static int events;
 
-  private final String eventId = "moved-" + ++events;
+  private final String eventId = "moved-" + TestRandom.id();
   private final ImportTicketsRequest.Builder request =
       ImportTicketsRequest.newBuilder().setParent("events/" + eventId);
 
@@ -74,7 +73,7 @@ class ImportServiceTest {
   }
 
   private static String scan(String eventId, String code) {
-    var scan = Scan.newBuilder().setScanId(UUID.randomUUID().toString()).setCode(code);
+    var scan = Scan.newBuilder().setScanId(TestRandom.id()).setCode(code);
     return call(
             "gate.v1.GateService/ScanTicket",
             ScanTicketRequest.newBuilder().setParent("events/" + eventId).setScan(scan),

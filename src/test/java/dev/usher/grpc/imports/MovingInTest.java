@@ -1,5 +1,6 @@
 package dev.usher.grpc.imports;
 
+import static com.google.common.collect.Iterables.getOnlyElement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -290,7 +291,10 @@ class MovingInTest {
         .contains("1 × " + PastImports.idOf(scene.get("$otherEvent")));
     assertThat(people("Roos")).isEmpty();
 
-    var booking = find("gus$n@example.org").getFirst().getBookings(0).getBooking().getName();
+    var booking =
+        getOnlyElement(getOnlyElement(find("gus$n@example.org")).getBookingsList())
+            .getBooking()
+            .getName();
     scene.call("clerk", "CancelBooking", "name: '" + booking + "' reason: 'Resold'");
     assertThat(tickets(later)).isEqualTo("1+0 0:NOT_IN_FILE(play: A-2)");
     assertThat(people("Roos")).containsExactly(";Ina Roos;ina@example.org;;;1");

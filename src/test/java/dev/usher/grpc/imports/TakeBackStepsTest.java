@@ -1,5 +1,6 @@
 package dev.usher.grpc.imports;
 
+import static com.google.common.collect.MoreCollectors.onlyElement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.api.booking.v1.Booking;
@@ -51,7 +52,7 @@ class TakeBackStepsTest {
                   "FINANCE",
                   "ImportVouchers import_name",
                   "file: 'code,balance\\nOLD-CODE-$n,5' currency_code: 'EUR'"));
-          scene.put("$voucher", scene.field("clerk", "ListVouchers vouchers.name", ""));
+          scene.put("$voucher", scene.field("clerk", "ListVouchers vouchers[0].name", ""));
           var use = scene.fill(request);
 
           requireOneWinner(
@@ -161,8 +162,7 @@ class TakeBackStepsTest {
                   .stream()
                   .map(each -> each.getBooking())
                   .filter(booking -> booking.getSeats(0).endsWith("1"))
-                  .findFirst()
-                  .orElseThrow();
+                  .collect(onlyElement());
           var item = "name: '$import/items/" + first.getNumber() + "'";
 
           step.breakOffAndRepeat(

@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.Timestamps;
+import dev.usher.TestRandom;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.Vat;
 import dev.usher.api.catalog.v1.Event;
@@ -38,7 +39,6 @@ import dev.usher.api.ledger.v1.TaxedAmount;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.EraseUser;
-import dev.usher.environment.Environment;
 import dev.usher.grpc.TestCalls;
 import dev.usher.grpc.testing.ApiError;
 import dev.usher.grpc.testing.BooksFixture;
@@ -363,7 +363,7 @@ class LedgerServiceTest {
     var seats = books.edge.seats;
     var ledger =
         new LedgerScan(
-            seats, new ScanPool(Environment.system()), EdgeFixture.WEB.timeZone(), limits);
+            seats, new ScanPool(TestRandom.environment("api")), EdgeFixture.WEB.timeZone(), limits);
     var request = ListLedgerRecordsRequest.newBuilder();
     var all = new ArrayList<LedgerRecord>();
     do {
@@ -375,7 +375,8 @@ class LedgerServiceTest {
     assertThat(all).hasSizeGreaterThan(1).isEqualTo(records(filter(), 100));
 
     var directory = new AccountDirectoryClient(books.edge.system);
-    var scan = new EventBookingScan(seats, directory, new ScanPool(Environment.system()), limits);
+    var scan =
+        new EventBookingScan(seats, directory, new ScanPool(TestRandom.environment("api")), limits);
     var next = ListEventBookingsRequest.newBuilder().setParent("events/-");
     for (var booking : List.of(alices, bobs)) {
       var page = TestCalls.start(() -> scan.list(next.build(), TestCalls.anonymous())).join();

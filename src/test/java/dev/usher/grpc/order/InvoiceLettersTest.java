@@ -1,5 +1,6 @@
 package dev.usher.grpc.order;
 
+import static com.google.common.collect.MoreCollectors.onlyElement;
 import static dev.usher.grpc.testing.PurchaseScene.eur;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -67,8 +68,7 @@ class InvoiceLettersTest {
                           .join()
                           .stream()
                           .filter(mail -> mail.id().startsWith("tickets."))
-                          .findAny()
-                          .orElseThrow()
+                          .collect(onlyElement())
                           .text(),
                   () -> own.things.reason("clerk", "Settle", payout));
 

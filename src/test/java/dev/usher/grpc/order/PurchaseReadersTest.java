@@ -11,6 +11,7 @@ import com.google.common.collect.Maps;
 import com.google.common.io.Resources;
 import com.google.protobuf.Message;
 import com.google.type.Money;
+import dev.usher.TestRandom;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingPdf;
 import dev.usher.api.booking.v1.ListBookingsResponse;
@@ -44,7 +45,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.UUID;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -234,7 +234,7 @@ class PurchaseReadersTest {
                 "owner",
                 "SendMessage text",
                 "conversation: 'conversations/c$n' text: '%s' request_id: '%s'"
-                    .formatted(text, UUID.randomUUID()));
+                    .formatted(text, TestRandom.id()));
 
     assertThat(say.apply("press:cancel " + name.replaceAll("events/|bookings/", "")))
         .contains("I did nothing");
@@ -463,7 +463,7 @@ class PurchaseReadersTest {
           "owner",
           "SendMessage",
           "text: '%s' in_page: true booking: '$it' request_id: '%s'"
-              .formatted(text, UUID.randomUUID()));
+              .formatted(text, TestRandom.id()));
     }
 
     /** The assistant has the buttons of the booking's page, and says the value of its balance. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.entry;
 
 import com.google.common.base.Splitter;
 import com.google.type.Money;
+import dev.usher.TestRandom;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingPdf;
 import dev.usher.api.counter.v1.CounterBooking;
@@ -33,7 +34,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -104,7 +104,7 @@ class WaysBackTest {
   }
 
   private static String once(String request) {
-    return request + " request_id: '" + UUID.randomUUID() + "'";
+    return request + " request_id: '" + TestRandom.id() + "'";
   }
 
   private void act(String caller, String method, String request) {

@@ -3,6 +3,7 @@ package dev.usher.grpc.payment;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.usher.TestRandom;
 import dev.usher.api.payment.v1.Card;
 import dev.usher.api.payment.v1.CreatePaymentMethodRequest;
 import dev.usher.api.payment.v1.GetPaymentRequest;
@@ -48,7 +49,6 @@ class PaymentServiceTest {
   private static PaymentSandbox sandbox;
   private static PaymentProvider provider;
   private static EdgeFixture edge;
-  private static int bookings;
 
   @BeforeAll
   static void open() {
@@ -309,7 +309,7 @@ class PaymentServiceTest {
   /** Authorizes 12.50 EUR and returns the payment's id. */
   private static String pay(String userId) {
     var card = new PaymentProvider.Card(GOOD.replace(" ", ""), 12, 2040, "123");
-    var bookingId = "b" + ++bookings;
+    var bookingId = "b" + TestRandom.id().replace("-", "");
     CompletableFuture<PaymentProvider.AuthorizeOutcome> paid =
         provider
             .createPaymentMethod(card, "ann", bookingId)

@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import com.google.protobuf.util.Timestamps;
 import com.google.type.Money;
+import dev.usher.TestRandom;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.catalog.v1.Event;
 import dev.usher.api.house.v1.House;
@@ -34,7 +35,6 @@ import dev.usher.api.report.v1.SalesRow;
 import dev.usher.api.report.v1.SearchBookingsRequest;
 import dev.usher.api.report.v1.SearchBookingsResponse;
 import dev.usher.directory.AccountDirectoryClient;
-import dev.usher.environment.Environment;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.TestCalls;
 import dev.usher.grpc.testing.ReportsFixture;
@@ -178,7 +178,7 @@ class SalesReportTest {
         TestCalls.start(
                 () ->
                     new OwedReports(sources(house.books.edge.seats))
-                        .report(2, CallContext.ofStep(Environment.system(), () -> false)))
+                        .report(2, CallContext.ofStep(TestRandom.environment("api"), () -> false)))
             .join();
     assertThat(cut.getOmittedCount()).isEqualTo(1);
     assertThat(cut.getTotalsList()).isEqualTo(owed.getTotalsList());
@@ -288,7 +288,11 @@ class SalesReportTest {
       var again = requests.get(i).addAllEnds(first.getEndsList()).setTimeZone(first.getTimeZone());
       assertThat(first.getCurrencies(0).getRowsList()).isNotEmpty();
       assertThat(report(again)).isEqualTo(first);
-      assertThat(run(other, again.build(), CallContext.ofStep(Environment.system(), () -> false)))
+      assertThat(
+              run(
+                  other,
+                  again.build(),
+                  CallContext.ofStep(TestRandom.environment("api"), () -> false)))
           .isEqualTo(first);
     }
   }
@@ -391,7 +395,7 @@ class SalesReportTest {
   void aReportEndsAtItsLimitOfRowsAndWhenItsCallerHasGone() {
     var sources = sources(house.books.edge.seats);
     var request = by(Grouping.GROUPING_DAY).build();
-    var wanted = CallContext.ofStep(Environment.system(), () -> false);
+    var wanted = CallContext.ofStep(TestRandom.environment("api"), () -> false);
 
     assertThat(run(new SalesReports(sources, 2), request, wanted).getCurrencies(0).getRowsCount())
         .isEqualTo(2);
@@ -402,7 +406,7 @@ class SalesReportTest {
                 run(
                     new SalesReports(sources),
                     request,
-                    CallContext.ofStep(Environment.system(), () -> true)))
+                    CallContext.ofStep(TestRandom.environment("api"), () -> true)))
         .hasMessageContaining("deadline");
   }
 }

@@ -1,5 +1,6 @@
 package dev.usher.grpc.report;
 
+import static com.google.common.collect.MoreCollectors.onlyElement;
 import static dev.usher.grpc.testing.Hledger.RULES;
 import static dev.usher.grpc.testing.Hledger.rows;
 import static java.time.ZoneOffset.UTC;
@@ -10,6 +11,7 @@ import com.google.protobuf.Internal;
 import com.google.protobuf.Message;
 import com.google.protobuf.TextFormat;
 import com.google.type.Money;
+import dev.usher.TestRandom;
 import dev.usher.api.catalog.v1.CancelEventResponse;
 import dev.usher.api.order.v1.Order;
 import dev.usher.api.report.v1.AccountBalance;
@@ -22,7 +24,6 @@ import dev.usher.api.report.v1.SalesRow;
 import dev.usher.api.report.v1.Statement;
 import dev.usher.booking.PendingSettlementExecutor;
 import dev.usher.directory.AccountDirectoryClient;
-import dev.usher.environment.Environment;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.TestCalls;
 import dev.usher.grpc.ledger.ScanPool;
@@ -42,7 +43,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -120,7 +120,7 @@ class StatementTest {
   }
 
   private static String once(String request) {
-    return request + " request_id: '" + UUID.randomUUID() + "'";
+    return request + " request_id: '" + TestRandom.id() + "'";
   }
 
   private void keep(String thing, String path, String request) {
@@ -237,8 +237,7 @@ class StatementTest {
   private static String partAt(Order order, String event) {
     return order.getPartsList().stream()
         .filter(part -> part.getEvent().equals("events/" + event))
-        .findAny()
-        .orElseThrow()
+        .collect(onlyElement())
         .getBooking();
   }
 
@@ -437,7 +436,7 @@ class StatementTest {
   @Test
   void theBooksArePreparedAlsoWhenNobodyWaitsForThemAnyMore() throws Exception {
     playDecemberAndJanuary();
-    var environment = Environment.system();
+    var environment = TestRandom.environment("api");
     var threads = new ScanPool(environment, "books", 4);
     var mayStart = new CompletableFuture<Boolean>();
     occupy(threads, mayStart);

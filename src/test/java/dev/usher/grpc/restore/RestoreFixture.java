@@ -1,10 +1,10 @@
 package dev.usher.grpc.restore;
 
+import dev.usher.TestRandom;
 import dev.usher.api.order.v1.Order;
 import dev.usher.backup.RestoreMarker;
 import dev.usher.backup.SalesClosure;
 import dev.usher.booking.PendingSettlementExecutor;
-import dev.usher.environment.Environment;
 import dev.usher.grpc.booking.SeatWatch;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
@@ -92,7 +92,8 @@ record RestoreFixture(EdgeFixture edge) {
         new RestoreMarker(revisions, nowMs - 1_000, nowMs, nowMs + ageOfBackup.toMillis(), "lost");
     var seats = new SeatGroups(List.copyOf(backup));
     var backend = edge.backend;
-    try (var closure = new SalesClosure(Optional.of(marker), seats.all(), Environment.system())) {
+    try (var closure =
+        new SalesClosure(Optional.of(marker), seats.all(), TestRandom.environment("restore"))) {
       edge.closure = Optional.of(closure);
       try (var client =
           new GrpcTestClient(edge.bind(seats, SeatWatch.WatchSettings.DEFAULT).address())) {

@@ -3,6 +3,7 @@ package dev.usher.grpc.service;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Empty;
+import dev.usher.TestRandom;
 import dev.usher.api.auth.v1.AuthService;
 import dev.usher.api.auth.v1.CreateSessionRequest;
 import dev.usher.api.auth.v1.CreateUserRequest;
@@ -15,14 +16,12 @@ import dev.usher.api.auth.v1.User;
 import dev.usher.auth.AuthActor;
 import dev.usher.auth.PasswordHasher;
 import dev.usher.directory.AccountDirectoryClient;
-import dev.usher.environment.Environment;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.GrpcTestClient;
 import dev.usher.grpc.testing.TestAccounts;
 import io.grpc.Status.Code;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.concurrent.ForkJoinPool;
 import java.util.stream.Stream;
@@ -41,14 +40,14 @@ class AuthServiceTest {
   @BeforeAll
   static void open() {
     edge = new EdgeFixture();
-    var random = new SecureRandom();
+    var random = TestRandom.of("salts");
     var hasher = new PasswordHasher(ForkJoinPool.commonPool(), 16, random);
     var auth =
         edge.kit.spawn(
             AuthActor.create(
                 new AccountDirectoryClient(edge.system),
                 hasher,
-                Environment.system(() -> Instant.ofEpochMilli(edge.system.time())),
+                TestRandom.environment("accounts", () -> Instant.ofEpochMilli(edge.system.time())),
                 AuthActor.AuthSettings.DEFAULT));
     client = new GrpcTestClient(edge.bind(auth).address());
   }

@@ -1,5 +1,6 @@
 package dev.usher.grpc.subscription;
 
+import static com.google.common.collect.MoreCollectors.onlyElement;
 import static dev.usher.grpc.testing.BooksFixture.eur;
 import static dev.usher.grpc.testing.OrderFixture.items;
 import static dev.usher.grpc.testing.TestAccounts.ALICE;
@@ -254,8 +255,7 @@ class FreeChangeTest {
         .getNightsList()
         .stream()
         .filter(each -> each.getEvent().equals("events/" + eventId))
-        .findFirst()
-        .orElseThrow();
+        .collect(onlyElement());
   }
 
   private static List<String> seatIds(Night night) {

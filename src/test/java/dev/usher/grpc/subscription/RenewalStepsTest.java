@@ -1,5 +1,6 @@
 package dev.usher.grpc.subscription;
 
+import static com.google.common.collect.MoreCollectors.onlyElement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -359,7 +360,7 @@ class RenewalStepsTest {
         "clerk",
         "UpdateReservation",
         "name: '%s' new_event: '$event' choice { seats: '$event/seats/A-2' } request_id: 'm$n'"
-            .formatted(date.findAny().orElseThrow()));
+            .formatted(date.collect(onlyElement())));
     assertThat(block(scene)).singleElement().asString().startsWith("0 until");
 
     scene.call("clerk", "RenewSeries", RENEW + "renew_end_time { $later }");
@@ -383,7 +384,7 @@ class RenewalStepsTest {
         "clerk",
         "UpdateReservation",
         "name: '%s' new_event: '$event' choice { seats: '$event/seats/A-3' } request_id: 'm$n'"
-            .formatted(date.findAny().orElseThrow()));
+            .formatted(date.collect(onlyElement())));
     scene.put("$agreed", nights(scene).toString());
     pass(8);
     return scene;
@@ -536,8 +537,7 @@ class RenewalStepsTest {
   private static Series stored(ApiScene scene, String series) {
     return scene.call(ListSeriesResponse.class, "clerk", "ListSeries", "").getSeriesList().stream()
         .filter(each -> each.getName().equals(scene.fill("series/" + series + "$n")))
-        .findAny()
-        .orElseThrow();
+        .collect(onlyElement());
   }
 
   @Test
@@ -833,8 +833,7 @@ class RenewalStepsTest {
     var ann =
         subscribers(scene).stream()
             .filter(each -> each.getDisplayName().equals("Ann"))
-            .findAny()
-            .orElseThrow();
+            .collect(onlyElement());
     edge.giveOwnAddress(ann.getUser(), ann.getBooking(), scene.get("$email"));
 
     scene.call("clerk", "RenewSeries", FIRST_CALL);

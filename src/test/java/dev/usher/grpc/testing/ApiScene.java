@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -33,7 +32,6 @@ import java.util.stream.Stream;
  * written as in {@code requests.txt}, which also says how the things are made.
  */
 public final class ApiScene {
-  private static final AtomicInteger COUNT = new AtomicInteger();
   private static final Pattern THING = Pattern.compile("\\$[a-zA-Z]+");
 
   /** A line of {@code requests.txt}. */
@@ -74,7 +72,7 @@ public final class ApiScene {
   public ApiScene(EdgeFixture edge) {
     this.edge = edge;
     this.client = edge.client;
-    things.put("$n", Integer.toString(COUNT.incrementAndGet()));
+    things.put("$n", Integer.toString(edge.newNumber()));
     things.put("$eventId", "play-" + things.get("$n"));
     things.put("$soon", "seconds: " + (edge.first.time() / 1000 + Duration.ofDays(7).toSeconds()));
     things.put(
@@ -166,7 +164,9 @@ public final class ApiScene {
   /**
    * Calls a method and returns a field of its response.
    *
-   * @param path such as {@code GetBooking tickets.code}; of a list the first item counts
+   * @param path such as {@code GetBooking tickets.code}; of a list the first item counts. What a
+   *     method lists or finds must be one item, since ids may decide the order of several. If any
+   *     of them will do, write {@code ListSessions sessions[0].name}.
    */
   public String field(String caller, String path, String request) {
     var methodAndField = List.of(path.split(" "));
@@ -175,10 +175,18 @@ public final class ApiScene {
       return "";
     }
     Object value = response;
-    for (var name : methodAndField.getLast().split("\\.", -1)) {
+    boolean isListing = path.matches("(List|Search).*");
+    for (var step : methodAndField.getLast().split("\\.", -1)) {
+      var name = step.replace("[0]", "");
       var message = (Message) value;
       value = message.getField(message.getDescriptorForType().findFieldByName(name));
-      value = value instanceof List<?> list ? list.getFirst() : value;
+      if (value instanceof List<?> list) {
+        if (isListing && name.equals(step) && list.size() != 1) {
+          throw new AssertionError("%s needs one item, but got %s".formatted(path, list));
+        }
+        value = list.getFirst();
+        isListing = false;
+      }
     }
     return (String) value;
   }

@@ -2,6 +2,7 @@ package dev.usher.grpc.testing;
 
 import com.google.protobuf.Message;
 import com.google.type.Money;
+import dev.usher.TestRandom;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingService;
 import dev.usher.api.booking.v1.CreateBookingRequest;
@@ -17,7 +18,6 @@ import dev.usher.grpc.MoneyCodec;
 import dev.usher.replica.ClusterVersion;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.UUID;
 
 /**
  * An {@link EdgeFixture} that sells tickets of 12.50 EUR: 11.00 with 0.72 of VAT at 7 %, and a fee
@@ -76,7 +76,7 @@ public final class BooksFixture implements AutoCloseable {
         CreateBookingRequest.newBuilder()
             .setParent(event)
             .setProviderPaymentMethod(EdgeFixture.GOOD_CARD)
-            .setRequestId(UUID.randomUUID().toString());
+            .setRequestId(TestRandom.id());
     Arrays.stream(seats)
         .forEach(n -> request.getBookingBuilder().addSeats(event + "/seats/A-" + n));
     return call("CreateBooking", request.build(), Booking.getDefaultInstance(), buyer);

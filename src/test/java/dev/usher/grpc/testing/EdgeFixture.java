@@ -2,7 +2,10 @@ package dev.usher.grpc.testing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.usher.TestActorSystems;
+import dev.usher.TestRandom;
 import dev.usher.auth.AuthActor;
 import dev.usher.auth.AuthActorMessages;
 import dev.usher.auth.TestPasswordHasher;
@@ -102,7 +105,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -111,6 +113,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -119,7 +122,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Props;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -149,9 +154,16 @@ public final class EdgeFixture implements AutoCloseable {
           Optional.empty(),
           List.of(WayToPay.CARD));
 
+  private static final Config CONFIG =
+      ConfigFactory.parseResources("usher-edge.conf").withFallback(ConfigFactory.load());
+
+  /** The limits that operators get. */
+  private static final LimitSettings LIMITS =
+      LimitSettings.from(ConfigFactory.parseResources("usher.conf").getConfig("usher.limits"));
+
   public final ActorTestKit kit =
       ActorTestKit.create(
-          ConfigFactory.parseResources("usher-edge.conf").withFallback(ConfigFactory.load()));
+          ActorSystem.create(Behaviors.empty(), "edge", TestActorSystems.setup(CONFIG)));
   public final LocalReplica<SeatGroupView> first;
   public final LocalReplica<SeatGroupView> second;
   public final LocalReplica<AccountDirectoryView> system;
@@ -170,6 +182,9 @@ public final class EdgeFixture implements AutoCloseable {
   public final ActorTestKit journalKit;
   private final Map<String, String> savedCards = new ConcurrentHashMap<>();
   private final List<SagaBookingCoordinator> coordinators = new CopyOnWriteArrayList<>();
+  private final AtomicLong startedSagas = new AtomicLong();
+  private final SecureRandom numbers = TestRandom.of("numbers");
+  private final Set<Integer> takenNumbers = ConcurrentHashMap.newKeySet();
   private final Path files = temporaryDirectory();
   public final Path auditDirectory = files.resolve("audit");
   private final AuditLogs audit = openAudit(auditDirectory);
@@ -184,7 +199,7 @@ public final class EdgeFixture implements AutoCloseable {
   public volatile boolean ready = true;
 
   /** Of the client ports that are bound from now on. */
-  public Environment environment = Environment.system();
+  public Environment environment = TestRandom.environment("api");
 
   /** Of the client ports that are bound from now on. */
   public Optional<Beacon> beacon = Optional.empty();
@@ -272,11 +287,11 @@ public final class EdgeFixture implements AutoCloseable {
   }
 
   public EdgeServer bind(PaymentProvider theProvider) {
-    return bind(theProvider, seats, SeatWatch.WatchSettings.DEFAULT, auth, limits());
+    return bind(theProvider, seats, SeatWatch.WatchSettings.DEFAULT, auth, LIMITS);
   }
 
   public EdgeServer bind(SeatGroups theSeats, SeatWatch.WatchSettings watchSettings) {
-    return bind(provider, theSeats, watchSettings, auth, limits());
+    return bind(provider, theSeats, watchSettings, auth, LIMITS);
   }
 
   /**
@@ -303,11 +318,13 @@ public final class EdgeFixture implements AutoCloseable {
   }
 
   private ActorRef<AuthActorMessages.Request> spawnAuth(InstantSource clock) {
-    var random = new SecureRandom();
-    var hasher = TestPasswordHasher.cheap(random);
+    var hasher = TestPasswordHasher.cheap(TestRandom.of("salts"));
     return kit.spawn(
         AuthActor.create(
-            directory, hasher, Environment.system(clock), AuthActor.AuthSettings.DEFAULT));
+            directory,
+            hasher,
+            TestRandom.environment("accounts", clock),
+            AuthActor.AuthSettings.DEFAULT));
   }
 
   /** Client ports that are bound from now on have no mail relay. */
@@ -317,7 +334,7 @@ public final class EdgeFixture implements AutoCloseable {
 
   /** A second client port with another auth actor. */
   public EdgeServer bind(ActorRef<AuthActorMessages.Request> theAuth) {
-    return bind(provider, seats, SeatWatch.WatchSettings.DEFAULT, theAuth, limits());
+    return bind(provider, seats, SeatWatch.WatchSettings.DEFAULT, theAuth, LIMITS);
   }
 
   /** A second client port with other limits. */
@@ -340,7 +357,7 @@ public final class EdgeFixture implements AutoCloseable {
             payments,
             TIMEOUT,
             new OtherNanoTime(
-                Environment.system(() -> Instant.ofEpochMilli(first.time())),
+                TestRandom.environment("bookings", () -> Instant.ofEpochMilli(first.time())),
                 () -> System.nanoTime() + first.time() * 1_000_000),
             ways,
             CardTender.CopyWait.NONE);
@@ -393,7 +410,7 @@ public final class EdgeFixture implements AutoCloseable {
                 new PdfPrinter(List.of()),
                 Optional.empty()),
             webhookPoster,
-            new WaitingRooms(directory, theSeats, beacon, Environment.system()),
+            new WaitingRooms(directory, theSeats, beacon, TestRandom.environment("rooms")),
             Uploads.inThisProcess(),
             new RestoreGrpcService.RestoreBackend(
                 closure.orElseGet(
@@ -427,7 +444,9 @@ public final class EdgeFixture implements AutoCloseable {
             clock);
     var coordinator =
         new SagaBookingCoordinator(
-            saga -> kit.system().systemActorOf(saga, "saga-" + UUID.randomUUID(), Props.empty()),
+            saga ->
+                kit.system()
+                    .systemActorOf(saga, "saga-" + startedSagas.incrementAndGet(), Props.empty()),
             kit.scheduler(),
             flow,
             backend.seats(),
@@ -496,6 +515,15 @@ public final class EdgeFixture implements AutoCloseable {
         .sum();
   }
 
+  /** Returns a number of six digits that this fixture has not returned before, for use in names. */
+  public int newNumber() {
+    int number;
+    do {
+      number = numbers.nextInt(100_000, 1_000_000);
+    } while (!takenNumbers.add(number));
+    return number;
+  }
+
   public List<LocalReplica<?>> groups() {
     return List.of(system, first, second);
   }
@@ -517,17 +545,12 @@ public final class EdgeFixture implements AutoCloseable {
   }
 
   public PapersReader papers() {
-    var codes = new TicketCodeService(directory, seats, new SecureRandom());
+    var codes = new TicketCodeService(directory, seats, TestRandom.of("ticket codes"));
     return new PapersReader(
-        codes.signerOn(Environment.system()),
+        codes.signerOn(TestRandom.environment("ticket codes")),
         new LetterheadLogo(Uploads.inThisProcess(), InstantSource.system()),
         TestInbox.HOUSE,
         WEB.timeZone());
-  }
-
-  /** Those that operators get. */
-  private static LimitSettings limits() {
-    return LimitSettings.from(ConfigFactory.parseResources("usher.conf").getConfig("usher.limits"));
   }
 
   private static PaymentReconciliation reconciliation(BookingDependencies backend) {

@@ -3,6 +3,7 @@ package dev.usher.grpc.testing;
 import static dev.usher.grpc.testing.BooksFixture.eur;
 
 import com.google.protobuf.Message;
+import dev.usher.TestRandom;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingService;
 import dev.usher.api.booking.v1.CreateHoldRequest;
@@ -18,7 +19,6 @@ import dev.usher.api.order.v1.OrderService;
 import dev.usher.api.order.v1.Voucher;
 import java.util.Arrays;
 import java.util.List;
-import java.util.UUID;
 
 /** Makes the orders of one buyer at a {@link BooksFixture}. */
 public record OrderFixture(BooksFixture books, String buyer) {
@@ -37,7 +37,7 @@ public record OrderFixture(BooksFixture books, String buyer) {
     return CreateOrderRequest.newBuilder()
         .setItems(items)
         .setProviderPaymentMethod(EdgeFixture.GOOD_CARD)
-        .setRequestId(UUID.randomUUID().toString());
+        .setRequestId(TestRandom.id());
   }
 
   public Order buy(OrderItems.Builder items) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import dev.usher.TestRandom;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.report.v1.ExportReportRequest;
 import dev.usher.api.report.v1.ExportReportResponse;
@@ -19,7 +20,6 @@ import dev.usher.seats.proto.ShiftRef;
 import dev.usher.seats.state.SeatGroupStateFixture;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.UUID;
 import java.util.function.Consumer;
 
 /** A {@link BooksFixture} with both events open, named buyers, a counter, and ReportService. */
@@ -73,7 +73,7 @@ public final class ReportsFixture implements AutoCloseable {
             books
                 .edge
                 .seats
-                .propose(UUID.randomUUID().toString(), command.build(), EdgeFixture.TIMEOUT)
+                .propose(TestRandom.id(), command.build(), EdgeFixture.TIMEOUT)
                 .toCompletableFuture()
                 .join())
         .isInstanceOf(SeatOutcome.Applied.class);
@@ -94,7 +94,7 @@ public final class ReportsFixture implements AutoCloseable {
 
   public Booking atCounter(
       String userId, String eventId, Consumer<SellTickets.Builder> terms, int... seats) {
-    var bookingId = "b" + UUID.randomUUID().toString().replace("-", "");
+    var bookingId = "b" + TestRandom.id().replace("-", "");
     var seatIds = Arrays.stream(seats).mapToObj(n -> "A-" + n).toList();
     propose(
         command -> {

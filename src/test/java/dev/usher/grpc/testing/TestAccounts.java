@@ -1,6 +1,7 @@
 package dev.usher.grpc.testing;
 
 import com.google.protobuf.ByteString;
+import dev.usher.TestRandom;
 import dev.usher.auth.AuthActorMessages.Secret;
 import dev.usher.auth.CredentialFormat;
 import dev.usher.auth.Role;
@@ -11,7 +12,6 @@ import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.raft.Bytes;
 import java.util.List;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -80,7 +80,7 @@ public final class TestAccounts {
     var command = DirectoryCommand.newBuilder();
     command
         .getCreateSessionBuilder()
-        .setSessionId("s" + UUID.randomUUID())
+        .setSessionId("s" + TestRandom.id())
         .setUserId(userId)
         .setTokenSha256(ByteString.copyFrom(tokenDigest(userId).unsafeArray()))
         .setAbsoluteLifetimeMillis(AccountDirectoryLimits.MAX_SESSION_LIFETIME.toMillis());

@@ -4,6 +4,7 @@ import static dev.usher.grpc.testing.EdgeFixture.TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
+import dev.usher.TestRandom;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.GetBookingRequest;
 import dev.usher.api.house.v1.House;
@@ -16,7 +17,6 @@ import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryOutcome;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.document.pdf.PdfPrinter;
-import dev.usher.environment.Environment;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.TestAccounts;
 import dev.usher.mail.transport.MailTransport;
@@ -38,7 +38,6 @@ import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.UpdateEvent;
 import dev.usher.seats.proto.VisitorInfo;
 import dev.usher.upload.Uploads;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -161,7 +160,7 @@ final class OutboxFixture implements AutoCloseable {
   }
 
   OutboxSender sender(MailTransport transport, int maxPerMinute) {
-    var links = new LinkSigners(directory, new SecureRandom());
+    var links = new LinkSigners(directory, TestRandom.of("links"));
     return new OutboxSender(
         edge.seats,
         transport,
@@ -170,10 +169,10 @@ final class OutboxFixture implements AutoCloseable {
             links,
             edge.papers(),
             PRINTER,
-            new MailPictures(Uploads.inThisProcess(), Environment.system()),
-            Environment.system()),
+            new MailPictures(Uploads.inThisProcess(), TestRandom.environment("mail")),
+            TestRandom.environment("mail")),
         maxPerMinute,
-        Environment.system(() -> Instant.ofEpochMilli(group.time())));
+        TestRandom.environment("mail", () -> Instant.ofEpochMilli(group.time())));
   }
 
   /** Takes turns until nothing more can be done. */

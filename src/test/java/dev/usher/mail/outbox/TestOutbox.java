@@ -1,11 +1,10 @@
 package dev.usher.mail.outbox;
 
+import dev.usher.TestRandom;
 import dev.usher.auth.link.LinkSigners;
 import dev.usher.directory.AccountDirectoryClient;
-import dev.usher.environment.Environment;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.upload.Uploads;
-import java.security.SecureRandom;
 import java.time.Instant;
 
 /** Sends the mails of a fixture's seat groups to its inbox, when a test says so. */
@@ -14,7 +13,7 @@ public final class TestOutbox {
 
   public TestOutbox(EdgeFixture edge) {
     var directory = new AccountDirectoryClient(edge.system);
-    var links = new LinkSigners(directory, new SecureRandom());
+    var links = new LinkSigners(directory, TestRandom.of("links"));
     sender =
         new OutboxSender(
             edge.seats,
@@ -24,10 +23,10 @@ public final class TestOutbox {
                 links,
                 edge.papers(),
                 OutboxFixture.PRINTER,
-                new MailPictures(Uploads.inThisProcess(), Environment.system()),
-                Environment.system()),
+                new MailPictures(Uploads.inThisProcess(), TestRandom.environment("mail")),
+                TestRandom.environment("mail")),
             0,
-            Environment.system(() -> Instant.ofEpochMilli(edge.first.time())));
+            TestRandom.environment("mail", () -> Instant.ofEpochMilli(edge.first.time())));
     send();
   }
 

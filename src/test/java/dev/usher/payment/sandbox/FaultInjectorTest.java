@@ -3,6 +3,7 @@ package dev.usher.payment.sandbox;
 import static dev.usher.payment.sandbox.SandboxFixture.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.TestRandom;
 import dev.usher.payment.PaymentProvider.Authorized;
 import dev.usher.payment.PaymentProvider.OutcomeUnknown;
 import dev.usher.payment.PaymentProvider.PaymentState;
@@ -39,7 +40,8 @@ class FaultInjectorTest {
                 time -> {
                   paused.set(time);
                   return pauseOver;
-                }));
+                },
+                TestRandom.of("sandbox")));
     impatient =
         new StripeProvider(
             new StripeProvider.StripeSettings(

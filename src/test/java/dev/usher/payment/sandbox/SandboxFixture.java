@@ -1,6 +1,7 @@
 package dev.usher.payment.sandbox;
 
 import com.stripe.exception.StripeException;
+import dev.usher.TestRandom;
 import dev.usher.payment.PaymentProvider.AuthorizationRequest;
 import dev.usher.payment.PaymentProvider.AuthorizeOutcome;
 import dev.usher.payment.PaymentProvider.Authorized;
@@ -48,7 +49,9 @@ public final class SandboxFixture implements AutoCloseable {
   }
 
   public static SandboxFixture open(Path dir, InstantSource clock) {
-    return new SandboxFixture(PaymentSandbox.start(settings(dir, 0), clock), clock);
+    var ids = TestRandom.of("sandbox");
+    return new SandboxFixture(
+        PaymentSandbox.start(settings(dir, 0), clock, PaymentSandbox::delay, ids), clock);
   }
 
   static SandboxFixture of(PaymentSandbox sandbox) {
@@ -71,7 +74,7 @@ public final class SandboxFixture implements AutoCloseable {
 
   public String method(String number) {
     var outcome =
-        await(provider.createPaymentMethod(card(number), "ann", "method/" + System.nanoTime()));
+        await(provider.createPaymentMethod(card(number), "ann", "method/" + TestRandom.id()));
     return ((MethodCreated) outcome).paymentMethodId();
   }
 
