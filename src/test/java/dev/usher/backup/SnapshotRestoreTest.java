@@ -48,6 +48,7 @@ import java.util.function.Function;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -88,6 +89,7 @@ class SnapshotRestoreTest {
   }
 
   @Test
+  @Tag("slow")
   void aNewClusterGoesOnWithWhatWasSaved() throws Exception {
     Set<String> begunWith = new TreeSet<>();
     for (NodeId node : NEW) {
@@ -128,6 +130,7 @@ class SnapshotRestoreTest {
   }
 
   @Test
+  @Tag("slow")
   void aRestoredClusterGivesNoReceiptNumberAgain() throws Exception {
     var series = new TreeSet<String>();
     for (var name : List.of("new", "newer")) {
@@ -145,6 +148,7 @@ class SnapshotRestoreTest {
   }
 
   @Test
+  @Tag("slow")
   void aRestoredNodeStartsAgainFromItsOwnDirectory() throws Exception {
     var node = NEW[0];
     SnapshotRestore.restore(
@@ -159,6 +163,7 @@ class SnapshotRestoreTest {
   }
 
   @Test
+  @Tag("slow")
   void theWorkOfTheBoxOfficeIsRestored() throws Exception {
     var saved = directory.resolve("house.usnap");
     Map<String, List<?>> before;

@@ -23,6 +23,7 @@ import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.cluster.sharding.typed.javadsl.ClusterSharding;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -213,6 +214,7 @@ class ChatbotActorTest {
   }
 
   @Test
+  @Tag("slow")
   void turnsBeyondTheLimitAreRejectedAsBusyAndTheOthersAreAnswered() {
     var outcome = new CompletableFuture<Void>();
     var chat = spawn();

@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -161,6 +162,7 @@ class UsherCliTest {
     "RESOURCE_EXHAUSTED,OVERLOADED,4",
     "INTERNAL,BROKEN,1",
   })
+  @Tag("slow")
   void mapsErrorReasonsToExitCodes(String code, String reason, int exitCode) throws IOException {
     try (var node =
         FakeNode.start(

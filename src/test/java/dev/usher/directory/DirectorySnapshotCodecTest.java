@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.Random;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A model restored from a snapshot behaves like the original. */
 class DirectorySnapshotCodecTest {
   @Property(tries = 100)
   @DemandsCoverage
+  @Tag("slow")
   void aRestoredDirectoryIsTheSameAndStaysTheSame(@ForAll long seed) {
     var directory = new AccountDirectoryStateFixture();
     var random = new Random(seed);

@@ -14,6 +14,7 @@ import dev.usher.directory.proto.SaveSnapshot;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -82,6 +83,7 @@ class JournalTableTest {
 
   /** A node keeps what is left of an hour's sagas. */
   @Test
+  @Tag("slow")
   void finishedActorsNeedLittleMemoryAndTheirSnapshotLess() {
     int count = 100_000;
 

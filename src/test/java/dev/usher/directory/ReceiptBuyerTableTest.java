@@ -8,6 +8,7 @@ import dev.usher.replica.ClusterVersion;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ReceiptBuyerTableTest {
@@ -112,6 +113,7 @@ class ReceiptBuyerTableTest {
   }
 
   @Test
+  @Tag("slow")
   void aFullTableStillChangesAndRemovesNamesAndAnUpgradeMakesRoom() {
     state = new AccountDirectoryStateFixture(ClusterVersion.V6);
     for (int i = 0; i < AccountDirectoryLimits.EARLIER_MAX_RECEIPT_BUYERS; i++) {

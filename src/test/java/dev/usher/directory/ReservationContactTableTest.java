@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.directory.proto.DirectoryCommand;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ReservationContactTableTest {
@@ -39,6 +40,7 @@ class ReservationContactTableTest {
   }
 
   @Test
+  @Tag("slow")
   void aFullTableForgetsTheOldestAndAllEndWithTheirGuest() {
     var guest = DirectoryCommand.newBuilder();
     guest.getCreateRecipientBuilder().setUserId("gus").setDisplayName("Gus");

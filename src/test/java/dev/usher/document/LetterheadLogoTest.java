@@ -10,6 +10,7 @@ import dev.usher.upload.TestUploads;
 import dev.usher.upload.Uploads;
 import dev.usher.upload.picture.TestPictures;
 import java.time.Instant;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LetterheadLogoTest {
@@ -23,6 +24,7 @@ class LetterheadLogoTest {
   }
 
   @Test
+  @Tag("slow")
   void aStoredLogoThatWouldFillTheHeapIsLeftOut() {
     var logos = new LetterheadLogo(Uploads.inChildProcesses(), () -> now);
 

@@ -34,6 +34,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Somebody floods a node in every way at once, each from an address of its own. */
@@ -67,6 +68,7 @@ class FloodTest {
   }
 
   @Test
+  @Tag("slow")
   void buyersNoticeNothing() throws Exception {
     var refusedOnce = new CountDownLatch(4);
     try (var threads = Executors.newVirtualThreadPerTaskExecutor();

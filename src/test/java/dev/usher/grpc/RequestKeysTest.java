@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -39,6 +40,7 @@ class RequestKeysTest {
   @AutoClose private final TestWebhookReceiver receiver = new TestWebhookReceiver();
 
   @Test
+  @Tag("slow")
   void everyMethodProposesUnderTheKeysThatReleasesHaveStored() throws IOException {
     ApiScene.prepare(edge);
     var startMail = SeatCommand.newBuilder();

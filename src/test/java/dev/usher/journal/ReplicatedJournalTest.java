@@ -29,6 +29,7 @@ import org.apache.pekko.persistence.journal.Tagged;
 import org.apache.pekko.testkit.javadsl.TestKit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import scala.jdk.javaapi.CollectionConverters;
 
@@ -177,6 +178,7 @@ class ReplicatedJournalTest {
   }
 
   @Test
+  @Tag("slow")
   void withoutAMajorityAWriteFailsAndAfterwardsNothingIsLost() {
     store.replica.setAvailable(false);
     var failed = tell(events(6, 6));

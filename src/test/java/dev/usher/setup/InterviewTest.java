@@ -39,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -213,6 +214,7 @@ class InterviewTest {
     "--heartbeat, example.org/ping, begins with https://",
     "--heartbeat, http://127.0.0.1:CLOSED/ping, no connection"
   })
+  @Tag("slow")
   void aWrongFlagIsNamedAndChangesNothing(String flag, String value, String message)
       throws IOException {
     var closed = FreePorts.take(1).getFirst().toString();
@@ -316,6 +318,7 @@ class InterviewTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"restored", "cloned", "replaced"})
+  @Tag("slow")
   void aClosedMachineLeavesWebhookAndHeartbeatAlone(String how) throws IOException {
     setUp();
     startNode();

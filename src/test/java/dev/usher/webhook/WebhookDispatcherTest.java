@@ -38,6 +38,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -286,6 +287,7 @@ class WebhookDispatcherTest {
   }
 
   @Test
+  @Tag("slow")
   void aMessageGoesByHttpsOnlyOnceTheNodeTrustsTheReceiver() throws Exception {
     var authority = new TestAuthority();
     var certificate = authority.server("127.0.0.1", Instant.now().plus(Duration.ofDays(1)));

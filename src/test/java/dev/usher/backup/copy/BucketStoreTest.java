@@ -21,6 +21,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntUnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -129,6 +130,7 @@ class BucketStoreTest {
 
   @ParameterizedTest
   @ValueSource(ints = {500, 504, 429, RESET, CUT})
+  @Tag("slow")
   void readsDeletesAndEachPageOfAListOutlastAnOutage(int fate) throws IOException {
     bucket.put("a", CONTENT);
     bucket.put("b", CONTENT);

@@ -27,6 +27,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -134,6 +135,7 @@ class CopyReaderTest {
           a2-3 b1-5          | 4 | a2-3 | 4 | 0
           a2-3 b1-5:clock    | 4 | a2-3 | 4 | 0
           """)
+  @Tag("slow")
   void aRestoreBeginsAtTheBestBaseAndGoesAsFarAsAnyNodeHasCopied(
       String generations, int until, String base, int last, int damage) throws IOException {
     write(generations);

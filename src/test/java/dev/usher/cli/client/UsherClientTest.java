@@ -18,6 +18,7 @@ import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class UsherClientTest {
@@ -113,6 +114,7 @@ class UsherClientTest {
   }
 
   @Test
+  @Tag("slow")
   void afterTheDeadlineItSaysWhatTheLastNodeSaid() throws IOException {
     try (var node = refusing(Code.UNAVAILABLE, "NO_LEADER");
         var connections = new NodeChannels(List.of(node.address()))) {

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -80,6 +81,7 @@ class CatalogCommandsTest {
   }
 
   @Test
+  @Tag("slow")
   void anUpdateChangesOnlyWhatIsNamed() throws IOException {
     create(
         "edited",

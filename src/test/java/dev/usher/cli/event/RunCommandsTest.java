@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,6 +67,7 @@ class RunCommandsTest {
   }
 
   @Test
+  @Tag("slow")
   void anAddedDateIsLikeTheRestAlsoWhenTheCommandIsRepeated() {
     ok("event update lear --run --picture docs/images/programme.png --sale-start 2040-01-01T10:00");
     ok("block lear --run --label guests --standing Yard=150 --release 18:00");

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +33,7 @@ class ImportVenueCommandTest {
   }
 
   @Test
+  @Tag("slow")
   void aDryRunShowsTheHallWithoutACluster() throws IOException {
     var file = Files.writeString(home.resolve("Studio.csv"), "Row;Seat\nA;1-4\nB;1-4\n", UTF_8);
 

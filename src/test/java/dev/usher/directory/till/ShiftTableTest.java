@@ -9,6 +9,7 @@ import dev.usher.directory.proto.ShiftRecord;
 import dev.usher.directory.proto.StartShift;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ShiftTableTest {
@@ -24,6 +25,7 @@ class ShiftTableTest {
   }
 
   @Test
+  @Tag("slow")
   void aTillForgetsItsOldestShiftAndCountsOn() {
     for (int number = 1; number <= ShiftTable.MAX_SHIFTS_PER_TILL + 1; number++) {
       assertThat(open("main", "r" + number)).isEmpty();

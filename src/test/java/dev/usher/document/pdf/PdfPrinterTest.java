@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import org.apache.pdfbox.Loader;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -27,6 +28,7 @@ class PdfPrinterTest {
 
   @ParameterizedTest
   @CsvSource({"PAPER_UNSPECIFIED, 210, 3", "PAPER_TICKET, 140, 2", "PAPER_ROLL, 80, 3"})
+  @Tag("slow")
   void eachPaperHasItsWidthAndCodesThatCanBeScanned(
       GetBookingPdfRequest.Paper paper, int widthMm, int pages) throws IOException {
     books.open(FIRST_EVENT);

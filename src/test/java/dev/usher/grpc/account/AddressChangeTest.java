@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -73,6 +74,7 @@ class AddressChangeTest {
           guest | corrects a booking | $next | $next | ended
           guest | gives another address | $email | $next | open
           """)
+  @Tag("slow")
   void mailAndLinksFollowTheAddress(
       String buyer, String change, String earlier, String later, String links) {
     var things = buy(buyer);

@@ -25,6 +25,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -92,6 +93,7 @@ class BuyerLimitsTest {
   }
 
   @Test
+  @Tag("slow")
   void aDeclineCountsAlthoughItsCallerHasNotWaited() {
     try (var own = ShopFixture.withoutRefills()) {
       var show = own.event();
@@ -158,6 +160,7 @@ class BuyerLimitsTest {
   }
 
   @Test
+  @Tag("slow")
   void aNetworkOpensAHundredPaymentsAndOneMoreForEachThatIsPaid() {
     shop.staff("ORGANIZER")
         .ok("house/UpdateHouse", Map.of("house", Map.of("giftLimit", "100 EUR")));
@@ -351,6 +354,7 @@ class BuyerLimitsTest {
   }
 
   @Test
+  @Tag("slow")
   void aSchoolBehindOneAddressBuysMoreThanEveryAllowance() {
     var show = event;
     for (int pupil = 0; pupil < 70; pupil++) {

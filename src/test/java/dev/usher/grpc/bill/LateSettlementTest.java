@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -194,6 +195,7 @@ class LateSettlementTest {
 
   @ParameterizedTest
   @CsvSource({"clerk, $cash", "FINANCE, bank_transfer {}"})
+  @Tag("slow")
   void ofTwoCallsOnlyOneSellsStandingPlaces(String rival, String how) {
     Interruption.atEachStep(
         at -> {
@@ -212,6 +214,7 @@ class LateSettlementTest {
   }
 
   @Test
+  @Tag("slow")
   void aCallThatItsRepetitionOvertakesSucceedsToo() {
     Interruption.atEachStep(
         at -> {
@@ -231,6 +234,7 @@ class LateSettlementTest {
   }
 
   @Test
+  @Tag("slow")
   void aCallThatBreaksOffIsFinishedByItsRepetition() {
     Interruption.atEachStep(
         at -> {

@@ -124,6 +124,7 @@ class SettleTest extends AtTheTill {
     "30, 50, '', 100 30 0 70 0",
     "30, 50, waive: true reason: \"Ours\", 80 30 0 50 0"
   })
+  @Tag("slow")
   void anExchangeLowersWhatIsUnpaidFirst(int paid, int price, String how, String after) {
     var old = sell(2, 40, "$school");
     if (paid > 0) {
@@ -232,6 +233,7 @@ class SettleTest extends AtTheTill {
 
   @ParameterizedTest
   @CsvSource({"-110, 0 110 110 0 0", "95, 95 95 0 0 0"})
+  @Tag("slow")
   void ofTwoClerksOnlyOneMovesTheMoney(int seen, String after) {
     Interruption.atEachStep(
         at -> {
@@ -542,6 +544,7 @@ class SettleTest extends AtTheTill {
   }
 
   @Test
+  @Tag("slow")
   void anInvoiceWithTooManySetOffsIsSettledAlone() {
     var name = sell(1, 100, "$school");
     var jointly = "$cash other_names: '" + name + "' received" + eur(2);

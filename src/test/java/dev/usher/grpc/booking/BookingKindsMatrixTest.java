@@ -32,6 +32,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -138,6 +139,7 @@ class BookingKindsMatrixTest {
 
   @ParameterizedTest
   @MethodSource("rows")
+  @Tag("slow")
   void aMethodAnswersEachKindAsTheTableSays(Row row) {
     var answers = Stream.of(Kind.values()).map(kind -> new Purchase(kind, row.state()).answer(row));
 

@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -221,6 +222,7 @@ class LimitMatrixTest {
 
   @ParameterizedTest(name = "{0} at {1}")
   @MethodSource("cells")
+  @Tag("slow")
   void aLimitHoldsWhereverItApplies(Limit limit, Entrance entrance, boolean applies) {
     boolean isSilent = entrance == Entrance.LOGIN || entrance == Entrance.OFFER;
     var refusal = isSilent ? NO_HOLD : limit.reason;

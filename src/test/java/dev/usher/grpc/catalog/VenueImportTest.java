@@ -46,6 +46,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class VenueImportTest {
@@ -223,6 +224,7 @@ class VenueImportTest {
   }
 
   @Test
+  @Tag("slow")
   void twentyThousandIndentedSeatsWithUuidsGetThroughCompressed() throws IOException {
     var random = new Random(1);
     var json = new ObjectMapper().createObjectNode();

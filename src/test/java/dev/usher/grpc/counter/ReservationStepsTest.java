@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -127,6 +128,7 @@ class ReservationStepsTest {
           PayBooking | name: '$r' $cash | due=paid,gifts=0 | 0
           SellOrder | items { reservations: '$r' kept_extras: true } $cash | due=paid,gifts=0 | 0
           """)
+  @Tag("slow")
   void aProcedureChangesOnlyWhatItIsAskedToWhereverItBreaksOff(
       String method, String request, String changes, int mails) {
     Interruption.atEachStep(
@@ -160,6 +162,7 @@ class ReservationStepsTest {
           CreateOrder | bill: '$r/bill' items { reservations: '$r' } provider_payment_method: 'pm_card_threeDSecure2Required' interactive: true request_id: 'x$n' | 1
           CancelBooking | name: '$r' reason: 'Ill' | 0
           """)
+  @Tag("slow")
   void eitherAMoveOrItsRivalWinsAndTheLoserLeavesNothing(
       String method, String request, int bookingsIfItWins) {
     Interruption.atEachStep(

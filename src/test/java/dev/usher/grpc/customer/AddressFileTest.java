@@ -35,6 +35,7 @@ import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -348,6 +349,7 @@ class AddressFileTest {
 
   @ParameterizedTest
   @CsvSource({"FORMAT_XLSX, false", "FORMAT_EXCEL_CSV_SEMICOLON, false", "FORMAT_XLSX, true"})
+  @Tag("slow")
   void anotherHouseReadsTheExportWithoutLoss(Format format, boolean byNumber) {
     var texts =
         List.of(

@@ -26,6 +26,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -441,6 +442,7 @@ class MovingInTest {
   }
 
   @Test
+  @Tag("slow")
   void aFileWhoseLinesWouldRepeatTooMuchTextIsRefused() {
     var first =
         "Event,Seat,Price,Order,Name,Email|$event,A-1,9,1,%1$s,%1$s".formatted("x".repeat(1_000));

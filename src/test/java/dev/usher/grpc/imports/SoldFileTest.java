@@ -32,6 +32,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
@@ -127,6 +128,7 @@ class SoldFileTest {
   }
 
   @TestFactory
+  @Tag("slow")
   Stream<DynamicTest> eachFileGivesItsTickets() throws IOException {
     try (var in = getClass().getResourceAsStream("sold-files.txt")) {
       return Stream.of(new String(in.readAllBytes(), StandardCharsets.UTF_8).split("\n\n"))

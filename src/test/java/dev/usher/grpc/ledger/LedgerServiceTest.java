@@ -54,6 +54,7 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -304,6 +305,7 @@ class LedgerServiceTest {
   }
 
   @Test
+  @Tag("slow")
   void aSummaryAddsUpByRateAndStaysTheSameWithItsEnds() {
     books.giveBack(ALICE, alices, "");
     var summary = summary(filter());

@@ -8,6 +8,7 @@ import dev.usher.grpc.testing.Interruption;
 import dev.usher.grpc.testing.TestReversals;
 import dev.usher.seats.proto.ReversalRecord;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,6 +50,7 @@ class SurchargeTest extends AtTheTill {
     "refund credit later return, 0, 0, 0",
     "later pay credit refund voucher, 0, 0, 10"
   })
+  @Tag("slow")
   void anInvoiceAsksForItsSurchargeWhateverLeavesAtTheProvider(
       String steps, long toPay, long owed, long uncredited) {
     var name = buyOnline(showForChildren(), CHILDREN);

@@ -41,6 +41,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.parallel.Execution;
@@ -246,6 +247,7 @@ class WaysBackTest {
 
   @ParameterizedTest
   @MethodSource("cells")
+  @Tag("slow")
   void eachCellOfTheGuidesTableHolds(String thing, String way, String back) {
     boolean isOnline = !RECORDED.contains(way) && !way.equals("invoice");
     var items = items(thing, isOnline);
@@ -596,6 +598,7 @@ class WaysBackTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @Tag("slow")
   void aRefundAtTheProviderWaitsForItsPurpose(boolean isCancelledFirst) {
     buy("card", items("donations", true));
     refundInTheDashboard(4500);
@@ -625,6 +628,7 @@ class WaysBackTest {
   }
 
   @Test
+  @Tag("slow")
   void oneRefundIsExplainedInPartsByTicketsAGiftAndAReturn() {
     var order = buy("card", items("gifts", true) + hold("$other", true));
     refundInTheDashboard(1000 + 2000 + 3329);

@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -125,6 +126,7 @@ class PartyTest {
 
   @ParameterizedTest
   @MethodSource("ways")
+  @Tag("slow")
   void everyWayKeepsThePartysTermsOrSaysWhatItCouldNot(Way way, Obstacle obstacle) {
     var outcome = walk(way, obstacle.blocked);
 

@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -151,6 +152,7 @@ class AccessMatrixTest {
 
   @ParameterizedTest
   @MethodSource("requests")
+  @Tag("slow")
   void onlyThoseWhoMayMakeARequestGetThrough(Line line) {
     var trial = new Trial(line);
     var callers = new ArrayList<>(strangers);

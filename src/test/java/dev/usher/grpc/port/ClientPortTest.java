@@ -45,6 +45,7 @@ import org.apache.pekko.stream.javadsl.Source;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -132,6 +133,7 @@ class ClientPortTest {
   }
 
   @Test
+  @Tag("slow")
   void aStreamWaitsForItsReaderAndEndsWhenThatStalls() throws IOException {
     var made = new AtomicLong();
     var ended = new CompletableFuture<Boolean>();
@@ -161,6 +163,7 @@ class ClientPortTest {
   }
 
   @Test
+  @Tag("slow")
   void pipelinedRequestsWaitForTheirCallerToRead() throws IOException {
     var served = new AtomicLong();
     var cutOff = new CompletableFuture<Boolean>();
@@ -190,6 +193,7 @@ class ClientPortTest {
         GET,
         "POST / HTTP/1.1\r\nHost: usher\r\nContent-Length: 9\r\n\r\nhalf"
       })
+  @Tag("slow")
   void aConnectionThatBringsNoMoreIsClosed(String sent) throws IOException {
     serve(Optional.empty(), 10, SHORT, HELLO);
 

@@ -30,6 +30,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.statistics.Statistics;
 import org.junit.jupiter.api.Test;
 
@@ -86,6 +87,7 @@ class UserIndexTest {
 
   @Property(tries = 40)
   @DemandsCoverage
+  @Tag("slow")
   void itFindsWhatAScanFindsAfterEditsMergesErasureAndARestore(@ForAll long seed) {
     start();
     var random = new Random(seed);

@@ -31,6 +31,7 @@ import java.util.List;
 import org.apache.pekko.grpc.ServiceDescription;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -84,6 +85,7 @@ class HealthAndReflectionTest {
 
   /** After an outage, all clients behind one proxy give up at once. */
   @Test
+  @Tag("slow")
   void aThousandCancelledCallsLeaveTheirConnectionOpen() {
     for (int i = 0; i < 1_100; i++) {
       var call = Context.current().withCancellation();

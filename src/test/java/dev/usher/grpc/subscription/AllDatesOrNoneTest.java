@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +30,7 @@ class AllDatesOrNoneTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"ReturnTickets", "PayBooking"})
+  @Tag("slow")
   void aRefusedDeclineEndsNeitherTheSubscriptionNorItsInvitation(String rival) {
     var outcomes = new HashSet<String>();
     Interruption.atEachStep(

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -159,6 +160,7 @@ class CancelledNightTest {
   }
 
   @Test
+  @Tag("slow")
   void theMailOffersAnotherNightIfTheRunHasOne() {
     office.withAccount().play("sell Owner a-1");
     newMails("Owner");
@@ -178,6 +180,7 @@ class CancelledNightTest {
   }
 
   @Test
+  @Tag("slow")
   void atTheCounterTheRefundThatWaitsPaysWhereverTheCallBreaksOff() {
     Interruption.atEachStep(
         step -> {
@@ -199,6 +202,7 @@ class CancelledNightTest {
   }
 
   @Test
+  @Tag("slow")
   void inTheShopTheRefundThatWaitsPaysWhereverTheCallBreaksOff() {
     Interruption.atEachStep(
         step -> {
@@ -224,6 +228,7 @@ class CancelledNightTest {
   }
 
   @Test
+  @Tag("slow")
   void ofShopAndCounterOnlyOneMakesUp() {
     Interruption.atEachStep(
         step -> {

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A transfer arrives after a subscription has lapsed; see {@link SubscriptionOffice}. */
@@ -78,6 +79,7 @@ class LapsedSubscriptionTest {
   }
 
   @Test
+  @Tag("slow")
   void aLapsedRenewalIsRenewedWithOneMailWhereverTheCallBreaksOff() {
     Interruption.atEachStep(
         step -> {

@@ -35,6 +35,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -107,6 +108,7 @@ class RenewalStepsTest {
   }
 
   @Test
+  @Tag("slow")
   void eachGetsAllDatesOnceAtTheirKindWhereverItBreaksOff() {
     Interruption.atEachStep(
         step -> {
@@ -155,6 +157,7 @@ class RenewalStepsTest {
   }
 
   @Test
+  @Tag("slow")
   void aSeatThatSellsMeanwhileCostsItsSubscriberAllDatesAndNobodyElseAny() {
     Interruption.atEachStep(
         step -> {
@@ -629,6 +632,7 @@ class RenewalStepsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {10, 32})
+  @Tag("slow")
   void aLetterWithTheLongestWordsIsOnePageForAWindowEnvelope(int dates) throws IOException {
     var words = "Wir freuen uns <b>sehr</b> auf Sie und Ihre Gäste. ".repeat(11) + "Bis bald!";
     var scene = inviteByPost(dates, words + "\\nAda".repeat(6) + "\\nGlobe");

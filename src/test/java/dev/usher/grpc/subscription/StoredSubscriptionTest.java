@@ -28,6 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a stored subscription makes possible; see {@link SubscriptionOffice} for the series. */
@@ -140,6 +141,7 @@ class StoredSubscriptionTest {
   }
 
   @Test
+  @Tag("slow")
   void aChangeAfterTheLastDateMovesNoMoneyAndNeedsItsFlag() {
     office.play("sell A a-1; sell B a-2;" + SEASON);
     newMails("A");
@@ -245,6 +247,7 @@ class StoredSubscriptionTest {
   }
 
   @Test
+  @Tag("slow")
   void aDeclineIsTakenBackOnceWithTheRefundThatWasNotPaidOut() {
     Interruption.atEachStep(
         step -> {
@@ -333,6 +336,7 @@ class StoredSubscriptionTest {
   }
 
   @Test
+  @Tag("slow")
   void whoLeavesAfterTheInvitationDeclinesThatToo() {
     Interruption.atEachStep(
         step -> {

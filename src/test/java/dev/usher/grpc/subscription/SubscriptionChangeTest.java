@@ -37,6 +37,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -206,6 +207,7 @@ class SubscriptionChangeTest {
           a-1 a-2 b-1 |                             | a-1=32 a-2=32 b-1=24 | a-1=16 a-2=16 b-1=12 | 36
           a-1 a-2     | kind_ids: ['full', 'child'] | a-1=32 a-2=12        | a-1=16 a-2=12        | -24
           """)
+  @Tag("slow")
   void allDatesChangeAtTheSeriesPricesWithOneMail(
       String ids, String kinds, String lear, String tosca, int more) {
     for (var way : List.of("reserved", "cash")) {
@@ -246,6 +248,7 @@ class SubscriptionChangeTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"reserved", "cash"})
+  @Tag("slow")
   void aChangeAndADeclineHappenOnceWhereverTheyBreakOff(String way) {
     Interruption.atEachStep(
         step -> {
@@ -272,6 +275,7 @@ class SubscriptionChangeTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"reserved", "cash"})
+  @Tag("slow")
   void aSeatThatSellsMeanwhileLeavesAllDatesAsTheyWere(String way) {
     Interruption.atEachStep(
         step -> {
@@ -355,6 +359,7 @@ class SubscriptionChangeTest {
   }
 
   @Test
+  @Tag("slow")
   void aCopyOfACallThatOvertakesItDoesNotMakeItFail() {
     Interruption.atEachStep(
         step -> {
@@ -371,6 +376,7 @@ class SubscriptionChangeTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"reserved", "invoice"})
+  @Tag("slow")
   void aDateThatIsCancelledDuringAChangeKeepsNoTickets(String way) {
     Interruption.atEachStep(
         step -> {

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -73,6 +74,7 @@ class SubscriptionHistoriesTest {
 
   @ParameterizedTest
   @MethodSource("histories")
+  @Tag("slow")
   void theRenewalOffersWhatWasAgreed(History history) {
     var office = new SubscriptionOffice(edge).play(history.orders());
 
@@ -112,6 +114,7 @@ class SubscriptionHistoriesTest {
           invite all; pay A; decline A; sell C a-3; merge C A         | a-2 OPEN, a-3 NOT_INVITED
           invite all; decline A; sell C a-3; merge A C; invite all    | a-2 OPEN, a-3 OPEN
           """)
+  @Tag("slow")
   void eachSubscriberHasTheStateOfItsOwnRenewal(String orders, String states) {
     var office = new SubscriptionOffice(edge).play("sell A a-1; sell B a-2;" + orders);
 
@@ -140,6 +143,7 @@ class SubscriptionHistoriesTest {
   }
 
   @Test
+  @Tag("slow")
   void olderSubscriptionsAreGuessedAlikeBeforeAndAfterTheyAreStored() {
     try (var older = new EdgeFixture(ClusterVersion.V8)) {
       SubscriptionOffice.prepare(older);

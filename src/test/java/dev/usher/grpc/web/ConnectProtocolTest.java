@@ -24,6 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import org.apache.pekko.util.ByteString;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -333,6 +334,7 @@ class ConnectProtocolTest {
   }
 
   @Test
+  @Tag("slow")
   void aSeatingPlanMayBeLargeAndNothingMayBeLarger() throws Exception {
     assertThat(createVenue(4 << 20).statusCode()).isEqualTo(400);
     var tooLarge = createVenue(6 << 20);

@@ -49,6 +49,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -435,6 +436,7 @@ class ContinuousCopyTest {
   }
 
   @Test
+  @Tag("slow")
   void afterThirtyDaysNoObjectOfTodayIsLeftButThoseOfAnotherKeyStay() {
     play(
         () -> {
@@ -485,6 +487,7 @@ class ContinuousCopyTest {
   /** A daily generation takes about a second, and the trouble begins at any instant of it. */
   @ParameterizedTest
   @EnumSource
+  @Tag("slow")
   void noTroubleDuringANewGenerationCostsAChange(SimulatedTarget.Trouble trouble) {
     play(
         () -> {

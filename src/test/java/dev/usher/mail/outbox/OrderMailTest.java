@@ -49,6 +49,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What mails, PDFs and bookings say about orders. A ticket costs 12.50. */
@@ -247,6 +248,7 @@ class OrderMailTest {
   }
 
   @Test
+  @Tag("slow")
   void theLargestOrderIsSoldPrintedAndMailed() {
     edge.accounts.confirmAddress(TestAccounts.ALICE);
     var items = new StringBuilder("gifts { currency_code: 'EUR' units: 5 } ".repeat(10));

@@ -37,6 +37,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -115,6 +116,7 @@ class OutboxSenderTest {
   }
 
   @Test
+  @Tag("slow")
   void aLeadersDeathRepeatsAtMostOneBatchUnderTheSameIds() {
     var count = new AtomicInteger();
     MailTransport dying =
@@ -243,6 +245,7 @@ class OutboxSenderTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("slow")
   void aMailThatFailsBesideOthersIsSetAsideAndNoneIsRepeated(boolean isAnswered) {
     var relay = new WatchedRelay();
     var overtaken = new CompletableFuture<Delivery>().orTimeout(60, TimeUnit.SECONDS);
@@ -471,6 +474,7 @@ class OutboxSenderTest {
         "550 Kontingent verbraucht",
         "554 5.7.1 Recipient address rejected: daily quota used up"
       })
+  @Tag("slow")
   void aRelayThatRefusesEverybodyForDaysStopsMailAndLosesNone(String answer) {
     var sender = withBacklog(proxy.relay(), 4);
     IntStream.rangeClosed(1, 4).forEach(n -> proxy.refuse("buyer-" + n + "@example.org", answer));

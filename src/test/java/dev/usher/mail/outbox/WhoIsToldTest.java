@@ -59,6 +59,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -118,6 +119,7 @@ class WhoIsToldTest {
 
   @ParameterizedTest
   @MethodSource("table")
+  @Tag("slow")
   void eachChangeReachesThoseWhomTheManualNames(List<String> row) {
     readMail();
 

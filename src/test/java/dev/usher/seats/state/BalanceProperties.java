@@ -64,6 +64,7 @@ class BalanceProperties {
 
   @Property(tries = 200, edgeCases = EdgeCasesMode.NONE)
   @DemandsCoverage
+  @net.jqwik.api.Tag("slow")
   void everyShareAddsUpAndNoSetOffIsLostOrDoubled(@ForAll("logs") List<RandomLogEntry> log) {
     var group = withOpenMoney();
     for (var entry : log) {

@@ -206,6 +206,7 @@ class CounterHandlerTest {
   }
 
   @Test
+  @Tag("slow")
   void aGroupTakesOnlySoManyReservationsAndLapsesFewInOneEntry() {
     var plan = SeatGroupStateFixture.plan().toBuilder();
     var seat = plan.getSeats(0);

@@ -185,6 +185,7 @@ class PaymentAttemptTest {
   }
 
   @Test
+  @Tag("slow")
   void refusalsAreBoundedInNumberAndSize() {
     for (int i = 0; i <= SeatLimits.MAX_REFUSED_BOOKINGS; i++) {
       var command = refuse(commit("b" + i, "ann", 0, "a-1"), "RESOURCE_NOT_FOUND");

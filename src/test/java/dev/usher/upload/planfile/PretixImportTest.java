@@ -15,6 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -97,6 +98,7 @@ class PretixImportTest {
   /** Took minutes when each seat tried every suffix. */
   @Test
   @Timeout(60)
+  @Tag("slow")
   void twentyThousandSeatsOrRowsWithOneNameGetIdsOfTheirOwn() {
     var seats = Collections.nCopies(20_000, seat("GA", "Stalls")).toArray(String[]::new);
     var rows = Collections.nCopies(20_000, row("A", SEAT)).toArray(String[]::new);

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.usher.seats.proto.PlanSeat;
 import java.nio.charset.Charset;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -155,6 +156,7 @@ class SeatListTest {
   }
 
   @Test
+  @Tag("slow")
   void theLimitsOfSeatsLinesAndStoredBytesHold() {
     assertThat(imported("Row,Seat\nA,1-20000").getPlan().getSeatsCount()).isEqualTo(20_000);
     assertThat(faults("Row,Seat\nA,1-20000\nB,1")).contains("line 3", "maximum of 20000 seats");

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SeatWorkbookTest {
@@ -55,6 +56,7 @@ class SeatWorkbookTest {
   }
 
   @Test
+  @Tag("slow")
   void filesThatGrowTooMuchAreRefused() throws IOException {
     var filler = " ".repeat(PlanImport.MAX_FILE_BYTES + 1);
     var gzip = new ByteArrayOutputStream();
