@@ -3,6 +3,7 @@ import static dev.usher.api.booking.v1.Booking.State.STATE_CONFIRMED;
 import static dev.usher.api.booking.v1.Booking.State.STATE_PAYMENT_FAILED;
 import static io.grpc.Status.Code.DEADLINE_EXCEEDED;
 import static io.grpc.Status.Code.UNAVAILABLE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import com.google.protobuf.InvalidProtocolBufferException;
@@ -23,7 +24,7 @@ public final class Book {
     var channel =
         Channels.open(
             env.get("USHER_TARGET"), env.getOrDefault("USHER_CA", ""), env.get("USHER_TOKEN"));
-    try (var input = new Scanner(System.in)) {
+    try (var input = new Scanner(System.in, UTF_8)) {
       while (input.hasNext()) {
         var requestId = input.next();
         var event = "events/" + input.next();
