@@ -5,8 +5,7 @@ import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueType;
 import dev.usher.node.settings.NodeSettings.ConfigurationException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.io.File;
 import java.time.Duration;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -34,9 +33,10 @@ final class MisreadSettingCheck {
    * Refuses mistakes, unless there is data: an earlier release may have run with this very file.
    */
   static Consumer<String> onMistake(Config all, Consumer<String> warnings) {
+    // Path.of would throw for typographic quotes where the locale is not UTF-8.
     boolean hasRun =
         all.hasPath("usher.node.data-dir")
-            && Files.exists(Path.of(all.getString("usher.node.data-dir"), "log"));
+            && new File(all.getString("usher.node.data-dir"), "log").exists();
     return hasRun
         ? warnings
         : mistake -> {
