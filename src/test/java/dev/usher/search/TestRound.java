@@ -97,6 +97,9 @@ record TestRound(List<String> classes, Path logs) implements SeededRun {
     request.filters(withoutTags("release-.*"));
     try (var session = LauncherFactory.openSession()) {
       var plan = session.getLauncher().discover(request.build());
+      if (!plan.containsTests()) {
+        throw new IllegalStateException("No test was selected.");
+      }
       session.getLauncher().execute(plan, new FailureWriter(plan, Path.of(arguments[0])));
     }
     // Threads that tests have left behind would keep the JVM alive.
