@@ -284,7 +284,8 @@ class CustomerFileTest {
     assertThat(erasure).isEqualTo(preview);
     assertThat(texts(erasure.path("users"), "")).containsExactly(school, guest);
     assertThat(texts(erasure.path("kept"), "/receiptNumbers/0")).containsExactly(number);
-    int year = Instant.parse(invoice.get("createTime").asText()).atZone(ZoneOffset.UTC).getYear();
+    // The directory dates a buyer, and in this fixture only its clock follows the wall clock.
+    int year = Instant.ofEpochMilli(shop.edge.system.time()).atZone(ZoneOffset.UTC).getYear();
     assertThat(erasure.at("/kept/0/lastYear").asInt()).isBetween(year + 10, year + 11);
     assertThat(erasure.get("reason").asText()).contains("Tax law", "10 years");
     assertThat(find("query", email)).isEmpty();

@@ -41,8 +41,6 @@ class WebRouterTest {
   private static EdgeFixture edge;
   private static Browser browser;
 
-  @TempDir Path directory;
-
   @BeforeAll
   static void open() {
     edge = new EdgeFixture();
@@ -311,7 +309,8 @@ class WebRouterTest {
   }
 
   @Test
-  void aDirectoryReplacesFilesWhileSomebodyEditsThem() throws Exception {
+  void aDirectoryReplacesFilesWhileSomebodyEditsThem(@TempDir Path parent) throws Exception {
+    var directory = Files.createDirectory(parent.resolve("web"));
     Files.writeString(directory.resolve("new.html"), "<script src='{{assets}}/shop/new.js'>");
     Files.createDirectory(directory.resolve("shop"));
     Files.writeString(directory.resolve("shop/new.js"), "first");

@@ -3,6 +3,7 @@ package dev.usher.payment.sandbox;
 import static dev.usher.payment.sandbox.SandboxFixture.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.TestRandom;
 import dev.usher.payment.PaymentProvider.Authorized;
 import dev.usher.payment.PaymentProvider.Card;
 import dev.usher.payment.PaymentProvider.Declined;
@@ -45,12 +46,11 @@ class TestCardsTest {
     var method =
         await(
             fixture.provider.createPaymentMethod(
-                SandboxFixture.card(number), "ann", "good/" + number));
+                SandboxFixture.card(number), "ann", TestRandom.id()));
     var id = ((MethodCreated) method).paymentMethodId();
 
     assertThat(method).isEqualTo(new MethodCreated(id, brand, last4, 12, 2099));
-    assertThat(fixture.authorize("good-" + number.hashCode(), 1, id))
-        .isInstanceOf(Authorized.class);
+    assertThat(fixture.authorize(TestRandom.id(), 1, id)).isInstanceOf(Authorized.class);
   }
 
   @ParameterizedTest
@@ -67,7 +67,7 @@ class TestCardsTest {
     var outcome =
         await(
             fixture.provider.createPaymentMethod(
-                SandboxFixture.card(number), "ann", "bad/" + declineCode));
+                SandboxFixture.card(number), "ann", TestRandom.id()));
 
     assertThat(((Declined) outcome).declineCode()).isEqualTo(declineCode);
   }
@@ -79,7 +79,7 @@ class TestCardsTest {
     "4000008400001629, authentication_required"
   })
   void badCardsAreDeclinedWhenMoneyIsReserved(String number, String declineCode) {
-    var outcome = fixture.authorize("bad-" + number, 1, fixture.method(number));
+    var outcome = fixture.authorize(TestRandom.id(), 1, fixture.method(number));
 
     assertThat(outcome).isInstanceOf(Declined.class);
     assertThat(((Declined) outcome).declineCode()).isEqualTo(declineCode);
@@ -95,8 +95,7 @@ class TestCardsTest {
   })
   void invalidCardsAreRefused(String number, int month, int year, String cvc, String code) {
     var card = new Card(number, month, year, cvc);
-    var outcome =
-        await(fixture.provider.createPaymentMethod(card, "ann", "wrong/" + number + cvc + year));
+    var outcome = await(fixture.provider.createPaymentMethod(card, "ann", TestRandom.id()));
 
     assertThat(((Declined) outcome).declineCode()).isEqualTo(code);
   }
@@ -108,7 +107,7 @@ class TestCardsTest {
     for (var number : numbers) {
       await(
           fixture.provider.createPaymentMethod(
-              SandboxFixture.card(number), "ann", "disk/" + number.hashCode()));
+              SandboxFixture.card(number), "ann", TestRandom.id()));
     }
     var ledger = Files.readString(dir.resolve("ledger.jsonl"), StandardCharsets.UTF_8);
 
