@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.usher.TestRandom;
 import dev.usher.backup.MachineNote;
 import dev.usher.backup.RestoreMarker;
 import dev.usher.backup.SalesClosure;
@@ -36,9 +37,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -213,6 +214,7 @@ class InterviewTest {
     "--heartbeat, example.org/ping, begins with https://",
     "--heartbeat, http://127.0.0.1:CLOSED/ping, no connection"
   })
+  @Tag("slow")
   void aWrongFlagIsNamedAndChangesNothing(String flag, String value, String message)
       throws IOException {
     var closed = FreePorts.take(1).getFirst().toString();
@@ -307,8 +309,7 @@ class InterviewTest {
 
   @Test
   void aTargetWithAnotherCopyIsRefused() throws IOException {
-    var generation =
-        Generation.create(UUID.randomUUID().toString(), "node-1", Environment.system());
+    var generation = Generation.create(TestRandom.id(), "node-1", Environment.system());
     Files.createDirectories(machine.path("/mnt/copy/" + generation));
     flags.put("--backup", machine.path("/mnt/copy").toString());
 
@@ -317,6 +318,7 @@ class InterviewTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"restored", "cloned", "replaced"})
+  @Tag("slow")
   void aClosedMachineLeavesWebhookAndHeartbeatAlone(String how) throws IOException {
     setUp();
     startNode();

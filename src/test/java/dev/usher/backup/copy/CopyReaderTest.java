@@ -3,6 +3,7 @@ package dev.usher.backup.copy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import dev.usher.TestRandom;
 import dev.usher.backup.SavedSnapshot;
 import dev.usher.backup.proto.CopyBatch;
 import dev.usher.cli.TestCli;
@@ -20,13 +21,13 @@ import dev.usher.seats.storage.ScratchFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -134,6 +135,7 @@ class CopyReaderTest {
           a2-3 b1-5          | 4 | a2-3 | 4 | 0
           a2-3 b1-5:clock    | 4 | a2-3 | 4 | 0
           """)
+  @Tag("slow")
   void aRestoreBeginsAtTheBestBaseAndGoesAsFarAsAnyNodeHasCopied(
       String generations, int until, String base, int last, int damage) throws IOException {
     write(generations);
@@ -179,7 +181,7 @@ class CopyReaderTest {
     assertThat(store.isForeign(OWN, isRestored, Instant.MAX)).isEqualTo(isForeign);
     assertThat(store.isForeign("", false, Instant.MAX)).as("without data").isTrue();
     assertThat(
-            new CopyStore(bucket, "08".repeat(32), new SecureRandom())
+            new CopyStore(bucket, "08".repeat(32), TestRandom.of("copy"))
                 .isForeign(OWN, isRestored, Instant.MAX))
         .as("with another key")
         .isTrue();

@@ -1,5 +1,6 @@
 package dev.usher.grpc.booking;
 
+import static com.google.common.collect.Iterables.getOnlyElement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Empty;
@@ -24,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -220,6 +222,7 @@ class LimitMatrixTest {
 
   @ParameterizedTest(name = "{0} at {1}")
   @MethodSource("cells")
+  @Tag("slow")
   void aLimitHoldsWhereverItApplies(Limit limit, Entrance entrance, boolean applies) {
     boolean isSilent = entrance == Entrance.LOGIN || entrance == Entrance.OFFER;
     var refusal = isSilent ? NO_HOLD : limit.reason;
@@ -603,7 +606,7 @@ class LimitMatrixTest {
     }
 
     private String ofHold() {
-      return "parent: '$event' request_id: 'f$n' hold: '" + holds().getFirst() + "' ";
+      return "parent: '$event' request_id: 'f$n' hold: '" + getOnlyElement(holds()) + "' ";
     }
 
     private String basket(String more) {

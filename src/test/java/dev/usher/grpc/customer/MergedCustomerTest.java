@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -124,6 +125,7 @@ class MergedCustomerTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2})
+  @Tag("slow")
   void anErasureLeavesNoUserAndNoCardWhereverItBreaksOff(int place) {
     Interruption.atEachStep(
         step -> {
@@ -175,7 +177,7 @@ class MergedCustomerTest {
           display_name: 'Other' telephone: '040 777 $n 0' | true
           display_name: 'Zinn$n, Ida' | true
           display_name: 'Zinn$n' | false
-          email: 'other$n@example.org' telephone: '041 888 $n 0' | false
+          email: 'other$n@example.org' telephone: '041 $n 888' | false
           """)
   void somebodyIsSuggestedForAnAddressANumberOrANameUntilTheyAreMerged(
       String other, boolean isSimilar) {

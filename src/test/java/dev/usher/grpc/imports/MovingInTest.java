@@ -1,5 +1,6 @@
 package dev.usher.grpc.imports;
 
+import static com.google.common.collect.Iterables.getOnlyElement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,6 +26,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -290,7 +292,10 @@ class MovingInTest {
         .contains("1 × " + PastImports.idOf(scene.get("$otherEvent")));
     assertThat(people("Roos")).isEmpty();
 
-    var booking = find("gus$n@example.org").getFirst().getBookings(0).getBooking().getName();
+    var booking =
+        getOnlyElement(getOnlyElement(find("gus$n@example.org")).getBookingsList())
+            .getBooking()
+            .getName();
     scene.call("clerk", "CancelBooking", "name: '" + booking + "' reason: 'Resold'");
     assertThat(tickets(later)).isEqualTo("1+0 0:NOT_IN_FILE(play: A-2)");
     assertThat(people("Roos")).containsExactly(";Ina Roos;ina@example.org;;;1");
@@ -437,6 +442,7 @@ class MovingInTest {
   }
 
   @Test
+  @Tag("slow")
   void aFileWhoseLinesWouldRepeatTooMuchTextIsRefused() {
     var first =
         "Event,Seat,Price,Order,Name,Email|$event,A-1,9,1,%1$s,%1$s".formatted("x".repeat(1_000));

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.entry;
 
 import com.google.common.base.Splitter;
 import com.google.type.Money;
+import dev.usher.TestRandom;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingPdf;
 import dev.usher.api.counter.v1.CounterBooking;
@@ -33,7 +34,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -41,6 +41,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.parallel.Execution;
@@ -104,7 +105,7 @@ class WaysBackTest {
   }
 
   private static String once(String request) {
-    return request + " request_id: '" + UUID.randomUUID() + "'";
+    return request + " request_id: '" + TestRandom.id() + "'";
   }
 
   private void act(String caller, String method, String request) {
@@ -246,6 +247,7 @@ class WaysBackTest {
 
   @ParameterizedTest
   @MethodSource("cells")
+  @Tag("slow")
   void eachCellOfTheGuidesTableHolds(String thing, String way, String back) {
     boolean isOnline = !RECORDED.contains(way) && !way.equals("invoice");
     var items = items(thing, isOnline);
@@ -596,6 +598,7 @@ class WaysBackTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
+  @Tag("slow")
   void aRefundAtTheProviderWaitsForItsPurpose(boolean isCancelledFirst) {
     buy("card", items("donations", true));
     refundInTheDashboard(4500);
@@ -625,6 +628,7 @@ class WaysBackTest {
   }
 
   @Test
+  @Tag("slow")
   void oneRefundIsExplainedInPartsByTicketsAGiftAndAReturn() {
     var order = buy("card", items("gifts", true) + hold("$other", true));
     refundInTheDashboard(1000 + 2000 + 3329);

@@ -1,5 +1,6 @@
 package dev.usher.grpc.subscription;
 
+import static com.google.common.collect.MoreCollectors.onlyElement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
@@ -34,6 +35,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -106,6 +108,7 @@ class RenewalStepsTest {
   }
 
   @Test
+  @Tag("slow")
   void eachGetsAllDatesOnceAtTheirKindWhereverItBreaksOff() {
     Interruption.atEachStep(
         step -> {
@@ -154,6 +157,7 @@ class RenewalStepsTest {
   }
 
   @Test
+  @Tag("slow")
   void aSeatThatSellsMeanwhileCostsItsSubscriberAllDatesAndNobodyElseAny() {
     Interruption.atEachStep(
         step -> {
@@ -359,7 +363,7 @@ class RenewalStepsTest {
         "clerk",
         "UpdateReservation",
         "name: '%s' new_event: '$event' choice { seats: '$event/seats/A-2' } request_id: 'm$n'"
-            .formatted(date.findAny().orElseThrow()));
+            .formatted(date.collect(onlyElement())));
     assertThat(block(scene)).singleElement().asString().startsWith("0 until");
 
     scene.call("clerk", "RenewSeries", RENEW + "renew_end_time { $later }");
@@ -383,7 +387,7 @@ class RenewalStepsTest {
         "clerk",
         "UpdateReservation",
         "name: '%s' new_event: '$event' choice { seats: '$event/seats/A-3' } request_id: 'm$n'"
-            .formatted(date.findAny().orElseThrow()));
+            .formatted(date.collect(onlyElement())));
     scene.put("$agreed", nights(scene).toString());
     pass(8);
     return scene;
@@ -536,8 +540,7 @@ class RenewalStepsTest {
   private static Series stored(ApiScene scene, String series) {
     return scene.call(ListSeriesResponse.class, "clerk", "ListSeries", "").getSeriesList().stream()
         .filter(each -> each.getName().equals(scene.fill("series/" + series + "$n")))
-        .findAny()
-        .orElseThrow();
+        .collect(onlyElement());
   }
 
   @Test
@@ -629,6 +632,7 @@ class RenewalStepsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {10, 32})
+  @Tag("slow")
   void aLetterWithTheLongestWordsIsOnePageForAWindowEnvelope(int dates) throws IOException {
     var words = "Wir freuen uns <b>sehr</b> auf Sie und Ihre Gäste. ".repeat(11) + "Bis bald!";
     var scene = inviteByPost(dates, words + "\\nAda".repeat(6) + "\\nGlobe");
@@ -833,8 +837,7 @@ class RenewalStepsTest {
     var ann =
         subscribers(scene).stream()
             .filter(each -> each.getDisplayName().equals("Ann"))
-            .findAny()
-            .orElseThrow();
+            .collect(onlyElement());
     edge.giveOwnAddress(ann.getUser(), ann.getBooking(), scene.get("$email"));
 
     scene.call("clerk", "RenewSeries", FIRST_CALL);
