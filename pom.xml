@@ -40,8 +40,8 @@
     <maven.test.skip>false</maven.test.skip>
     <usher.fast.skip>${maven.test.skip}</usher.fast.skip>
     <usher.slow.skip>${maven.test.skip}</usher.slow.skip>
-    <!-- Whether Maven prints two lines for each class of the fast tests. Otherwise TestProgress prints twenty in all. -->
-    <usher.fast.lists.classes>false</usher.fast.lists.classes>
+    <!-- In place of Maven's two lines for each class of the fast tests, TestProgress prints twenty in all. -->
+    <usher.fast.quiet>true</usher.fast.quiet>
     <!-- These slow tests only compute. Each line has a JVM of its own, which keeps the optimizing compiler. -->
     <usher.computing>**/CrashMatrixTest.java, **/IntentModelTest.java, **/ArchitectureTest.java</usher.computing>
     <usher.seasons>**/HouseSimulationTest.java</usher.seasons>
@@ -741,7 +741,9 @@
             <configuration>
               <skip>${usher.fast.skip}</skip>
               <excludedGroups>${usher.fast.excluded}</excludedGroups>
-              <printSummary>${usher.fast.lists.classes}</printSummary>
+              <statelessTestsetInfoReporter>
+                <disable>${usher.fast.quiet}</disable>
+              </statelessTestsetInfoReporter>
               <systemPropertyVariables>
                 <usher.phase>fast tests</usher.phase>
               </systemPropertyVariables>
@@ -1123,7 +1125,7 @@
       </activation>
       <properties>
         <usher.fast.excluded/>
-        <usher.fast.lists.classes>true</usher.fast.lists.classes>
+        <usher.fast.quiet>false</usher.fast.quiet>
         <usher.slow.skip>true</usher.slow.skip>
       </properties>
     </profile>

@@ -10,8 +10,8 @@ import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.TestPlan;
 
 /**
- * Prints a line after each twentieth of the classes in a run of all fast tests. The last line has
- * the totals. Maven's own totals and its two lines for each class are switched off there.
+ * Prints a line after each twentieth of the classes in a run of all fast tests. Maven's two lines
+ * for each class are switched off there.
  *
  * <p>Registered for every test run in {@code META-INF/services}.
  */

@@ -17,7 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
- * Plays seasons, properties, races and ordinary tests with fresh seeds, for {@code
+ * Plays seasons, lives, properties, races and ordinary tests with fresh seeds, for {@code
  * bin/search-faults}.
  */
 public final class FaultSearch {
@@ -111,6 +111,7 @@ public final class FaultSearch {
   private static Kind kind(String name, List<String> classes) {
     return switch (name) {
       case "seasons" -> new Kind("seasons", List.of(new SeededRun.OfSeason()));
+      case "lives" -> new Kind("rounds of five lives", List.of(new SeededRun.OfLives()));
       case "properties" -> {
         var tests = new ArrayList<>(SeededRun.OfTest.propertiesAndRacesIn("dev.usher"));
         // Short searches would otherwise all try the same few tests.

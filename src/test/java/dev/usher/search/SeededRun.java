@@ -1,5 +1,10 @@
 package dev.usher.search;
 
+import java.util.stream.LongStream;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.Optional;
+import dev.usher.life.Life;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectPackage;
 
@@ -47,6 +52,44 @@ interface SeededRun {
       return run.failure().stream()
           .map(cause -> Failure.of(name(), command(seed), cause, run.report()))
           .toList();
+    }
+  }
+
+  /** Several lives of a cluster at once, since a life mostly waits. */
+  record OfLives() implements SeededRun {
+    private static final int AT_ONCE = 5;
+
+    @Override
+    public String name() {
+      return AT_ONCE + " lives";
+    }
+
+    @Override
+    public String command(long seed) {
+      return commandOfOne(seed * AT_ONCE);
+    }
+
+    private static String commandOfOne(long seed) {
+      return new TestSelection("RandomLifeTest", "").command(seed);
+    }
+
+    @Override
+    public List<Failure> play(long seed) {
+      var failures = new ConcurrentLinkedQueue<Failure>();
+      try (var threads = Executors.newFixedThreadPool(AT_ONCE)) {
+        LongStream.range(seed * AT_ONCE, (seed + 1) * AT_ONCE)
+            .forEach(own -> threads.execute(() -> playOne(own).ifPresent(failures::add)));
+      }
+      return List.copyOf(failures);
+    }
+
+    private static Optional<Failure> playOne(long seed) {
+      try {
+        Life.play(seed);
+        return Optional.empty();
+      } catch (RuntimeException | AssertionError e) {
+        return Optional.of(Failure.of("life " + seed, commandOfOne(seed), e));
+      }
     }
   }
 

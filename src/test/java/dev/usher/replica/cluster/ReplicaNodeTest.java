@@ -1,5 +1,6 @@
 package dev.usher.replica.cluster;
 
+import org.junit.jupiter.api.Tag;
 import static dev.usher.replica.cluster.ReplicaTestCluster.ALL;
 import static dev.usher.replica.cluster.ReplicaTestCluster.GROUP;
 import static dev.usher.replica.cluster.ReplicaTestCluster.TIMEOUT;
@@ -135,6 +136,7 @@ class ReplicaNodeTest {
 
   /** For example because two data directories are not mounted after a power failure. */
   @Test
+  @Tag("slow")
   void emptyFoundersDoNotOverruleANodeWithData() throws IOException {
     propose(ReplicaTestCluster.ONE, "k1", "sold");
     ALL.forEach(node -> await(() -> lines(node).equals(List.of("sold")) && knowsAllDisks(node)));
