@@ -309,7 +309,8 @@ public final class ImportTable {
       if (field.filter(naming::contains).isEmpty()) {
         var column = survey.addColumnsBuilder().setLetter(TableSheet.columnName(index));
         column.setHeading(Questions.shown(heading(index))).setOpen(open.contains(index));
-        column.setField(field.or(() -> header.meaning(index)).map(TableColumn::key).orElse(""));
+        var claimed = header.meaning(index).filter(each -> !each.isStandIn(header.doubtAt(index)));
+        column.setField(field.or(() -> claimed).map(TableColumn::key).orElse(""));
         boolean keepsAll = values(index).count() <= FEW_VALUES || isMostly(index, AMOUNT);
         var positions = new LinkedHashMap<String, Integer>();
         for (var line : lines) {

@@ -125,7 +125,7 @@ public final class EventMatcher {
           question,
           line,
           cell -> starts.stream().filter(start -> UnusedDates.fits(cell, start)).toList(),
-          cells -> unusedDates.contradict(cells, named.isEmpty() ? starts : named));
+          cells -> unusedDates.doubt(cells, named.isEmpty() ? starts : named, startsOf(dates)));
     }
     if (isClear) {
       return Optional.of(fitting.getFirst());

@@ -14,11 +14,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Finds the unused columns that divide lines which get one event, or one section. */
 final class SharedAnswers {
+  /** What the cells of an unused column raise. */
+  enum Doubt {
+    NONE,
+    WARNING,
+    QUESTION
+  }
+
   /** A column with more values among the lines is taken for a detail of each, such as a price. */
   private static final int MAX_GROUPS = 3;
 
@@ -50,13 +56,13 @@ final class SharedAnswers {
    * some cells do, it is a warning.
    *
    * @param fitting gives the choices that a cell points to
-   * @param contradict tests whether a column's different cells are a question in any case
+   * @param doubtOf gives what a column's different cells raise in any case
    */
   void check(
       ImportQuestion.Builder asked,
       TableLine line,
       Function<String, List<?>> fitting,
-      Predicate<List<String>> contradict) {
+      Function<List<String>, Doubt> doubtOf) {
     var lines = unchecked.remove(labelOf.apply(line));
     var answer = table.questions().given(asked.getKey()).orElse("");
     if (lines == null || answer.matches("(?i)skip|\\*")) {
@@ -71,9 +77,10 @@ final class SharedAnswers {
               : "The event does not start at %s. Which field is this?";
       var question = table.whichField(index, words, String.join(", ", cells), fields);
       question.setCode(fits.size() > 1 ? "LINES_DIFFER" : "OTHER_START").addLines(line.number());
-      if ((fits.size() > 1 && !fits.contains(List.of())) || contradict.test(cells)) {
+      var doubt = doubtOf.apply(cells);
+      if ((fits.size() > 1 && !fits.contains(List.of())) || doubt == Doubt.QUESTION) {
         table.questions().leaveOpen(question);
-      } else if (fits.size() > 1) {
+      } else if (fits.size() > 1 || doubt == Doubt.WARNING) {
         table.questions().passOver(question, TableHeader.NONE);
       }
       boolean hasGroups = cells.size() > 1 && cells.size() < Math.min(lines.size(), MAX_GROUPS + 1);

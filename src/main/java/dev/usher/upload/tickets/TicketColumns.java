@@ -57,8 +57,8 @@ final class TicketColumns {
               "price",
               "price paid, bezahlter preis",
               "total paid",
-              "price, ticket price, paid, preis, kartenpreis, ticketpreis, bezahlt",
-              "abopreis, abo preis, abonnementpreis, abonnementspreis, subscription price")
+              "price, ticket price, paid, preis, kartenpreis, ticketpreis, bezahlt")
+          .orElse("abopreis, abo preis, abonnementpreis, abonnementspreis, subscription price")
           .usual();
 
   static final TableColumn CURRENCY = optional("currency", "currency, währung");

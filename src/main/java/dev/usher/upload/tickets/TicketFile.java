@@ -196,7 +196,10 @@ public final class TicketFile {
     names.reversed().forEach(name -> question.addChoices(0, Questions.choice(name, "")));
     question.addChoices(Questions.choice(Questions.SKIP, ""));
     shared.check(
-        question, line, text -> names.stream().filter(hasWords(text)).toList(), cells -> false);
+        question,
+        line,
+        text -> names.stream().filter(hasWords(text)).toList(),
+        cells -> SharedAnswers.Doubt.NONE);
     var answer = questions.ask(table.at(line, column, question)).orElse(Questions.SKIP);
     return answer.equals("*") ? Optional.of("") : Optional.of(answer).filter(names::contains);
   }

@@ -60,11 +60,17 @@ final class TicketStates {
       Predicate<TableLine> isUnmarked = line -> !YesNo.isSet(line.text(index));
       boolean isStatus = open.contains(index) && heading.contains("status");
       boolean isMark = YesNo.ENDED.isIn(heading) || isChosenMark(index);
-      if (open.contains(index) && (isMark || (isStatus && speaksOfTickets(index)))) {
+      boolean isSure = isMark || (isStatus && speaksOfTickets(index));
+      boolean isUnsure = !isSure && isStatus && has(index, VALID);
+      if (open.contains(index) && (isSure || isUnsure)) {
         table.assign(OTHER_STATUS, index);
       }
       if (heading.matches("paid|bezahlt") && index != table.index(TicketColumns.PRICE)) {
         tests.add(line -> !YesNo.isNo(line.text(index)) || isTaken.test(line));
+      } else if (isUnsure && takesOpenStates(index)) {
+        tests.add(
+            line ->
+                isOpen(line.text(index)) ? passesOver(line, index) : hasValidStatus(line, index));
       } else if (table.indexes(OTHER_STATUS).contains(index)) {
         tests.add(isMark ? isUnmarked.or(isTaken) : line -> hasValidStatus(line, index));
       } else if (isStatus) {
@@ -85,13 +91,29 @@ final class TicketStates {
     return table.isAnswered(OTHER_STATUS) && table.indexes(OTHER_STATUS).contains(index);
   }
 
-  /** A membership can be pending or expired too, so these two words alone decide nothing. */
+  /** A membership or a delivery can be pending or expired too, but is neither paid nor refunded. */
   private boolean speaksOfTickets(int index) {
     var words = table.values(index).map(WordList::plain).toList();
-    boolean mayEnd = hasCount || !table.has(STATUS);
+    boolean mayEnd = hasCount || !table.has(STATUS) || has(index, VALID);
     return table.header().meaning(index).isPresent()
-        || words.stream().anyMatch(VALID::is)
         || words.stream().anyMatch(word -> MONEY.isIn(word) || (mayEnd && YesNo.ENDED.isIn(word)));
+  }
+
+  /**
+   * A column with "completed" and "pending" may be about payments or deliveries. The count settles
+   * that. Without one, the ticket's own status counts, unless the column ends tickets too.
+   */
+  private boolean takesOpenStates(int index) {
+    return hasCount || (table.has(STATUS) && !has(index, CANCELLED));
+  }
+
+  private boolean has(int index, WordList states) {
+    return table.values(index).map(WordList::plain).anyMatch(states::is);
+  }
+
+  /** Whether a state such as "pending" still lacks an answer. */
+  private boolean isOpen(String status) {
+    return OPEN.is(WordList.plain(status)) && !isAnswered(status);
   }
 
   /** An answer about the value counts, unless the ticket's own status can have it too. */

@@ -25,10 +25,40 @@ record UnusedDates(Instant now, boolean hasDate) {
   private static final Duration ZONE_MARGIN = Duration.ofDays(1);
 
   /**
+   * Judges the different cells of a column. One earlier time on the day of a performance may be the
+   * opening of the doors, so it stops nothing.
+   *
+   * @param starts those of the performances that the lines may be for
+   * @param allStarts those of all performances of the show
+   */
+  SharedAnswers.Doubt doubt(
+      List<String> cells, List<ZonedDateTime> starts, List<ZonedDateTime> allStarts) {
+    var filled = cells.stream().filter(cell -> !cell.isEmpty()).toList();
+    if (!contradict(cells, starts)) {
+      return SharedAnswers.Doubt.NONE;
+    }
+    return filled.size() == 1 && nextStarts(filled.getFirst(), allStarts).anyMatch(starts::contains)
+        ? SharedAnswers.Doubt.WARNING
+        : SharedAnswers.Doubt.QUESTION;
+  }
+
+  /** For each meaning of a cell, the first start on that day from that time on. */
+  private static Stream<ZonedDateTime> nextStarts(String cell, List<ZonedDateTime> starts) {
+    return readings(cell, Instant.EPOCH.atZone(starts.getFirst().getZone())).stream()
+        .filter(time -> HAS_CLOCK.test(cell))
+        .flatMap(
+            time ->
+                starts.stream()
+                    .filter(at -> at.toLocalDate().equals(time.toLocalDate()) && !at.isBefore(time))
+                    .sorted()
+                    .limit(1));
+  }
+
+  /**
    * Whether the different cells of a column seem to name another performance than these. Many
    * values may be the times of orders, of which one fits by chance.
    */
-  boolean contradict(List<String> cells, List<ZonedDateTime> starts) {
+  private boolean contradict(List<String> cells, List<ZonedDateTime> starts) {
     var filled = cells.stream().filter(cell -> !cell.isEmpty()).toList();
     var base = Instant.EPOCH.atZone(starts.getFirst().getZone());
     Predicate<String> isDate = cell -> !hasDate && !readings(cell, base).isEmpty();
