@@ -113,14 +113,22 @@ public final class ReceiptCommand extends ApiCommand {
       receipt.getBuyerPostalAddress().lines().forEach(line -> lines.add("         " + line));
     }
     lines.add("Date:    " + time(receipt.getCreateTime(), zone));
-    lines.add("Booking: " + receipt.getBookingNumber());
-    lines.add("Event:   " + event.getDisplayName() + ", " + time(event.getStartTime(), zone));
-    lines.add("Venue:   " + event.getVenueDisplayName());
+    if (event.getName().isEmpty()) {
+      lines.add("Order:   " + receipt.getBookingNumber());
+    } else {
+      lines.add("Booking: " + receipt.getBookingNumber());
+      lines.add("Event:   " + event.getDisplayName() + ", " + time(event.getStartTime(), zone));
+      lines.add("Venue:   " + event.getVenueDisplayName());
+    }
     lines.add("");
-    lines.addAll(items(receipt).lines().toList());
-    lines.add("Total: " + Amounts.text(receipt.getTotal()));
-    lines.add("");
-    lines.addAll(vatTable(receipt.getVatTotalsList()).lines().toList());
+    if (receipt.getLinesCount() == 0) {
+      lines.add("Total: " + Amounts.text(receipt.getTotal()));
+    } else {
+      lines.addAll(items(receipt).lines().toList());
+      lines.add("Total: " + Amounts.text(receipt.getTotal()));
+      lines.add("");
+      lines.addAll(vatTable(receipt.getVatTotalsList()).lines().toList());
+    }
     if (!receipt.getTaxExemption().isEmpty()) {
       lines.add("At 0 %: " + receipt.getTaxExemption());
     }

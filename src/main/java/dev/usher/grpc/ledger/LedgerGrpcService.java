@@ -19,7 +19,7 @@ public final class LedgerGrpcService {
       AccountDirectoryClient directory,
       ScanPool scans,
       ZoneId clusterZone) {
-    var receipts = new ReceiptRpcHandler(clusterZone);
+    var receipts = new ReceiptRpcHandler(scans, clusterZone);
     var ledger = new LedgerScan(seats, scans, clusterZone);
     var bookings = new EventBookingScan(seats, directory, scans);
     var withLedger = rpcs.requiring(LedgerGrpcService::requireLedger);

@@ -16,15 +16,18 @@ import dev.usher.directory.till.ShiftTable;
 import dev.usher.document.receipt.LedgerSums;
 import dev.usher.document.receipt.LedgerSums.VoucherFlow;
 import dev.usher.document.receipt.ReceiptDocument;
+import dev.usher.document.receipt.ReceiptParties;
 import dev.usher.document.receipt.VatTotal;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.replica.statemachine.ContentEtag;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.ledger.ReceiptNumbers;
 import dev.usher.seats.price.TicketPrice;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerEvent;
 import dev.usher.ticket.BookingNumber;
 import java.time.ZoneId;
@@ -134,6 +137,29 @@ public final class LedgerMapper {
       message.setRefund(MoneyCodec.toProto(document.refundMinor(), currency));
     }
     return message.build();
+  }
+
+  /**
+   * Returns the invoice of an order, or of a booking without a receipt. It has no lines, since only
+   * receipts state VAT.
+   */
+  static Receipt invoice(BookingRecord booking, RecordedEvent event, ReceiptParties parties) {
+    var number = BookingNumber.of(booking.getEventId(), booking.getBookingId());
+    var seller = parties.house().sellerAt(booking.getCreateTimeMillis());
+    return Receipt.newBuilder()
+        .setName("receipts/" + number)
+        .setNumber(number)
+        .setCreateTime(Timestamps.fromMillis(booking.getCreateTimeMillis()))
+        .setSeller(seller(seller))
+        .setBuyerDisplayName(parties.buyer().getDisplayName())
+        .setBuyerPostalAddress(parties.buyer().getPostalAddress())
+        .setEvent(event)
+        .setBooking(ResourceNames.booking(booking.getEventId(), booking.getBookingId()))
+        .setBookingNumber(number)
+        .setTotal(MoneyCodec.toProto(booking.getTotalMinor(), booking.getCurrency()))
+        .setDueTime(Timestamps.fromMillis(Invoices.dueMs(booking)))
+        .setBankAccount(parties.house().current().getBankAccount())
+        .build();
   }
 
   public static LedgerTotals totals(String currency, LedgerSums sums) {

@@ -5,6 +5,7 @@ import dev.usher.api.ledger.v1.GetReceiptRequest;
 import dev.usher.api.ledger.v1.ListReceiptsRequest;
 import dev.usher.api.ledger.v1.ListReceiptsResponse;
 import dev.usher.api.ledger.v1.Receipt;
+import dev.usher.api.ledger.v1.RecordedEvent;
 import dev.usher.api.ledger.v1.SetReceiptBuyerRequest;
 import dev.usher.auth.Role;
 import dev.usher.directory.proto.DirectoryCommand;
@@ -20,10 +21,12 @@ import dev.usher.grpc.Violations;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.ledger.ReceiptNumbers;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.ReceiptNumber;
+import dev.usher.ticket.BookingNumber;
 import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.List;
@@ -36,33 +39,72 @@ import java.util.Optional;
 final class ReceiptRpcHandler {
   private static final String COLLECTION = "receipts/";
 
+  private final ScanPool scans;
   private final ZoneId clusterZone;
 
-  ReceiptRpcHandler(ZoneId clusterZone) {
+  ReceiptRpcHandler(ScanPool scans, ZoneId clusterZone) {
+    this.scans = scans;
     this.clusterZone = clusterZone;
   }
 
+  /** Some booking numbers also have the form of a receipt's number, so both are tried. */
   Receipt get(GetReceiptRequest in, CallContext call) {
-    var number =
-        Optional.of(in.getName())
-            .filter(name -> name.startsWith(COLLECTION))
-            .flatMap(name -> ReceiptNumbers.parse(name.substring(COLLECTION.length())))
-            .orElseThrow(
-                () ->
-                    ApiErrors.invalidField(
+    var id = in.getName().startsWith(COLLECTION) ? in.getName().substring(COLLECTION.length()) : "";
+    var number = ReceiptNumbers.parse(id);
+    return number
+        .flatMap(given -> issued(given, call))
+        .or(() -> BookingNumber.parse(id).flatMap(given -> invoiceWithoutReceipt(given, call)))
+        .orElseThrow(
+            () ->
+                number.isPresent()
+                    ? ApiErrors.notFound(COLLECTION + ReceiptNumbers.format(number.get()))
+                    : ApiErrors.invalidField(
                         ErrorReason.FIELD_INVALID,
                         "name",
                         "must be receipts/ and a number, such as receipts/A-000128"));
+  }
+
+  private Optional<Receipt> issued(ReceiptNumber number, CallContext call) {
     var records =
         call.readAll(
             view -> recordsAround(view, number, call),
             Comparator.comparingLong(LedgerRecord::getNumber));
-    var documents = documents(records, call);
-    return documents.stream()
+    return documents(records, call).stream()
         .filter(document -> document.record().getReceipt().equals(number))
         .map(LedgerMapper::receipt)
+        .findFirst();
+  }
+
+  /**
+   * Finds an invoice that ListOpenInvoices lists under the number of its order or booking. Only
+   * staff have that list, and the search is too slow to offer it to everybody.
+   */
+  private Optional<Receipt> invoiceWithoutReceipt(String number, CallContext call) {
+    if (!isStaff(call)) {
+      return Optional.empty();
+    }
+    var searches = call.readAll(view -> List.of(view.withNumber(number)), (one, other) -> 0);
+    var found = scans.run(() -> searches.stream().flatMap(search -> search).toList());
+    return found.stream()
+        .flatMap(
+            ref ->
+                call
+                    .read(
+                        ref.getEventId(),
+                        view -> view.booking(ref.getEventId(), ref.getBookingId()))
+                    .stream())
+        .filter(booking -> Invoices.has(booking) && booking.getReceiptsCount() == 0)
         .findFirst()
-        .orElseThrow(() -> ApiErrors.notFound(COLLECTION + ReceiptNumbers.format(number)));
+        .map(booking -> invoice(booking, call));
+  }
+
+  private Receipt invoice(BookingRecord booking, CallContext call) {
+    var event =
+        call.read(booking.getEventId(), view -> view.event(booking.getEventId()))
+            .map(found -> LedgerMapper.event(found, clusterZone))
+            .orElse(RecordedEvent.newBuilder().setTimeZone(clusterZone.getId()).build());
+    return LedgerMapper.invoice(
+        booking, event, call.readDirectory(view -> ReceiptParties.of(view, booking)));
   }
 
   /** The records of the booking that has this receipt. */
@@ -129,9 +171,12 @@ final class ReceiptRpcHandler {
 
   private static Optional<BookingRecord> bookingOf(
       SeatGroupView view, String eventId, String bookingId, CallContext call) {
-    boolean isStaff = call.has(Role.BOX_OFFICE) || call.has(Role.FINANCE);
     return view.booking(eventId, bookingId)
-        .filter(booking -> isStaff || booking.getUserId().equals(call.userId()));
+        .filter(booking -> isStaff(call) || booking.getUserId().equals(call.userId()));
+  }
+
+  private static boolean isStaff(CallContext call) {
+    return call.has(Role.BOX_OFFICE) || call.has(Role.FINANCE);
   }
 
   private List<ReceiptDocument> documents(List<LedgerRecord> ofBooking, CallContext call) {

@@ -8,16 +8,19 @@ import com.google.common.base.Splitter;
 import com.google.type.Money;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingPdf;
+import dev.usher.api.booking.v1.ReceiptSummary;
 import dev.usher.api.counter.v1.CounterBooking;
 import dev.usher.api.counter.v1.ListOpenInvoicesResponse;
 import dev.usher.api.counter.v1.Shift;
 import dev.usher.api.ledger.v1.ListReceiptsResponse;
+import dev.usher.api.ledger.v1.Receipt;
 import dev.usher.api.order.v1.Order;
 import dev.usher.api.payment.v1.ListPendingSettlementsResponse;
 import dev.usher.api.payment.v1.PendingSettlement;
 import dev.usher.api.report.v1.Statement;
 import dev.usher.booking.PendingSettlementExecutor;
 import dev.usher.booking.tender.ReversalRecorder;
+import dev.usher.cli.TestCli;
 import dev.usher.document.TestPdfs;
 import dev.usher.grpc.testing.ApiError;
 import dev.usher.grpc.testing.ApiScene;
@@ -43,6 +46,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -423,10 +427,21 @@ class WaysBackTest {
     var entries = invoiceEntries();
     for (var entry : entries) {
       assertThat(entry.getBooking().getReceiptsList()).isNotEmpty();
+      entry.getBooking().getReceiptsList().forEach(this::receipt);
     }
     return entries.stream()
         .map(each -> cents(each.getBooking().getCounter().getPaymentDue()))
         .toList();
+  }
+
+  /** Fetches a listed receipt, and checks that it agrees with the list. */
+  private Receipt receipt(ReceiptSummary listed) {
+    var request = "name: 'receipts/" + listed.getNumber() + "'";
+    var receipt = scene.call(Receipt.class, "FINANCE", "GetReceipt", request);
+    assertThat(receipt.getNumber()).isEqualTo(listed.getNumber());
+    assertThat(receipt.getCreateTime()).isEqualTo(listed.getCreateTime());
+    assertThat(Math.abs(cents(receipt.getTotal()))).isEqualTo(cents(listed.getAmount()));
+    return receipt;
   }
 
   private List<CounterBooking> invoiceEntries() {
@@ -764,6 +779,40 @@ class WaysBackTest {
     assertThat(cents(listed.getAmount())).isEqualTo(8210);
     var pdf = scene.call(BookingPdf.class, "clerk", "GetOrderPdf", "name: '$it'").getContent();
     assertThat(TestPdfs.text(pdf)).contains(listed.getNumber(), "To pay: €82.10");
+  }
+
+  @Test
+  void staffGetAnOrdersInvoiceByItsListedNumberAlsoOnceItIsPaid(@TempDir Path home) {
+    buy("invoice", items("donations", false));
+    var listed = invoiceEntries().getFirst();
+    var summary = listed.getBooking().getReceipts(0);
+
+    var invoice = receipt(summary);
+
+    assertThat(invoice.getBooking()).isEqualTo(scene.get("$it"));
+    assertThat(invoice.getBuyerDisplayName()).isNotEmpty().isEqualTo(listed.getBuyerDisplayName());
+    assertThat(invoice.getDueTime())
+        .isEqualTo(listed.getBooking().getCounter().getInvoiceDueTime());
+    assertThat(invoice.getBankAccount()).isEqualTo("IBAN 1");
+    assertThat(invoice.getVatTotalsList()).as("its bookings' receipts state the VAT").isEmpty();
+    assertThat(scene.reason("owner", "GetReceipt", "name: '" + invoice.getName() + "'"))
+        .isIn("FIELD_INVALID", "RESOURCE_NOT_FOUND");
+    var key =
+        scene.field(
+            "OPERATOR",
+            "CreateApiKey secret",
+            "api_key { display_name: 'Books' roles: ROLE_FINANCE }");
+    var printed =
+        new TestCli(home)
+            .withEnvironment("USHER_NODES", "127.0.0.1:" + edge.server.address().getPort())
+            .withEnvironment("USHER_API_KEY", key)
+            .run("", "receipt", summary.getNumber());
+    assertThat(printed.out())
+        .contains("Invoice " + summary.getNumber(), "Order: ", "Total: 82.10 EUR")
+        .doesNotContain("Event:");
+
+    act("FINANCE", "RecordBankTransfer", "name: '$it' kind: KIND_RECEIVED amount " + eur(8210));
+    assertThat(receipt(summary)).isEqualTo(invoice);
   }
 
   @Test
