@@ -39,6 +39,7 @@ public final class LocalReplica<V> implements Replica<V> {
   private long wallMs = START_MS;
   private long logTimeMs = START_MS;
   private boolean available = true;
+  private Optional<Replica<V>> lagging = Optional.empty();
   private volatile Runnable beforeProposal = () -> {};
   private volatile Runnable beforeRead = () -> {};
 
@@ -85,6 +86,7 @@ public final class LocalReplica<V> implements Replica<V> {
   }
 
   private synchronized CompletionStage<ProposalOutcome> commit(Proposal proposal) {
+    catchUp();
     if (!proposal.requestKey().isEmpty()) {
       requestKeys.add(proposal.requestKey());
     }
@@ -106,6 +108,7 @@ public final class LocalReplica<V> implements Replica<V> {
   }
 
   private synchronized <R> CompletionStage<R> readIfAvailable(Function<V, R> query) {
+    catchUp();
     return available
         ? readStale(query)
         : CompletableFuture.failedFuture(new GroupUnavailableException(group));
@@ -113,7 +116,19 @@ public final class LocalReplica<V> implements Replica<V> {
 
   @Override
   public synchronized <R> CompletionStage<R> readStale(Function<V, R> query) {
-    return CompletableFuture.completedFuture(query.apply(host.view()));
+    return lagging.isPresent()
+        ? lagging.get().readStale(query)
+        : CompletableFuture.completedFuture(query.apply(host.view()));
+  }
+
+  /** Stale reads get an earlier state, until a linearizable read or a proposal catches up. */
+  public synchronized void fallBehind(Replica<V> earlier) {
+    lagging = Optional.of(earlier);
+  }
+
+  /** Ends the lag of {@link #fallBehind}. */
+  public synchronized void catchUp() {
+    lagging = Optional.empty();
   }
 
   @Override
