@@ -1,5 +1,6 @@
 package dev.usher.grpc.bill;
 
+import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.api.booking.v1.Booking;
@@ -23,6 +24,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -285,6 +288,49 @@ class SettleTest extends AtTheTill {
     assertThat(booking(name).getRefundFailed()).isFalse();
     assertThat(voucher.getCode().isEmpty()).isEqualTo(!how.contains("voucher"));
     assertThat(accounts()).containsExactly("provider 40", account);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "5, 5 20 30 40",
+    "25, 0 5 30 40",
+    "45, 0 0 15 40",
+    "70, 0 0 0 30",
+    "100, 0 0 0 0",
+  })
+  void aTransferPaysFourInvoicesInTurnAsFarAsItGoes(int received, String left) {
+    var invoices =
+        IntStream.of(10, 20, 30, 40).mapToObj(price -> sell(1, price, "$school")).toList();
+
+    settle(invoices.getFirst(), 100, TRANSFER + others(invoices) + " received" + eur(received));
+
+    assertThat(toPay(invoices)).isEqualTo(left);
+    assertThat(accounts()).contains("transfers " + received).noneMatch(row -> row.contains("owed"));
+  }
+
+  @Test
+  void threeRefundsPayThreeInvoicesInTurnAndEachAmountOnce() {
+    var invoices = IntStream.of(10, 20, 40).mapToObj(price -> sell(1, price, "$school")).toList();
+    var returned = IntStream.of(15, 25, 5).mapToObj(price -> sell(1, price, "$cash")).toList();
+    returned.forEach(each -> giveBack(each, 1));
+    var all = Stream.concat(invoices.stream(), returned.stream()).toList();
+
+    settle(all.getFirst(), 70 - 45, TRANSFER + others(all) + " received" + eur(1));
+
+    assertThat(toPay(invoices)).isEqualTo("0 0 24");
+    assertThat(all).noneMatch(each -> booking(each).getBalance().hasOwed());
+    assertThat(invoices)
+        .as("no invoice takes more than it has open")
+        .map(each -> booking(each).getCaptured().getUnits())
+        .containsExactly(10L, 20L, 16L);
+  }
+
+  private static String others(List<String> purchases) {
+    return purchases.stream().skip(1).collect(joining("', '", " other_names: ['", "']"));
+  }
+
+  private String toPay(List<String> purchases) {
+    return purchases.stream().map(each -> balance(each).split(" ", -1)[3]).collect(joining(" "));
   }
 
   @Test
