@@ -113,18 +113,20 @@ class DocumentsTest {
     var changelog = unwrapped(Path.of("CHANGELOG.md"));
     var old = operatingPage("old-releases");
     var releases = List.of(read(Path.of("src/build/releases.txt")).strip().split("\\s+", -1));
+    var row = Pattern.compile("\\| `" + releases.getLast() + "` \\| (\\d+) \\|").matcher(upgrade);
 
-    assertThat(changelog)
-        .contains(
-            "the cluster version rises to " + ClusterVersion.NEWEST + ",",
-            "## From " + releases.getLast());
-    assertThat(upgrade)
-        .contains(
-            "| this release | " + ClusterVersion.NEWEST + " |",
-            "Below version " + ClusterVersion.NEWEST + ",",
-            "`" + releases.getLast() + "`");
+    assertThat(row.find()).as("the upgrade page has the last release's cluster version").isTrue();
+    int released = Integer.parseInt(row.group(1));
+    assertThat(changelog).contains("## From " + releases.getLast());
+    assertThat(upgrade).contains("| this release | " + ClusterVersion.NEWEST + " |");
+    if (released == ClusterVersion.NEWEST) {
+      assertThat(changelog).contains("the cluster version stays " + released + ".");
+    } else {
+      assertThat(changelog).contains("the cluster version rises to " + ClusterVersion.NEWEST + ",");
+      assertThat(upgrade).contains("Below version " + ClusterVersion.NEWEST + ",");
+    }
     // The oldest release that can run beside this one has version 4.
-    for (int version = ClusterVersion.V5; version < ClusterVersion.NEWEST; version++) {
+    for (int version = ClusterVersion.V5; version <= released; version++) {
       assertThat(old).contains("### Below version " + version + " ");
     }
     for (var release : releases.subList(0, releases.size() - 1)) {

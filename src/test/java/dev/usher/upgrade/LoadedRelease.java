@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Runs the command line and the node of a release's jar in this JVM. */
 final class LoadedRelease implements AutoCloseable {
@@ -54,11 +55,15 @@ final class LoadedRelease implements AutoCloseable {
     var node =
         inJar(
             () -> {
-              var settings = load("node.NodeSettings");
-              return load("node.Node")
-                  .getMethod("start", settings, Consumer.class)
-                  .invoke(
-                      null, settings.getMethod("load", Path.class).invoke(null, config), onFatal);
+              // The releases have the settings in different packages.
+              var start =
+                  Stream.of(load("node.Node").getMethods())
+                      .filter(
+                          each -> each.getName().equals("start") && each.getParameterCount() == 2)
+                      .findAny()
+                      .orElseThrow();
+              var load = start.getParameterTypes()[0].getMethod("load", Path.class);
+              return start.invoke(null, load.invoke(null, config), onFatal);
             });
     return () -> inJar(() -> node.getClass().getMethod("stop").invoke(node));
   }

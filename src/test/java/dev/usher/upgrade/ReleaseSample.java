@@ -161,7 +161,7 @@ public record ReleaseSample(String release) {
         assertContains(actual.path(field.getKey()), field.getValue(), path + "/" + field.getKey());
       }
     } else if (expected.isArray()) {
-      // Actions that no release knows follow the others.
+      // The actions that are newer than 85fe96c7 follow the others.
       int size = actual.size();
       while (path.endsWith("/actions")
           && size > expected.size()

@@ -11,6 +11,7 @@ import dev.usher.tools.scenario.Poll;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -172,15 +173,24 @@ final class SampleOrders {
   }
 
   /**
+   * Records an answer once no refund in it is on its way, since a later node would finish that.
+   *
    * @param part a JSON pointer into the response
    */
   void read(ObjectNode told, String method, String request, String part) {
+    var answer =
+        Poll.until(
+                ReleaseCluster.LIMIT,
+                () ->
+                    Optional.of(readerOf(method).call(method, request).requiredAt(part))
+                        .filter(now -> !now.toString().matches(".*(STATE_PENDING|_REFUNDING).*")))
+            .orElseThrow(() -> new AssertionError(request + " keeps a pending refund"));
     told.withArray("reads")
         .addObject()
         .put("method", method)
         .put("request", request)
         .put("part", part)
-        .set("answer", readerOf(method).call(method, request).requiredAt(part));
+        .set("answer", answer);
   }
 
   private TextClient readerOf(String method) {

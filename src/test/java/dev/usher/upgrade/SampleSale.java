@@ -142,9 +142,14 @@ final class SampleSale implements AutoCloseable {
 
   /** Opens the mailed link of an account. The node needs {@link ReleaseCluster#mailSetting}. */
   void confirmAddress(String email) {
-    client(email).call("SendConfirmationLink", "");
+    confirmAddress(email, email);
+  }
+
+  /** Opens the link that is mailed to an account's present or pending address. */
+  void confirmAddress(String account, String email) {
+    client(account).call("SendConfirmationLink", "");
     var token = Poll.until(ReleaseCluster.LIMIT, () -> confirmationToken(email)).orElseThrow();
-    client(email).call("ConfirmEmail", "token: '%s'", token);
+    client(account).call("ConfirmEmail", "token: '%s'", token);
   }
 
   private Optional<String> confirmationToken(String email) {

@@ -54,12 +54,14 @@ final class SampleSeason {
    */
   void finish(SampleSale sale, Duration timeToPay) {
     if (sale.hasVersion(ClusterVersion.V9)) {
-      new SampleBalances(sale, report.withArray("balances").addObject().put("id", id)).make();
+      new SampleBalances(sale, part("balances")).make();
+      new SampleNights(sale, part("nights")).make();
+      new SampleContacts(sale, part("contacts")).make();
     }
     if (sale.hasVersion(ClusterVersion.V8)) {
       new SampleSubscriptions(sale, subscriptions).changeAndRenew();
       report.withArray("subscriptions").add(subscriptions);
-      new SampleCorrections(sale, report.withArray("corrections").addObject().put("id", id)).make();
+      new SampleCorrections(sale, part("corrections")).make();
     }
     if (sale.hasVersion(ClusterVersion.V7)) {
       report.withArray("customers").add(new SampleCustomers(sale).serve(id));
@@ -68,5 +70,9 @@ final class SampleSeason {
       report.withArray("orders").add(new SampleOrders(sale).sell(id, timeToPay));
     }
     sale.settleBookings();
+  }
+
+  private ObjectNode part(String key) {
+    return report.withArray(key).addObject().put("id", id);
   }
 }

@@ -139,8 +139,9 @@ class StoredReleasesTest {
           reported
               .path("subscriptions")
               .forEach(told -> orders.assertSameAnswers(SampleSubscriptions.asAgreed(told)));
-          reported.path("corrections").forEach(orders::assertSameAnswers);
-          reported.path("balances").forEach(orders::assertSameAnswers);
+          for (var part : List.of("corrections", "balances", "nights", "contacts")) {
+            reported.path(part).forEach(orders::assertSameAnswers);
+          }
           reported.path("orders").forEach(orders::assertUsable);
         }
         reported.path("customers").forEach(told -> new SampleCustomers(sale).assertUsable(told));
@@ -150,9 +151,14 @@ class StoredReleasesTest {
         for (var told : reported.path("corrections")) {
           new SampleCorrections(sale, (ObjectNode) told).assertUsable();
         }
-
         for (var told : reported.path("balances")) {
           new SampleBalances(sale, (ObjectNode) told).assertUsable();
+        }
+        for (var told : reported.path("nights")) {
+          new SampleNights(sale, (ObjectNode) told).assertUsable();
+        }
+        for (var told : reported.path("contacts")) {
+          new SampleContacts(sale, (ObjectNode) told).assertUsable();
         }
         String card = reported.at("/unfinished/0/paymentMethod").asText();
         Buyer bo = sale.buyer(sale.logIn(SampleSale.BO), card);
