@@ -50,7 +50,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -100,11 +99,18 @@ public final class Node {
   private final Optional<Surroundings> host;
 
   private @Nullable RunningNode running;
+  private volatile boolean isStartFailed;
 
   private Node(NodeSettings settings, Consumer<Throwable> onFatal, Optional<Surroundings> host) {
     this.host = host;
     this.settings = settings;
-    this.onFatal = onFatal;
+    // Parts may fail while a failed start is undone, and must not hide its cause.
+    this.onFatal =
+        cause -> {
+          if (!isStartFailed) {
+            onFatal.accept(cause);
+          }
+        };
   }
 
   /**
@@ -113,39 +119,35 @@ public final class Node {
    * @param rehearsals starts them, and returns what stops them
    */
   public static void run(Path configFile, Function<RunningNode, Runnable> rehearsals) {
-    try {
-      var settings = NodeSettings.load(configFile);
-      var node = start(settings, Node::halt);
-      node.stops.addLast(HeapShrinker.start(node.environment));
-      if (settings.rehearses()) {
-        node.stops.addLast(rehearsals.apply(node.running()));
-      }
-      Runtime.getRuntime().addShutdownHook(new Thread(node::stop, "usher-shutdown"));
-      log.info(
-          "node={} serving clients={} peers={} operations={}",
-          settings.self(),
-          settings.ports().listen().client(),
-          settings.ports().listen().peer(),
-          settings.ports().listen().operations());
-    } catch (RuntimeException e) {
-      // Actor systems may still run, and would keep the process alive.
-      System.err.println("usher node: " + message(e));
-      Runtime.getRuntime().halt(EXIT_FAILED);
-    }
+    ProcessStart.runOrExit("usher node", () -> serve(NodeSettings.load(configFile), rehearsals));
   }
 
+  private static void serve(NodeSettings settings, Function<RunningNode, Runnable> rehearsals) {
+    var node = start(settings, Node::halt);
+    node.stopIfItFails(
+        () -> {
+          node.stops.addLast(HeapShrinker.start(node.environment));
+          if (settings.rehearses()) {
+            node.stops.addLast(rehearsals.apply(node.running()));
+          }
+        });
+    Runtime.getRuntime().addShutdownHook(new Thread(node::stop, "usher-shutdown"));
+    log.info(
+        "node={} serving clients={} peers={} operations={}",
+        settings.self(),
+        settings.ports().listen().client(),
+        settings.ports().listen().peer(),
+        settings.ports().listen().operations());
+  }
+
+  /** Halts even if the cause cannot be logged, as when the heap is full. */
   private static void halt(Throwable cause) {
-    System.err.println("usher node halts: " + message(cause));
-    log.error("node=halt cause={}", message(cause), cause);
-    Runtime.getRuntime().halt(EXIT_HALTED);
-  }
-
-  private static String message(Throwable failure) {
-    Throwable cause = failure;
-    while (cause instanceof CompletionException && cause.getCause() != null) {
-      cause = cause.getCause();
+    try {
+      System.err.println("usher node halts: " + ProcessStart.message(cause));
+      log.error("node=halt cause={}", ProcessStart.message(cause), cause);
+    } finally {
+      Runtime.getRuntime().halt(EXIT_HALTED);
     }
-    return Objects.requireNonNullElse(cause.getMessage(), cause.toString());
   }
 
   /**
@@ -161,12 +163,17 @@ public final class Node {
   static Node start(
       NodeSettings settings, Consumer<Throwable> onFatal, Optional<Surroundings> host) {
     var node = new Node(settings, onFatal, host);
+    node.stopIfItFails(node::start);
+    return node;
+  }
+
+  private void stopIfItFails(Runnable start) {
     try {
-      node.start();
-      return node;
-    } catch (RuntimeException e) {
-      node.stop();
-      throw e;
+      start.run();
+    } catch (Throwable failure) {
+      isStartFailed = true;
+      stop();
+      throw failure;
     }
   }
 
@@ -198,9 +205,9 @@ public final class Node {
     var outside = surroundings(system);
     var clustered =
         new ClusteredSystem(
-            replication.clusterSettings(tls.nodes()),
+            replication.clusterSettings(tls.nodes()).withTimeScale(settings.raft().timeScale()),
             replication.clusterPeers(),
-            this::onClusterLost,
+            onFatal,
             new JournalSetup(new AccountDirectoryClient(replication.directory()), environment));
     replication.setClusteredSystem(clustered);
     var services =
@@ -302,7 +309,7 @@ public final class Node {
 
   /** Takes the snapshots that make the next start shorter. The client port is closed by now. */
   private void saveState(ReplicatedGroups replication) {
-    if (running != null && host.isEmpty()) {
+    if (running != null && host.isEmpty() && !isStartFailed) {
       await(replication.node().shortenRestart(), LAST_SNAPSHOT_TIMEOUT, "the last snapshots");
     }
   }
@@ -405,17 +412,13 @@ public final class Node {
         "the client port " + settings.ports().listen().client());
   }
 
-  private void onClusterLost() {
-    onFatal.accept(new IllegalStateException("the clustered system could not be restarted"));
-  }
-
   /** Stops all parts, the client port first. Never fails; a part that hangs is skipped. */
   public void stop() {
     while (!stops.isEmpty()) {
       try {
         stops.pop().run();
-      } catch (RuntimeException e) {
-        log.warn("stop incomplete: cause={}", e.getMessage());
+      } catch (Throwable failure) {
+        log.warn("stop incomplete: cause={}", ProcessStart.message(failure));
       }
     }
   }

@@ -21,19 +21,17 @@ public final class SandboxProcess {
   private SandboxProcess() {}
 
   public static void run(Path configFile) {
-    try {
-      var sandbox = start(configFile);
-      Runtime.getRuntime().addShutdownHook(new Thread(sandbox::close, "usher-shutdown"));
-      log.info("sandbox=serving address={}", sandbox.baseUrl());
-      sandbox
-          .ended()
-          .thenAccept(failure -> failure.ifPresent(SandboxProcess::halt))
-          .toCompletableFuture()
-          .join();
-    } catch (RuntimeException e) {
-      System.err.println("usher sandbox: " + e.getMessage());
-      Runtime.getRuntime().halt(Node.EXIT_FAILED);
-    }
+    ProcessStart.runOrExit("usher sandbox", () -> serve(start(configFile)));
+  }
+
+  private static void serve(PaymentSandbox sandbox) {
+    Runtime.getRuntime().addShutdownHook(new Thread(sandbox::close, "usher-shutdown"));
+    log.info("sandbox=serving address={}", sandbox.baseUrl());
+    sandbox
+        .ended()
+        .thenAccept(failure -> failure.ifPresent(SandboxProcess::halt))
+        .toCompletableFuture()
+        .join();
   }
 
   public static PaymentSandbox start(Path configFile) {

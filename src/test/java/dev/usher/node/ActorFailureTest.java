@@ -104,7 +104,7 @@ class ActorFailureTest {
         new ClusteredSystem(
             groups.clusterSettings(Optional.empty()),
             groups.clusterPeers(),
-            () -> fatal.add(new IllegalStateException("the clustered system is lost")),
+            fatal::add,
             new JournalSetup(new AccountDirectoryClient(groups.directory()), environment));
     groups.setClusteredSystem(clustered);
     clusterSystem = clustered.register(system -> system);

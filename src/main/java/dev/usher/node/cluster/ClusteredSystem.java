@@ -1,10 +1,12 @@
 package dev.usher.node.cluster;
 
+import com.google.common.base.Throwables;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.usher.environment.Supervision;
 import dev.usher.raft.NodeId;
 import dev.usher.sharding.ShardedEntities;
+import java.net.BindException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -16,8 +18,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.AddressFromURIString;
 import org.apache.pekko.actor.BootstrapSetup;
@@ -35,6 +39,8 @@ import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Join;
 import org.apache.pekko.remote.artery.tcp.SSLEngineProviderSetup;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The node's actor system in the Pekko Cluster. It finds its cluster by itself, and restarts inside
@@ -47,6 +53,7 @@ public final class ClusteredSystem {
    * @param host where the other nodes reach Artery, Pekko's remoting, with {@code port}
    * @param bindHost where it listens, with {@code bindPort}
    * @param tls empty for connections without TLS
+   * @param timeScale multiplies the limits after which a slow node counts as failed; at least 1
    */
   public record ClusterSettings(
       NodeId node,
@@ -54,8 +61,21 @@ public final class ClusteredSystem {
       int port,
       String bindHost,
       int bindPort,
-      Optional<PekkoRemotingTls> tls) {
-    static final String SYSTEM_NAME = "usher-cluster";
+      Optional<PekkoRemotingTls> tls,
+      double timeScale) {
+    /** Intervals of gossip and retries are not among them: they decide nothing about a node. */
+    private static final List<String> SCALED_LIMITS =
+        List.of(
+            "pekko.cluster.failure-detector.heartbeat-interval",
+            "pekko.cluster.failure-detector.acceptable-heartbeat-pause",
+            "pekko.cluster.failure-detector.expected-response-after",
+            "pekko.cluster.failure-detector.min-std-deviation",
+            "pekko.cluster.split-brain-resolver.stable-after",
+            "pekko.cluster.gossip-time-to-live",
+            "pekko.cluster.sharding.waiting-for-state-timeout",
+            "pekko.cluster.sharding.updating-state-timeout",
+            "pekko.cluster.sharding.shard-start-timeout",
+            "pekko.cluster.sharding.handoff-timeout");
 
     public ClusterSettings {
       if (port < 1 || port > 65_535) {
@@ -64,17 +84,52 @@ public final class ClusteredSystem {
       }
     }
 
+    public ClusterSettings(
+        NodeId node,
+        String host,
+        int port,
+        String bindHost,
+        int bindPort,
+        Optional<PekkoRemotingTls> tls) {
+      this(node, host, port, bindHost, bindPort, tls, 1);
+    }
+
     /** Listens where the others reach it, without TLS. */
     ClusterSettings(NodeId node, String host, int port) {
       this(node, host, port, host, port, Optional.empty());
     }
 
-    /** The same after every restart. */
+    /** A scale below 1 changes nothing, because the limits are as short as Pekko can keep. */
+    public ClusterSettings withTimeScale(double scale) {
+      return new ClusterSettings(node, host, port, bindHost, bindPort, tls, Math.max(1, scale));
+    }
+
+    private ClusterSettings withUsableHost() {
+      var usable = PekkoAddresses.usableHost(host, bindHost);
+      if (!usable.equals(host)) {
+        log.warn("cluster=host-replaced host={} by={}: Pekko cannot use this host", host, usable);
+      }
+      return new ClusterSettings(node, usable, port, bindHost, bindPort, tls, timeScale);
+    }
+
+    Duration scaled(Duration limit) {
+      return Duration.ofNanos((long) (limit.toNanos() * timeScale));
+    }
+
+    /** The same after every restart of the clustered system. */
     String address() {
-      return "pekko://" + SYSTEM_NAME + '@' + host + ':' + port;
+      return PekkoAddresses.of(host, port);
     }
 
     Config toConfig() {
+      var unscaled = unscaledConfig();
+      var limits =
+          SCALED_LIMITS.stream()
+              .collect(Collectors.toMap(path -> path, path -> scaled(unscaled.getDuration(path))));
+      return ConfigFactory.parseMap(limits).withFallback(unscaled);
+    }
+
+    private Config unscaledConfig() {
       return ConfigFactory.parseMap(
               Map.of(
                   "pekko.remote.artery.canonical.hostname", host,
@@ -139,12 +194,14 @@ public final class ClusteredSystem {
     }
   }
 
+  private static final Logger log = LoggerFactory.getLogger(ClusteredSystem.class);
+
   // Tests run several in one JVM.
   private static final AtomicInteger actorCount = new AtomicInteger();
 
   private final ClusterSettings settings;
   private final ClusterPeers peers;
-  private final Runnable onFatal;
+  private final Consumer<Throwable> onFatal;
   private final Setup setup;
   private final List<Registration<?>> registrations = new CopyOnWriteArrayList<>();
   private volatile ClusterMembership membership = ClusterMembership.STARTING;
@@ -158,8 +215,8 @@ public final class ClusteredSystem {
    * @param setup for every incarnation of the actor system
    */
   public ClusteredSystem(
-      ClusterSettings settings, ClusterPeers peers, Runnable onFatal, Setup setup) {
-    this.settings = settings;
+      ClusterSettings settings, ClusterPeers peers, Consumer<Throwable> onFatal, Setup setup) {
+    this.settings = settings.withUsableHost();
     this.peers = peers;
     this.onFatal = onFatal;
     this.setup = setup;
@@ -194,7 +251,7 @@ public final class ClusteredSystem {
             localSystem,
             PekkoClusterJoinActor.create(new Control(), first),
             "cluster-membership-" + actorCount.incrementAndGet(),
-            cause -> onFatal.run());
+            onFatal);
   }
 
   /** Set while this node is up or forms a cluster. */
@@ -230,9 +287,9 @@ public final class ClusteredSystem {
     var next = ClusterSystemInstance.start(settings, setup);
     try {
       registrations.forEach(registration -> registration.initialize(next.system()));
-    } catch (RuntimeException e) {
+    } catch (Throwable failure) {
       next.system().terminate();
-      throw e;
+      throw failure;
     }
     instance = next;
     return next;
@@ -258,8 +315,9 @@ public final class ClusteredSystem {
       return ClusteredSystem.this.startInstance();
     }
 
-    void giveUp() {
-      onFatal.run();
+    void giveUp(String reason) {
+      onFatal.accept(
+          new IllegalStateException("the clustered system could not be restarted: " + reason));
     }
   }
 
@@ -287,25 +345,36 @@ public final class ClusteredSystem {
      * @throws IllegalStateException if the port cannot be bound
      */
     static ClusterSystemInstance start(ClusterSettings settings, Setup setup) {
+      var system = bind(settings, setup);
       try {
-        ActorSystem<Void> system =
-            ActorSystem.create(
-                Behaviors.empty(), ClusterSettings.SYSTEM_NAME, settings.toSetup(setup));
         CoordinatedShutdown.get(system)
             .addTask(
                 CoordinatedShutdown.PhaseActorSystemTerminate(),
                 "end-streams",
                 () -> endStreamsLater(system));
         return new ClusterSystemInstance(system, Cluster.get(system));
-      } catch (RuntimeException e) {
+      } catch (Throwable failure) {
+        system.terminate();
+        throw failure;
+      }
+    }
+
+    private static ActorSystem<Void> bind(ClusterSettings settings, Setup setup) {
+      try {
+        return ActorSystem.create(
+            Behaviors.empty(), PekkoAddresses.SYSTEM_NAME, settings.toSetup(setup));
+      } catch (Exception e) {
+        // Among them is a TimeoutException that Pekko does not declare.
+        var cause = Throwables.getRootCause(e);
         throw new IllegalStateException(
-            "cannot bind the cluster port "
-                + settings.bindHost()
-                + ':'
-                + settings.bindPort()
-                + " of "
-                + settings.node()
-                + "; is it in use by another process?",
+            "cannot bind the cluster port %s:%d of %s: %s"
+                .formatted(
+                    settings.bindHost(),
+                    settings.bindPort(),
+                    settings.node(),
+                    cause instanceof BindException
+                        ? cause.getMessage() + "; is it in use by another process?"
+                        : cause.toString()),
             e);
       }
     }

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -42,6 +43,10 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * a majority of all nodes keeps asking. It restarts and joins the others if they are a majority, or
  * if this node does not lead the system group.
  *
+ * <p>An address that Pekko cannot use is ignored. So is, for the leader, a minority that has not
+ * answered its joins: a peer whose cluster port is unreachable must not keep the others out of a
+ * cluster.
+ *
  * <p>Only members of the Raft groups join the cluster, and removed members leave it.
  */
 final class PekkoClusterJoinActor {
@@ -49,8 +54,11 @@ final class PekkoClusterJoinActor {
   private static final Duration PEER_TIMEOUT = Duration.ofSeconds(1);
   private static final Duration JOIN_TIMEOUT = Duration.ofSeconds(2);
 
-  /** After this many timeouts (one minute), an accepted clustered system is restarted. */
-  private static final int MAX_JOIN_TIMEOUTS = 30;
+  /** An accepted clustered system that is not up after this time is restarted. */
+  private static final Duration MAX_UP_WAIT = Duration.ofMinutes(1);
+
+  /** Peers that accept no join for this time count as unreachable. */
+  private static final Duration MAX_UNANSWERED_JOINS = Duration.ofSeconds(20);
 
   private static final Duration PEER_CHECK_INTERVAL = Duration.ofSeconds(2);
 
@@ -84,7 +92,9 @@ final class PekkoClusterJoinActor {
   private ClusteredSystem.ClusterSystemInstance instance;
   private int joins;
   private int joinTimeouts;
+  private int unansweredJoins;
   private int rounds;
+  private List<String> unusableAddresses = List.of();
 
   private PekkoClusterJoinActor(
       ActorContext<Command> context,
@@ -108,6 +118,7 @@ final class PekkoClusterJoinActor {
 
   private Behavior<Command> run(ClusteredSystem.ClusterSystemInstance next) {
     instance = next;
+    unansweredJoins = 0;
     context.pipeToSelf(next.system().getWhenTerminated(), (done, failure) -> new Terminated(next));
     timers.startTimerAtFixedRate(new Tick(), Duration.ZERO, TICK_INTERVAL);
     return seeking();
@@ -134,12 +145,22 @@ final class PekkoClusterJoinActor {
                 return Behaviors.same();
               }
               var others = otherAddresses(response.addresses());
-              if (!others.isEmpty()) {
+              if (others.isEmpty()) {
+                unansweredJoins = 0;
+              } else if (!leads || !isUnreachableMinority(others)) {
                 return join(others.get(joins++ % others.size()));
               }
               return leads ? confirm() : seeking();
             })
         .build();
+  }
+
+  private boolean isUnreachableMinority(List<String> addresses) {
+    return hasWaited(unansweredJoins, MAX_UNANSWERED_JOINS) && !isMajority(addresses.size());
+  }
+
+  private boolean hasWaited(int timeouts, Duration limit) {
+    return JOIN_TIMEOUT.multipliedBy(timeouts).compareTo(control.settings().scaled(limit)) >= 0;
   }
 
   private Behavior<Command> confirm() {
@@ -172,13 +193,14 @@ final class PekkoClusterJoinActor {
 
   private Behavior<Command> onJoinTimeout() {
     if (instance.isOutside()) {
+      unansweredJoins++;
       return seeking();
     }
     // Joining is accepted. Becoming Up waits for the unreachable members of the cluster. But if the
     // others have removed this node meanwhile, they no longer notify it.
     joinTimeouts++;
     timers.startSingleTimer(new JoinTimeout(), JOIN_TIMEOUT);
-    return instance.isLost() || joinTimeouts == MAX_JOIN_TIMEOUTS
+    return instance.isLost() || hasWaited(joinTimeouts, MAX_UP_WAIT)
         ? clusterRestart.lost(instance)
         : Behaviors.same();
   }
@@ -216,7 +238,8 @@ final class PekkoClusterJoinActor {
 
   private boolean belongsElsewhere(List<String> addresses) {
     var members = instance.members();
-    long elsewhere = addresses.stream().filter(address -> !members.contains(address)).count();
+    long elsewhere =
+        otherAddresses(addresses).stream().filter(address -> !members.contains(address)).count();
     return !isMajority(members.size())
         && (isMajority(elsewhere) || (elsewhere > 0 && !control.peers().leadsSystemGroup()));
   }
@@ -239,10 +262,17 @@ final class PekkoClusterJoinActor {
   }
 
   private List<String> otherAddresses(List<String> addresses) {
-    return addresses.stream()
-        .filter(address -> !address.isEmpty() && !address.equals(control.settings().address()))
-        .sorted()
-        .toList();
+    var others =
+        addresses.stream()
+            .filter(address -> !address.isEmpty() && !address.equals(control.settings().address()))
+            .sorted()
+            .collect(Collectors.partitioningBy(PekkoAddresses::isUsable));
+    var unusable = others.getOrDefault(false, List.of());
+    if (!unusableAddresses.containsAll(unusable)) {
+      unusableAddresses = unusable;
+      context.getLog().warn("cluster=address-ignored peers={}: not a valid address", unusable);
+    }
+    return others.getOrDefault(true, List.of());
   }
 
   private boolean isMajority(long count) {
@@ -253,8 +283,9 @@ final class PekkoClusterJoinActor {
     control.setMembership(membership);
   }
 
-  private static <T> CompletableFuture<T> withTimeout(CompletableFuture<T> stage) {
-    return stage.copy().orTimeout(PEER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+  private <T> CompletableFuture<T> withTimeout(CompletableFuture<T> stage) {
+    var timeout = control.settings().scaled(PEER_TIMEOUT);
+    return stage.copy().orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   /** The states of {@link PekkoClusterJoinActor} in which the clustered system stops or starts. */
@@ -368,7 +399,7 @@ final class PekkoClusterJoinActor {
 
     private Behavior<Command> giveUp(String reason) {
       context.getLog().error("cluster=given-up next=halt reason={}", reason);
-      control.giveUp();
+      control.giveUp(reason);
       return Behaviors.stopped();
     }
 

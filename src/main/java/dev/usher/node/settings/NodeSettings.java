@@ -73,6 +73,7 @@ public record NodeSettings(
 
   /** {@code raft}, with durations multiplied by {@code time-scale}. */
   public record RaftTiming(
+      double timeScale,
       Duration heartbeat,
       Duration electionTimeoutMin,
       Duration electionTimeoutMax,
@@ -201,6 +202,7 @@ public record NodeSettings(
         key -> Duration.ofNanos((long) (positive(raft, key).toNanos() * scale));
     var timing =
         new RaftTiming(
+            scale,
             scaled.apply("heartbeat"),
             scaled.apply("election-timeout-min"),
             scaled.apply("election-timeout-max"),

@@ -75,7 +75,7 @@ public final class PaymentSandbox implements AutoCloseable {
     var listener = listen(settings);
     try {
       return start(settings, clock, delay, listener);
-    } catch (RuntimeException e) {
+    } catch (Throwable e) {
       Closer.closeQuietly(listener);
       throw e;
     }

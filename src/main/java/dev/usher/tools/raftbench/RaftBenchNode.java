@@ -2,6 +2,7 @@ package dev.usher.tools.raftbench;
 
 import dev.usher.environment.TimedWait;
 import dev.usher.node.Node;
+import dev.usher.node.ProcessStart;
 import dev.usher.node.groups.ReplicatedGroups;
 import dev.usher.node.operations.Metrics;
 import dev.usher.node.operations.OperationsServer;
@@ -50,12 +51,7 @@ public final class RaftBenchNode {
   private RaftBenchNode() {}
 
   public static void run(Path configFile) {
-    try {
-      start(NodeSettings.load(configFile));
-    } catch (RuntimeException e) {
-      System.err.println("usher bench-node: " + e.getMessage());
-      Runtime.getRuntime().halt(Node.EXIT_FAILED);
-    }
+    ProcessStart.runOrExit("usher bench-node", () -> start(NodeSettings.load(configFile)));
   }
 
   private static void start(NodeSettings settings) {

@@ -30,6 +30,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSocket;
 import org.apache.pekko.actor.ActorRef;
@@ -62,6 +63,12 @@ class ClusteredSystemTest {
 
   private final List<Node> nodes = new ArrayList<>();
   private volatile int leader;
+
+  /** Addresses that every node hears of, besides those of {@link #nodes}. */
+  private volatile List<String> reported = List.of();
+
+  /** Where the nodes that are created next are reached. */
+  private String host = "127.0.0.1";
 
   /** For the nodes that are created next. */
   private Function<NodeId, PekkoRemotingTls> tls = ClusteredSystemTest::tls;
@@ -96,11 +103,62 @@ class ClusteredSystemTest {
   }
 
   @Test
-  void threeNodesFormOneClusterWithoutSeeds() {
+  void threeNodesFormOneClusterWithoutSeedsWhateverTheirPeersAreCalled() {
+    reported =
+        List.of(
+            "pekko://usher-cluster@usher_node:7401",
+            "pekko://usher-cluster@two words:7401",
+            "pekko://usher-cluster@::1:7401",
+            "no address");
     leader = 1;
     startNodes(3);
 
     awaitOneCluster();
+    assertThat(nodes).noneMatch(node -> node.gaveUp.get());
+  }
+
+  @Test
+  void aNodeWhoseOwnHostPekkoCannotUseFormsACluster() {
+    // With brackets, the JDK refuses the name without a look-up.
+    host = "[usher_node]";
+    leader = 0;
+    startNodes(1);
+
+    awaitUp(nodes.get(0));
+  }
+
+  @Test
+  void aLeaderFormsAClusterIfTheOnlyPeerInOneNeverAnswers() {
+    var kitWithTime = ActorTestKit.create(ManualTime.config());
+    try {
+      var time = ManualTime.get(kitWithTime.system());
+      reported = List.of("pekko://usher-cluster@127.0.0.1:" + freePort());
+      leader = 0;
+      var node = new Node(0, freePort());
+      node.clustered.start(kitWithTime.system());
+
+      awaitWhileTimePasses(time, Duration.ofSeconds(1), node.clustered::isUp);
+
+      var stopped = node.clustered.stop().toCompletableFuture();
+      awaitWhileTimePasses(time, PekkoClusterJoinActor.TICK_INTERVAL, stopped::isDone);
+    } finally {
+      kitWithTime.shutdownTestKit();
+    }
+  }
+
+  @Test
+  void aStartThatFailsWithAnErrorStopsItsActorSystem() {
+    var node = new Node(0, freePort());
+    var started = new CompletableFuture<ActorSystem<?>>();
+    node.clustered.register(
+        system -> {
+          started.complete(system);
+          throw new NoClassDefFoundError("missing");
+        });
+
+    assertThatThrownBy(() -> node.clustered.start(kit.system())).hasMessage("missing");
+
+    assertThat(started.join().getWhenTerminated()).succeedsWithin(TIMEOUT);
   }
 
   @Test
@@ -390,8 +448,8 @@ class ClusteredSystemTest {
       var id = new NodeId("node-" + (index + 1));
       var settings =
           new ClusteredSystem.ClusterSettings(
-              id, "127.0.0.1", port, "127.0.0.1", port, Optional.of(tls.apply(id)));
-      clustered = new ClusteredSystem(settings, this, () -> gaveUp.set(true), new Setup() {});
+              id, host, port, "127.0.0.1", port, Optional.of(tls.apply(id)));
+      clustered = new ClusteredSystem(settings, this, cause -> gaveUp.set(true), new Setup() {});
       system = clustered.register(started -> started);
     }
 
@@ -415,9 +473,11 @@ class ClusteredSystemTest {
     public CompletionStage<List<String>> clusterAddresses() {
       asked.incrementAndGet();
       return CompletableFuture.completedFuture(
-          nodes.stream()
-              .filter(other -> other != this && !other.cutOff && !cutOff)
-              .flatMap(other -> other.clustered.address().stream())
+          Stream.concat(
+                  reported.stream(),
+                  nodes.stream()
+                      .filter(other -> other != this && !other.cutOff && !cutOff)
+                      .flatMap(other -> other.clustered.address().stream()))
               .toList());
     }
 
@@ -428,7 +488,7 @@ class ClusteredSystemTest {
 
     @Override
     public int memberCount() {
-      return nodes.size();
+      return Math.max(nodes.size(), reported.isEmpty() ? 0 : 3);
     }
 
     @Override

@@ -48,7 +48,7 @@ class SlowTerminationTest {
             new ClusteredSystem.ClusterSettings(
                 new NodeId("node-1"), "127.0.0.1", FreePorts.take(1).getFirst()),
             new SingleNode(),
-            () -> gaveUp.set(true),
+            cause -> gaveUp.set(true),
             new Setup() {});
     var system = clustered.register(this::stopsSlowly);
     clustered.start(KIT.system());

@@ -83,7 +83,7 @@ class ReadinessTest {
     return new Readiness(
         groups,
         new ClusteredSystem(
-            groups.clusterSettings(Optional.empty()), groups.clusterPeers(), () -> {}, journal));
+            groups.clusterSettings(Optional.empty()), groups.clusterPeers(), cause -> {}, journal));
   }
 
   private void awaitReason(Readiness readiness, String start) {

@@ -74,6 +74,7 @@ class NodeSettingsTest {
   @Test
   void theTimeScaleMultipliesAllRaftTimes() throws IOException {
     var raft = load(minimal() + "usher.raft.time-scale = 3").raft();
+    assertThat(raft.timeScale()).isEqualTo(3);
 
     assertThat(raft.heartbeat()).isEqualTo(Duration.ofMillis(150));
     assertThat(raft.electionTimeoutMin()).isEqualTo(Duration.ofMillis(450));
