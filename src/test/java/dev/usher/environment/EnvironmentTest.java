@@ -39,6 +39,24 @@ class EnvironmentTest {
   }
 
   @Test
+  void aLoopGoesOnAfterItsStepHasThrown() {
+    var thrown = new CompletableFuture<Boolean>();
+    var repeated = new CompletableFuture<Boolean>();
+    try (var loop = new BackgroundLoop(environment, "test")) {
+      loop.start(
+          () -> {
+            if (thrown.complete(true)) {
+              throw new IllegalStateException("a bad item");
+            }
+            repeated.complete(true);
+            return NEVER;
+          });
+
+      assertThat(repeated).succeedsWithin(Duration.ofMinutes(1));
+    }
+  }
+
+  @Test
   void closingALoopEndsThePauseInItsStep() {
     var begun = new CompletableFuture<Boolean>();
     var resumed = new CompletableFuture<Boolean>();

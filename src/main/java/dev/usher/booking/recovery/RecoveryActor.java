@@ -4,8 +4,11 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -103,7 +106,7 @@ public final class RecoveryActor extends AbstractBehavior<RecoveryActor.Command>
       long nowMs = monotonicMs.getAsLong();
       getContext()
           .pipeToSelf(
-              task.find(schedule.waiting(nowMs)),
+              started(() -> task.find(schedule.waiting(nowMs))),
               (found, failure) ->
                   new Continue(
                       () -> {
@@ -115,11 +118,24 @@ public final class RecoveryActor extends AbstractBehavior<RecoveryActor.Command>
                       }));
     }
 
+    /**
+     * A task that throws has only failed. A restart of the actor would forget all backoffs and
+     * begin all intervals again, so one bad item would keep the slower tasks from ever running.
+     */
+    private <R> CompletionStage<R> started(Supplier<CompletionStage<R>> work) {
+      try {
+        return work.get();
+      } catch (RuntimeException e) {
+        getContext().getLog().error("recovery=failed task={}", task.getClass().getSimpleName(), e);
+        return CompletableFuture.failedFuture(e);
+      }
+    }
+
     private void completeDue() {
       for (var item : schedule.takeDue()) {
         getContext()
             .pipeToSelf(
-                task.complete(item),
+                started(() -> task.complete(item)),
                 (completed, failure) ->
                     new Continue(
                         () -> {

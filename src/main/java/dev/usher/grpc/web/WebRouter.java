@@ -266,7 +266,7 @@ public final class WebRouter implements RequestGuard.Routes {
       // A crowd must not find its way around the proxy. The operator's page goes to the nodes.
       return List.of(settings.publicUrl().get());
     }
-    var nodes = settings.nodes().get();
+    var nodes = settings.callableNodes();
     return request.getUri().host().address().equals("localhost")
         ? nodes.stream().map(node -> node.replace("//127.0.0.1:", "//localhost:")).toList()
         : nodes;

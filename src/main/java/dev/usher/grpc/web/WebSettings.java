@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * Cluster settings that the pages need.
@@ -30,6 +31,16 @@ public record WebSettings(
     Optional<String> publicUrl,
     Optional<Path> directory,
     List<WayToPay> waysToPay) {
+  private static final Pattern ORIGIN = Pattern.compile("https?://[\\w.:\\[\\]-]+");
+
+  /**
+   * The nodes that a page can call. Each member reports its own address, and one with a blank or a
+   * line break would spoil a header of every page on every node.
+   */
+  List<String> callableNodes() {
+    return nodes.get().stream().filter(ORIGIN.asMatchPredicate()).toList();
+  }
+
   /** Where buyers enter their cards: at the provider, never at a node. */
   public sealed interface CardForm {
     /** A page of the payment sandbox, shown in a frame. */

@@ -140,7 +140,13 @@ public final class EdgeFixture implements AutoCloseable {
   public static final WebSettings WEB =
       new WebSettings(
           "usher",
-          () -> List.of("http://127.0.0.1:7101", "http://127.0.0.1:7102"),
+          // No page may pass on the last two, which peers could report.
+          () ->
+              List.of(
+                  "http://127.0.0.1:7101",
+                  "http://127.0.0.1:7102",
+                  "http://a b; c:7103",
+                  "http://a\nb:7104"),
           ZoneId.of("Europe/Amsterdam"),
           new WebSettings.CardForm.Sandbox(URI.create("http://127.0.0.1:7500/card-form")),
           Optional.empty(),
