@@ -190,11 +190,11 @@ class UsherCliTest {
   }
 
   @Test
-  void explainsHowToStartAClusterWhenNoNodeAnswers() throws IOException {
+  void namesTheNodeThatDoesNotAnswerAndAdvisesNoLocalClusterForItsAddress() throws IOException {
     int port = FreePorts.take(1).getFirst();
     var ran = run("events", "--timeout", "1", "--nodes", "127.0.0.1:" + port);
     assertThat(ran.code()).isEqualTo(ExitCode.UNAVAILABLE);
-    assertThat(ran.err()).contains("usher nodes start");
+    assertThat(ran.err()).contains("127.0.0.1:" + port, "→ ").doesNotContain("usher nodes start");
   }
 
   @Test

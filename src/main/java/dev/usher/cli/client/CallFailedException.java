@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,7 @@ public final class CallFailedException extends RuntimeException {
   private final transient Map<String, String> metadata;
   private final transient List<Violation> violations;
   private final transient Optional<Duration> retryDelay;
+  private final transient Optional<ClusterDiagnosis> diagnosis;
 
   /**
    * Reasons for failures without a response. Another node helps only if it is configured
@@ -55,7 +57,19 @@ public final class CallFailedException extends RuntimeException {
       Map<String, String> metadata,
       List<Violation> violations,
       Optional<Duration> retryDelay) {
+    this(code, reason, message, metadata, violations, retryDelay, Optional.empty());
+  }
+
+  private CallFailedException(
+      Status.Code code,
+      String reason,
+      String message,
+      Map<String, String> metadata,
+      List<Violation> violations,
+      Optional<Duration> retryDelay,
+      Optional<ClusterDiagnosis> diagnosis) {
     super(message);
+    this.diagnosis = diagnosis;
     this.code = code;
     this.reason = reason;
     this.metadata = metadata;
@@ -152,19 +166,39 @@ public final class CallFailedException extends RuntimeException {
   }
 
   /**
-   * No node answered before the deadline.
+   * No attempt succeeded before the deadline.
    *
-   * @param last failure at the last node
+   * @param failure of the last attempt
+   * @param refusal the latest failure that {@linkplain #isAboutTheCall was about the call}. It says
+   *     more than a last attempt that the deadline has cut short, or that met a dead node.
    */
-  static CallFailedException unavailable(Duration deadline, int nodes, CallFailedException last) {
+  static CallFailedException unavailable(
+      Duration deadline,
+      int nodes,
+      CallFailedException failure,
+      Optional<CallFailedException> refusal,
+      Optional<ClusterDiagnosis> diagnosis) {
+    var last = refusal.orElse(failure);
     return new CallFailedException(
         Status.Code.UNAVAILABLE,
         last.reason,
-        "no success within %d ms (nodes tried: %d); last error: %s"
-            .formatted(deadline.toMillis(), nodes, last.getMessage()),
+        "no success within %d ms (nodes tried: %d); %s: %s"
+            .formatted(
+                deadline.toMillis(),
+                nodes,
+                refusal.isEmpty() || failure.isAboutTheCall()
+                    ? "last error"
+                    : "an earlier attempt got",
+                last.getMessage()),
         last.metadata,
         List.of(),
-        last.retryDelay);
+        last.retryDelay,
+        diagnosis);
+  }
+
+  /** The state of the nodes when the deadline passed, if the client has asked them. */
+  public Optional<ClusterDiagnosis> diagnosis() {
+    return diagnosis;
   }
 
   public Status.Code code() {
@@ -199,6 +233,12 @@ public final class CallFailedException extends RuntimeException {
     return reason.equals(CERTIFICATE_NOT_TRUSTED)
         || reason.equals(TLS_NOT_SUPPORTED)
         || reason.equals(TLS_REQUIRED);
+  }
+
+  /** Whether a node has given a reason other than its own state or the lack of time. */
+  boolean isAboutTheCall() {
+    return !isTlsProblem()
+        && !Set.of("", "NO_LEADER", "DRAINING", "DEADLINE_PASSED").contains(reason);
   }
 
   /** Whether a retry, at this or another node, may succeed. */

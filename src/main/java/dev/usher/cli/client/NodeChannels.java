@@ -2,6 +2,7 @@ package dev.usher.cli.client;
 
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -93,7 +94,7 @@ public final class NodeChannels implements AutoCloseable {
   }
 
   private ManagedChannel open(NodeAddress node) {
-    var builder = NettyChannelBuilder.forAddress(new InetSocketAddress(node.host(), node.port()));
+    var builder = builderFor(node);
     tls.filter(any -> settings.appliesTo(node))
         .ifPresentOrElse(builder::sslContext, builder::usePlaintext);
     ownThread.ifPresent(group -> builder.eventLoopGroup(group).channelType(NioSocketChannel.class));
@@ -105,6 +106,17 @@ public final class NodeChannels implements AutoCloseable {
         .withOption(
             io.netty.channel.ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) CONNECT_TIMEOUT.toMillis())
         .build();
+  }
+
+  /** A name that gRPC refuses, such as one with an underscore, is a node that cannot be reached. */
+  private static NettyChannelBuilder builderFor(NodeAddress node) {
+    try {
+      return NettyChannelBuilder.forAddress(new InetSocketAddress(node.host(), node.port()));
+    } catch (IllegalArgumentException e) {
+      throw Status.UNAVAILABLE
+          .withDescription("invalid host name; use the IP address")
+          .asRuntimeException();
+    }
   }
 
   /** Closes all connections. Calls in flight fail. */

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -85,6 +84,7 @@ public final class UsherClient {
 
   private final NodeChannels channels;
   private final ClientClock clock;
+  private final Optional<CallWatch.Notices> notices;
   private final Duration deadline;
   private final Duration attemptTimeout;
   private final Optional<String> token;
@@ -93,12 +93,14 @@ public final class UsherClient {
   private UsherClient(
       NodeChannels channels,
       ClientClock clock,
+      Optional<CallWatch.Notices> notices,
       Duration deadline,
       Duration attemptTimeout,
       Optional<String> token,
       int firstNode) {
     this.channels = channels;
     this.clock = clock;
+    this.notices = notices;
     this.deadline = deadline;
     this.attemptTimeout = attemptTimeout;
     this.token = token;
@@ -115,13 +117,37 @@ public final class UsherClient {
   }
 
   public static UsherClient of(NodeChannels channels, Duration deadline, ClientClock clock) {
-    return new UsherClient(channels, clock, deadline, ATTEMPT_TIMEOUT, Optional.empty(), 0);
+    return new UsherClient(
+        channels, clock, Optional.empty(), deadline, ATTEMPT_TIMEOUT, Optional.empty(), 0);
+  }
+
+  /**
+   * The same client for a person. While a call has no success, it asks the nodes for their state,
+   * and a call that runs out of time has a {@link CallFailedException#diagnosis}.
+   *
+   * @param listener gets lines that say why a call waits, on another thread
+   */
+  public UsherClient withDiagnosis(Consumer<String> listener) {
+    return new UsherClient(
+        channels,
+        clock,
+        Optional.of(new CallWatch.Notices(listener)),
+        deadline,
+        attemptTimeout,
+        token,
+        lastResponsiveNode.get());
   }
 
   /** Returns a client without a session that shares the connections. */
   public UsherClient withoutToken() {
     return new UsherClient(
-        channels, clock, deadline, attemptTimeout, Optional.empty(), lastResponsiveNode.get());
+        channels,
+        clock,
+        notices,
+        deadline,
+        attemptTimeout,
+        Optional.empty(),
+        lastResponsiveNode.get());
   }
 
   /** A client for this session that shares the connections. */
@@ -129,6 +155,7 @@ public final class UsherClient {
     return new UsherClient(
         channels,
         clock,
+        notices,
         deadline,
         attemptTimeout,
         Optional.of(sessionToken),
@@ -140,6 +167,7 @@ public final class UsherClient {
     return new UsherClient(
         channels,
         clock,
+        notices,
         deadline,
         attemptTimeout,
         token,
@@ -148,12 +176,13 @@ public final class UsherClient {
 
   public UsherClient withDeadline(Duration newDeadline) {
     return new UsherClient(
-        channels, clock, newDeadline, attemptTimeout, token, lastResponsiveNode.get());
+        channels, clock, notices, newDeadline, attemptTimeout, token, lastResponsiveNode.get());
   }
 
   /** The same client with another limit for a single node's answer. */
   public UsherClient withAttemptTimeout(Duration newTimeout) {
-    return new UsherClient(channels, clock, deadline, newTimeout, token, lastResponsiveNode.get());
+    return new UsherClient(
+        channels, clock, notices, deadline, newTimeout, token, lastResponsiveNode.get());
   }
 
   /** A node may read a file for longer than the usual attempt lasts, and so would the next. */
@@ -198,13 +227,13 @@ public final class UsherClient {
   private <Q extends Message, A extends Message> A call(
       MethodDescriptor<Q, A> rpc, Q request, List<ClientInterceptor> interceptors) {
     return withFailover(
-        (node, end) -> {
+        (node, watch) -> {
           Channel channel = ClientInterceptors.intercept(channel(node), interceptors);
           // Read the clock last: the first connection of a JVM loads about a thousand classes.
           long nanos =
               attemptTimeout.equals(WHILE_IT_WORKS)
                   ? attemptTimeout.toNanos()
-                  : Math.clamp(end.get() - clock.nanoTime(), 1, attemptTimeout.toNanos());
+                  : Math.clamp(watch.remaining().toNanos(), 1, attemptTimeout.toNanos());
           var options = CallOptions.DEFAULT.withDeadlineAfter(nanos, TimeUnit.NANOSECONDS);
           return ClientCalls.blockingUnaryCall(channel, rpc, options, request);
         });
@@ -233,7 +262,7 @@ public final class UsherClient {
   public <Q extends Message, A extends Message> void stream(
       MethodDescriptor<Q, A> rpc, Q request, StreamReader<A> reader) {
     withFailover(
-        (node, end) -> {
+        (node, watch) -> {
           reader.onStart(channels.nodes().get(node));
           var context = Context.current().withCancellation();
           var outer = context.attach();
@@ -243,7 +272,7 @@ public final class UsherClient {
                     channel(node), rpc, CallOptions.DEFAULT, request);
             while (messages.hasNext()) {
               A message = messages.next();
-              end.set(clock.nanoTime() + deadline.toNanos());
+              watch.messageArrived();
               if (!reader.onMessage(message)) {
                 break;
               }
@@ -257,20 +286,23 @@ public final class UsherClient {
   }
 
   private interface Attempt<T> {
-    /**
-     * @param end when to give up, in nanoseconds; the attempt may move it
-     */
-    T at(int node, AtomicLong end);
+    T at(int node, CallWatch watch);
   }
 
   private <T> T withFailover(Attempt<T> attempt) {
-    var end = new AtomicLong(clock.nanoTime() + deadline.toNanos());
+    try (var watch = CallWatch.start(channels, clock, deadline, notices)) {
+      return withFailover(attempt, watch);
+    }
+  }
+
+  private <T> T withFailover(Attempt<T> attempt, CallWatch watch) {
     int nodes = channels.nodes().size();
     int node = lastResponsiveNode.get();
     for (int attempts = 1; ; attempts++) {
       CallFailedException failure;
       try {
-        T result = attempt.at(node, end);
+        watch.attemptBegan(node);
+        T result = attempt.at(node, watch);
         lastResponsiveNode.set(node);
         return result;
       } catch (StatusRuntimeException e) {
@@ -280,10 +312,10 @@ public final class UsherClient {
         lastResponsiveNode.set(node);
         throw failure;
       }
+      watch.attemptFailed(failure);
       Duration pause = attempts % nodes == 0 ? backoff(attempts / nodes, failure) : Duration.ZERO;
-      if (Thread.currentThread().isInterrupted()
-          || end.get() - clock.nanoTime() <= pause.toNanos()) {
-        throw CallFailedException.unavailable(deadline, nodes, failure);
+      if (Thread.currentThread().isInterrupted() || watch.remaining().compareTo(pause) <= 0) {
+        throw watch.giveUp(failure);
       }
       if (!pause.isZero()) {
         clock.sleep(pause);

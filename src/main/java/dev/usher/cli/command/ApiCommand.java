@@ -5,6 +5,7 @@ import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.NodeAddress;
 import dev.usher.cli.client.NodeChannels;
 import dev.usher.cli.client.UsherClient;
+import dev.usher.cli.term.ProgressDisplay;
 import dev.usher.cli.term.ProtoJson;
 import java.time.Duration;
 import java.util.List;
@@ -64,7 +65,9 @@ public abstract class ApiCommand implements Callable<Integer> {
       throw CliException.usage("--timeout must be 1 to " + MAX_TIMEOUT_SECONDS + " seconds");
     }
     try (var channels = channels()) {
-      var client = UsherClient.of(channels, Duration.ofSeconds(timeoutSeconds), cli.clock());
+      var client =
+          UsherClient.of(channels, Duration.ofSeconds(timeoutSeconds), cli.clock())
+              .withDiagnosis(this::printNotice);
       var loggedIn =
           apiKey
               .key(cli.environment())
@@ -91,6 +94,15 @@ public abstract class ApiCommand implements Callable<Integer> {
             .hasMatchedOption("--timeout");
     return client.withAttemptTimeout(
         isGiven ? Duration.ofSeconds(timeoutSeconds) : UsherClient.WHILE_IT_WORKS);
+  }
+
+  /** With {@code -o json}, standard error stays one JSON object. */
+  private void printNotice(String lines) {
+    if (!common.json()) {
+      new ProgressDisplay(cli.terminal(), cli.terminal().err()).clear();
+      cli.terminal().err().print(lines);
+      cli.terminal().err().flush();
+    }
   }
 
   private NodeChannels channels() {

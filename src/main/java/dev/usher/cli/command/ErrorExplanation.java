@@ -3,6 +3,7 @@ package dev.usher.cli.command;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.usher.cli.client.CallFailedException;
+import dev.usher.cli.client.ClusterDiagnosis;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.regex.Pattern;
  *
  * @param reason the API's error reason, for example {@code SEAT_UNAVAILABLE}; may be empty
  * @param message the server's message
- * @param details one line per invalid field
+ * @param details one line per invalid field, or per node if some node is not ready
  * @param nextStep what the user can do; may be empty
  */
 public record ErrorExplanation(
@@ -242,6 +243,7 @@ public record ErrorExplanation(
                 details.add(
                     v.field().isEmpty() ? v.description() : v.field() + ": " + v.description()));
     raceReport(e).ifPresent(details::add);
+    e.diagnosis().map(ClusterDiagnosis::lines).ifPresent(details::addAll);
     return new ErrorExplanation(
         exitCode(e), e.reason(), String.valueOf(e.getMessage()), List.copyOf(details), nextStep(e));
   }
@@ -285,6 +287,16 @@ public record ErrorExplanation(
   }
 
   private static String nextStep(CallFailedException e) {
+    var outage = e.diagnosis().filter(ClusterDiagnosis::isOutage);
+    if (outage.isEmpty()) {
+      return nextStepForCall(e);
+    }
+    // The warning against buying twice holds in an outage too.
+    return outage.get().nextStep()
+        + (e.reason().equals("OUTCOME_UNKNOWN") ? " Then: " + nextStepForCall(e) : "");
+  }
+
+  private static String nextStepForCall(CallFailedException e) {
     if (e.reason().equals("NOT_ENOUGH_ADJACENT_SEATS") && e.metadata().containsKey("area")) {
       return "Ask for fewer places, or choose seats: usher seats EVENT";
     }
@@ -297,8 +309,9 @@ public record ErrorExplanation(
     }
     return switch (e.code()) {
       case UNAVAILABLE, DEADLINE_EXCEEDED ->
-          "Start a local cluster with `usher nodes start`, or specify a running one with --nodes,"
-              + " and with --ca if it uses TLS";
+          e.diagnosis().isPresent()
+              ? "The cluster runs, but the call took too long. Repeat it with a larger --timeout"
+              : "Check the nodes: usher cluster status";
       case UNAUTHENTICATED -> "Log in: usher login";
       case UNIMPLEMENTED -> "Use the same version of usher as the nodes";
       default -> "";

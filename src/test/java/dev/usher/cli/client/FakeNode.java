@@ -74,6 +74,11 @@ public final class FakeNode implements AutoCloseable {
     return start(builder(port), methods);
   }
 
+  /** Like {@link #start}, for a method that blocks while others are served. */
+  static FakeNode startConcurrent(Serving<?, ?>... methods) throws IOException {
+    return start(builder(0).executor(Thread::startVirtualThread), methods);
+  }
+
   /** Like {@link #start} with TLS. */
   public static FakeNode startSecure(TlsCredentials credentials, Serving<?, ?>... methods)
       throws IOException {
