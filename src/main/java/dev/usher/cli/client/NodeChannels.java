@@ -1,5 +1,6 @@
 package dev.usher.cli.client;
 
+import java.util.concurrent.CountDownLatch;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
@@ -91,6 +92,31 @@ public final class NodeChannels implements AutoCloseable {
       channel.resetConnectBackoff();
     }
     return channel;
+  }
+
+  /**
+   * Waits until the connection is open or has failed. The kernel accepts connections for a frozen
+   * process, and gRPC then waits for its greeting without a limit.
+   *
+   * @throws io.grpc.StatusRuntimeException DEADLINE_EXCEEDED after {@code limit}
+   */
+  void awaitConnection(int node, Duration limit) {
+    var channel = channel(node);
+    long endNanos = System.nanoTime() + limit.toNanos();
+    var state = channel.getState(true);
+    try {
+      while (state == ConnectivityState.IDLE || state == ConnectivityState.CONNECTING) {
+        var changed = new CountDownLatch(1);
+        channel.notifyWhenStateChanged(state, changed::countDown);
+        if (!changed.await(endNanos - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+          throw Status.DEADLINE_EXCEEDED.withDescription("no answer in time").asRuntimeException();
+        }
+        state = channel.getState(true);
+      }
+    } catch (InterruptedException e) {
+      // The call that follows ends at once.
+      Thread.currentThread().interrupt();
+    }
   }
 
   private ManagedChannel open(NodeAddress node) {

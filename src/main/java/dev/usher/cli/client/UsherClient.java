@@ -1,5 +1,6 @@
 package dev.usher.cli.client;
 
+import com.google.common.collect.Comparators;
 import com.google.protobuf.Message;
 import dev.usher.environment.Backoff;
 import io.grpc.CallOptions;
@@ -123,7 +124,7 @@ public final class UsherClient {
 
   /**
    * The same client for a person. While a call has no success, it asks the nodes for their state,
-   * and a call that runs out of time has a {@link CallFailedException#diagnosis}.
+   * and a call that runs out of time has a {@link CallFailedException#diagnosis}. A node that does not complete a new connection is passed over, also by a stream or a long call.
    *
    * @param listener gets lines that say why a call waits, on another thread
    */
@@ -302,6 +303,9 @@ public final class UsherClient {
       CallFailedException failure;
       try {
         watch.attemptBegan(node);
+        if (notices.isPresent()) {
+          channels.awaitConnection(node, Comparators.min(ATTEMPT_TIMEOUT, watch.remaining()));
+        }
         T result = attempt.at(node, watch);
         lastResponsiveNode.set(node);
         return result;

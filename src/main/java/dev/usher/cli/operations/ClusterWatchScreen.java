@@ -23,6 +23,7 @@ final class ClusterWatchScreen {
   private final boolean live;
   private final ArrayDeque<String> changes = new ArrayDeque<>();
   private String source = "";
+  private String nextSource = "";
   private boolean hasTable;
   private int linesDrawn;
 
@@ -31,15 +32,19 @@ final class ClusterWatchScreen {
     this.live = terminal.outputInteractive() && terminal.color();
   }
 
-  /** Reports that updates now come from this node. */
+  /** Reports the change of node with its first update, since most attempts in an outage fail. */
   void switchSource(NodeAddress node) {
-    if (!source.isEmpty()) {
-      note("Lost " + source + "; continuing at " + node);
-    }
-    source = node.toString();
+    nextSource = node.toString();
   }
 
   void show(WatchClusterResponse message) {
+    if (!nextSource.isEmpty()) {
+      if (!source.isEmpty()) {
+        note("Lost " + source + "; continuing at " + nextSource);
+      }
+      source = nextSource;
+      nextSource = "";
+    }
     for (ClusterChange change : message.getChangesList()) {
       note(text(change));
     }

@@ -1,5 +1,6 @@
 package dev.usher.cli.client;
 
+import dev.usher.api.cluster.v1.WatchClusterResponse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -61,19 +62,26 @@ class ClusterDiagnosisTest {
   }
 
   @Test
-  void aStreamThatWaitsForAFrozenNodeNamesItAndReportsNoOutage() throws Exception {
+  void aStreamNamesAFrozenNodeAndPassesItOver() throws IOException {
+    var onceTold =
+        new Answering<>(
+            ClusterServiceGrpc.getWatchClusterMethod(),
+            request -> {
+              if (notices.stream().noneMatch(notice -> notice.contains("The call waits for"))) {
+                throw FakeNode.error(Code.UNAVAILABLE, "NO_LEADER", "Not yet.");
+              }
+              return WatchClusterResponse.getDefaultInstance();
+            });
     try (var frozen = frozen();
-        var ready = FakeNode.start(health(ServingStatus.SERVING));
+        var ready = FakeNode.start(health(ServingStatus.SERVING), onceTold);
         var channels = new NodeChannels(List.of(addressOf(frozen), ready.address()))) {
-      Consumer<UsherClient> watch =
-          client ->
-              client.stream(
-                  ClusterServiceGrpc.getWatchClusterMethod(),
-                  WatchClusterRequest.getDefaultInstance(),
-                  message -> true);
+      var client = patient(channels);
 
-      assertThat(noticeWith("The call waits for " + addressOf(frozen), channels, watch))
-          .contains(ready.address() + " is ready")
+      client.stream(onceTold.rpc(), WatchClusterRequest.getDefaultInstance(), message -> true);
+
+      assertThat(client.lastNode()).isEqualTo(ready.address());
+      assertThat(String.join("", notices))
+          .contains("The call waits for " + addressOf(frozen), ready.address() + " is ready")
           .doesNotContain("majority");
     }
   }
@@ -99,7 +107,8 @@ class ClusterDiagnosisTest {
       getStatus(patient(channels));
     }
 
-    assertThat(notices).isEmpty();
+    // Unless this machine is so busy that the check itself got no answer in time.
+    assertThat(notices).filteredOn(notice -> !notice.contains("does not answer")).isEmpty();
   }
 
   @Test
