@@ -1,7 +1,9 @@
 package dev.usher.cli.client;
 
+import java.util.concurrent.CountDownLatch;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
+import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -92,8 +94,33 @@ public final class NodeChannels implements AutoCloseable {
     return channel;
   }
 
+  /**
+   * Waits until the connection is open or has failed. The kernel accepts connections for a frozen
+   * process, and gRPC then waits for its greeting without a limit.
+   *
+   * @throws io.grpc.StatusRuntimeException DEADLINE_EXCEEDED after {@code limit}
+   */
+  void awaitConnection(int node, Duration limit) {
+    var channel = channel(node);
+    long endNanos = System.nanoTime() + limit.toNanos();
+    var state = channel.getState(true);
+    try {
+      while (state == ConnectivityState.IDLE || state == ConnectivityState.CONNECTING) {
+        var changed = new CountDownLatch(1);
+        channel.notifyWhenStateChanged(state, changed::countDown);
+        if (!changed.await(endNanos - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+          throw Status.DEADLINE_EXCEEDED.withDescription("no answer in time").asRuntimeException();
+        }
+        state = channel.getState(true);
+      }
+    } catch (InterruptedException e) {
+      // The call that follows ends at once.
+      Thread.currentThread().interrupt();
+    }
+  }
+
   private ManagedChannel open(NodeAddress node) {
-    var builder = NettyChannelBuilder.forAddress(new InetSocketAddress(node.host(), node.port()));
+    var builder = builderFor(node);
     tls.filter(any -> settings.appliesTo(node))
         .ifPresentOrElse(builder::sslContext, builder::usePlaintext);
     ownThread.ifPresent(group -> builder.eventLoopGroup(group).channelType(NioSocketChannel.class));
@@ -105,6 +132,17 @@ public final class NodeChannels implements AutoCloseable {
         .withOption(
             io.netty.channel.ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) CONNECT_TIMEOUT.toMillis())
         .build();
+  }
+
+  /** A name that gRPC refuses, such as one with an underscore, is a node that cannot be reached. */
+  private static NettyChannelBuilder builderFor(NodeAddress node) {
+    try {
+      return NettyChannelBuilder.forAddress(new InetSocketAddress(node.host(), node.port()));
+    } catch (IllegalArgumentException e) {
+      throw Status.UNAVAILABLE
+          .withDescription("invalid host name; use the IP address")
+          .asRuntimeException();
+    }
   }
 
   /** Closes all connections. Calls in flight fail. */
