@@ -25,9 +25,9 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * One booking in progress on this node: executes the steps that {@link SagaFlow} decides on and
- * sends the result to all callers with the same request id. Two nodes may run the same booking at
- * once: every step is idempotent, and the seat log decides.
+ * One booking in progress on this node: executes the steps of {@link BookingSteps} and sends the
+ * result to all callers with the same request id. Two nodes may run the same booking at once: every
+ * step is idempotent, and the seat log decides.
  *
  * <p>The actor starts {@code idle}. For each step it is {@code pausing}, if the step has a pause,
  * and then {@code executing}. After the last step it is {@code ended}.
@@ -237,7 +237,7 @@ public final class BookingSaga {
       // A saga that waits for its buyer stays: a suspended one would miss the provider's events.
       case Suspend suspend when step.awaitsBuyer() -> scheduleSuspend();
       case Suspend suspend -> {
-        return end(SagaStep.last(StepKind.SUSPEND, step.order(), step.interim()));
+        return end(SagaStep.last(StepKind.SUSPEND, step.terms(), step.interim()));
       }
       case Command other -> {}
     }
@@ -267,7 +267,7 @@ public final class BookingSaga {
     flow.listener().before(step);
     context.pipeToSelf(
         trace.step(
-            step.kind().name(), step.order().bookingId(), () -> step.action().run(paymentChanged)),
+            step.kind().name(), step.terms().bookingId(), () -> step.action().run(paymentChanged)),
         (next, failure) -> {
           if (failure != null) {
             throw new IllegalStateException("step " + step.kind() + " must not fail", failure);
@@ -284,7 +284,7 @@ public final class BookingSaga {
     context.getSelf().tell(new Stop());
     replyIfDue(last);
     if (last.kind() == StepKind.END && saved) {
-      flow.forget(last.order());
+      flow.forget(last.terms());
     }
     timers.cancelAll();
     flow.listener().after(last);
@@ -328,7 +328,7 @@ public final class BookingSaga {
       timers.cancel(caller);
       timers.cancel(new DeadlineNear(caller));
       caller.tell(
-          waiting.order().equals(step.order())
+          waiting.order().equals(step.terms())
               ? step.interim()
               : new Refused(BookingRefusals.requestIdReused()));
     }

@@ -2,9 +2,9 @@ package dev.usher.booking;
 
 import dev.usher.booking.BookingCoordinator.Refused;
 import dev.usher.booking.BookingTerms.BookingIntent;
+import dev.usher.booking.BookingTerms.Price;
 import dev.usher.booking.SagaStep.StepKind;
-import dev.usher.booking.tender.CardTender;
-import dev.usher.environment.Backoff;
+import dev.usher.payment.PaymentProvider.Declined;
 import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.payment.PaymentProvider.PaymentState;
 import dev.usher.replica.ClusterFeature;
@@ -14,7 +14,6 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.Refusal;
 import java.time.Duration;
-import java.util.function.Function;
 
 /**
  * The steps of a saga whose order is refused. Another node may run the same order, so a refusal
@@ -27,7 +26,7 @@ import java.util.function.Function;
  *   └─────→ capture                  another attempt committed first
  * </pre>
  */
-final class RefusalSteps {
+record RefusalSteps(Saga saga) {
   /** What the provider may have for the order. */
   enum Reserved {
     NOTHING,
@@ -37,25 +36,29 @@ final class RefusalSteps {
     MAYBE
   }
 
-  private final BookingSteps steps;
-  private final BookingTerms order;
-  private final CardTender card;
-  private final Backoff backoff;
-  private final Function<BookingRecord, SagaStep> ifBooked;
+  /** Refuses an order for which this saga has requested no payment. */
+  SagaStep refuseUnpaid(Refusal refusal) {
+    return refuse(new BookingIntent(saga.terms(), Price.NONE), refusal, Reserved.NOTHING);
+  }
 
   /**
-   * @param ifBooked continues with a booking that was committed before the refusal
+   * Ends the saga after the bank has declined the card. An immediate decline puts no refusal into
+   * the seat log, because the provider repeats it to every attempt for 24 hours.
    */
-  RefusalSteps(
-      BookingSteps steps,
-      CardTender card,
-      Backoff backoff,
-      Function<BookingRecord, SagaStep> ifBooked) {
-    this.steps = steps;
-    this.order = steps.order();
-    this.card = card;
-    this.backoff = backoff;
-    this.ifBooked = ifBooked;
+  SagaStep decline(BookingIntent intent, Declined declined, Reserved before) {
+    saga.declines().recordDecline(saga.terms().userId(), saga.terms().bookingId());
+    var refusal =
+        BookingRefusals.declined(saga.terms().way(), declined.declineCode(), declined.message());
+    return before == Reserved.NOTHING
+        ? restoreHoldBefore(intent, saga.end(new Refused(refusal)))
+        : refuse(intent, refusal, Reserved.NOTHING);
+  }
+
+  /** Another node has run this order. The reason that it left in the log wins over this one. */
+  SagaStep refuseVoided(BookingIntent intent) {
+    var refusal =
+        BookingRefusals.declined(saga.terms().way(), "payment_voided", "the payment was voided");
+    return refuse(intent, refusal, Reserved.NOTHING);
   }
 
   /**
@@ -64,7 +67,7 @@ final class RefusalSteps {
    */
   SagaStep refuse(BookingIntent intent, Refusal refusal, Reserved reserved) {
     if (BookingRefusals.isOfCall(refusal)) {
-      return steps.end(new Refused(refusal));
+      return saga.end(new Refused(refusal));
     }
     return refuse(
         reserved == Reserved.NOTHING ? intent.withPayment("", "") : intent,
@@ -75,20 +78,20 @@ final class RefusalSteps {
 
   private SagaStep refuse(
       BookingIntent intent, Refusal refusal, Reserved reserved, Duration pause) {
-    return steps.step(
+    return saga.step(
         StepKind.REFUSE,
         SagaFlow.OUTCOME_UNKNOWN,
         pause,
         () ->
-            steps.propose(
+            saga.propose(
                 "refuse/",
-                ClusterFeature.FINAL_REFUSALS.isOn(steps.clusterVersion())
-                    ? order.refuseCommand(intent, refusal)
-                    : order.fenceCommand()),
+                ClusterFeature.FINAL_REFUSALS.isOn(saga.clusterVersion())
+                    ? saga.terms().refuseCommand(intent, refusal)
+                    : saga.terms().fenceCommand()),
         outcome ->
             outcome instanceof Applied(var revision, var done)
                 ? afterRefusal(intent, refusal, reserved, revision, done)
-                : refuse(intent, refusal, reserved, backoff.next(pause)));
+                : refuse(intent, refusal, reserved, saga.backoff().next(pause)));
   }
 
   private SagaStep afterRefusal(
@@ -96,7 +99,7 @@ final class RefusalSteps {
     var booking = done.getBooking();
     if (booking.getState() != BookingRecord.State.STATE_REJECTED
         && booking.getState() != BookingRecord.State.STATE_FENCED) {
-      return ifBooked.apply(booking);
+      return saga.booking().repeat(booking);
     }
     boolean isFirst =
         booking.getRevision() == revision
@@ -104,7 +107,7 @@ final class RefusalSteps {
     var refusal = isFirst || !done.hasRefusal() ? own : done.getRefusal();
     var then =
         reserved == Reserved.NOTHING
-            ? steps.end(new Refused(refusal))
+            ? saga.end(new Refused(refusal))
             : release(intent, refusal, booking);
     // The log itself gives back the time of a payment attempt.
     boolean wasAttempt =
@@ -114,7 +117,7 @@ final class RefusalSteps {
 
   private SagaStep release(BookingIntent intent, Refusal refusal, BookingRecord booking) {
     if (intent.isFree()) {
-      return steps.end(new Refused(refusal));
+      return saga.end(new Refused(refusal));
     }
     var paymentId =
         intent.paymentId().isEmpty() ? BookingPayments.idAtProvider(booking) : intent.paymentId();
@@ -124,7 +127,7 @@ final class RefusalSteps {
     boolean isVoided =
         paymentId.equals(BookingPayments.idAtProvider(booking))
             && !BookingPayments.awaitsVoid(booking);
-    return isVoided ? steps.end(new Refused(refusal)) : voidPayment(paymentId, refusal);
+    return isVoided ? saga.end(new Refused(refusal)) : voidPayment(paymentId, refusal);
   }
 
   /**
@@ -132,14 +135,14 @@ final class RefusalSteps {
    * payment that the provider makes after this lookup is an orphan, which recovery voids.
    */
   private SagaStep findRefused(BookingIntent intent, Refusal refusal, Duration pause) {
-    return steps.step(
+    return saga.step(
         StepKind.FIND_REFUSED,
         new Refused(refusal),
         pause,
-        () -> steps.findPayments(StepKind.FIND_REFUSED, intent),
+        () -> saga.findPayments(StepKind.FIND_REFUSED, intent),
         found ->
             found.isEmpty()
-                ? findRefused(intent, refusal, backoff.next(pause))
+                ? findRefused(intent, refusal, saga.backoff().next(pause))
                 : found.get().stream()
                     .filter(payment -> intent.isPaidBy(payment) && isOpen(payment))
                     .findFirst()
@@ -149,7 +152,7 @@ final class RefusalSteps {
                                 intent.withPayment(payment.paymentId(), ""),
                                 refusal,
                                 Reserved.MAYBE))
-                    .orElseGet(() -> steps.end(new Refused(refusal))));
+                    .orElseGet(() -> saga.end(new Refused(refusal))));
   }
 
   private static boolean isOpen(Payment payment) {
@@ -164,29 +167,29 @@ final class RefusalSteps {
   SagaStep voidPayment(String paymentId, Refusal refusal) {
     var booking =
         BookingRecord.newBuilder()
-            .setEventId(order.eventId())
-            .setBookingId(order.bookingId())
-            .setWayToPay(order.way().field())
+            .setEventId(saga.terms().eventId())
+            .setBookingId(saga.terms().bookingId())
+            .setWayToPay(saga.terms().way().field())
             .build();
-    return steps.step(
+    return saga.step(
         StepKind.VOID,
         new Refused(refusal),
         Duration.ZERO,
-        () -> card.voidAndRecord(booking, paymentId),
-        settled -> steps.end(new Refused(refusal)));
+        () -> saga.card().voidAndRecord(booking, paymentId),
+        settled -> saga.end(new Refused(refusal)));
   }
 
   /**
    * Restores the deadline the hold had, so that its seats are not kept from others. Tried once: if
    * that fails, the hold ends when the payment would have timed out.
    */
-  SagaStep restoreHoldBefore(BookingIntent intent, SagaStep then) {
-    return intent.holdExtended() && ClusterFeature.SHORTENED_HOLDS.isOn(steps.clusterVersion())
-        ? steps.step(
+  private SagaStep restoreHoldBefore(BookingIntent intent, SagaStep then) {
+    return intent.holdExtended() && ClusterFeature.SHORTENED_HOLDS.isOn(saga.clusterVersion())
+        ? saga.step(
             StepKind.RESTORE_HOLD,
             then.interim(),
             Duration.ZERO,
-            () -> steps.propose("shorten/", order.shortenHoldCommand(intent.holdExpireMs())),
+            () -> saga.propose("shorten/", saga.terms().shortenHoldCommand(intent.holdExpireMs())),
             outcome -> then)
         : then;
   }

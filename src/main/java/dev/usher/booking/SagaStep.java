@@ -10,12 +10,12 @@ import java.util.concurrent.CompletionStage;
 /**
  * One action of a saga. Every step can be repeated.
  *
- * @param order that the saga books
+ * @param terms what the saga books
  * @param interim the result for callers that time out before the step is completed; the saga's
  *     result if this is its end
  * @param pause how long to wait before the step
  */
-record SagaStep(StepKind kind, BookingTerms order, Result interim, Duration pause, Action action) {
+record SagaStep(StepKind kind, BookingTerms terms, Result interim, Duration pause, Action action) {
   /** Executes a step and returns the next one. Its stage never fails. */
   @FunctionalInterface
   interface Action {
@@ -83,10 +83,10 @@ record SagaStep(StepKind kind, BookingTerms order, Result interim, Duration paus
   private static final Set<StepKind> JOURNAL_STEPS = EnumSet.of(StepKind.LOAD, StepKind.SAVE);
 
   /** The last step of a saga. */
-  static SagaStep last(StepKind kind, BookingTerms order, Result result) {
+  static SagaStep last(StepKind kind, BookingTerms terms, Result result) {
     return new SagaStep(
         kind,
-        order,
+        terms,
         result,
         Duration.ZERO,
         paymentChanged ->

@@ -1,6 +1,6 @@
 /**
  * Bookings as sagas: authorize the payment, commit the seats, capture. Start with {@link
- * dev.usher.booking.SagaFlow}, which decides on the steps; {@code BookingSaga} executes them, and
+ * dev.usher.booking.BookingSteps}, which has the four steps; {@code BookingSaga} executes them, and
  * {@code PersistentSaga} keeps those that cannot finish immediately. {@code booking.recovery}
  * resumes work that a crash interrupted, and {@code booking.audit} compares payments with bookings
  * and seats.

@@ -147,7 +147,7 @@ final class SimulatedBookingNode {
       @Override
       public void after(SagaStep step) {
         if (step.isLast()) {
-          Optional.ofNullable(callers.remove(step.order()))
+          Optional.ofNullable(callers.remove(step.terms()))
               .ifPresent(caller -> answer(caller, step.interim()));
           process.after(LAST_STEP, () -> report(step, When.AFTER));
         } else {
