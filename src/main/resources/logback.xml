@@ -1,7 +1,10 @@
 <configuration>
   <statusListener class="ch.qos.logback.core.status.NopStatusListener"/>
-  <!-- Masks 14 to 19 digits in a row, which could be a card number, in the messages of all libraries. -->
-  <property name="TEXT" value="%replace(%msg%n%xEx){'\d{14,19}','[digits]'}%nopex"/>
+  <!--
+    Masks 14 to 19 digits in a row, which could be a card number, in the messages of all libraries. The id of a booking
+    or an order is kept: one in a hundred has that many digits in a row, and people search for it.
+  -->
+  <property name="TEXT" value="%replace(%msg%n%xEx){'(?=\d{14})(?&lt;!\b(?=[bo][0-9a-f]{32}\b)[bo][0-9a-f]{0,18})\d{14,19}','[digits]'}%nopex"/>
   <property name="TRACE" value="%replace(%X{trace_id}){'.+','trace_id=$0 '}"/>
   <property name="LINE" value="%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level %logger{24} ${TRACE}${TEXT}"/>
   <!--
@@ -48,9 +51,9 @@
   <logger name="io.grpc" level="WARN"/>
   <logger name="io.netty" level="WARN"/>
   <logger name="io.vertx" level="WARN"/>
-  <!-- At DEBUG it would print requests, with the payment provider's key and cards. -->
   <logger name="org.apache.hc" level="WARN"/>
-  <root level="${USHER_LOG_LEVEL:-INFO}">
+  <logger name="dev.usher" level="${USHER_LOG_LEVEL:-INFO}"/>
+  <root level="INFO">
     <appender-ref ref="ASYNC"/>
   </root>
 </configuration>

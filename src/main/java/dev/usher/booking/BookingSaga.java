@@ -267,7 +267,12 @@ public final class BookingSaga {
     flow.listener().before(step);
     context.pipeToSelf(
         trace.step(
-            step.kind().name(), step.terms().bookingId(), () -> step.action().run(paymentChanged)),
+            step.kind().name(),
+            step.terms().bookingId(),
+            () ->
+                TraceContext.logged(
+                    step.action().run(paymentChanged),
+                    (line, next) -> line.setNextStep(next.kind().name()))),
         (next, failure) -> {
           if (failure != null) {
             throw new IllegalStateException("step " + step.kind() + " must not fail", failure);

@@ -74,7 +74,7 @@ record BookingSteps(Saga saga) {
         Duration.ZERO,
         () -> {
           var request = SagaFlow.authorizationRequest(intent, sinceMs);
-          var answer = saga.card().reserve(request).toCompletableFuture();
+          var answer = StepOutcomes.logged(saga.card().reserve(request)).toCompletableFuture();
           var wait = before == Reserved.NOTHING ? saga.orDeadlineNear(answer) : answer;
           return wait.thenApply(
               over ->

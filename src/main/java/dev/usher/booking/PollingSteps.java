@@ -70,19 +70,20 @@ record PollingSteps(Saga saga) {
           boolean isUrgent = changed || wasChanged;
           var found =
               isUrgent ? saga.findPayments(StepKind.AWAIT_BUYER, intent) : saga.pollPayment(intent);
-          return found.thenApply(
-              answer ->
-                  answer
-                      .map(payments -> afterQuery(intent, payments, pause, endMs))
-                      .orElseGet(
-                          () ->
-                              isUrgent
-                                  ? awaitBuyer(
-                                      intent,
-                                      endMs,
-                                      saga.backoff().next(wasChanged ? pause : Duration.ZERO),
-                                      true)
-                                  : awaitBuyer(intent, endMs)));
+          return StepOutcomes.logged(found)
+              .thenApply(
+                  answer ->
+                      answer
+                          .map(payments -> afterQuery(intent, payments, pause, endMs))
+                          .orElseGet(
+                              () ->
+                                  isUrgent
+                                      ? awaitBuyer(
+                                          intent,
+                                          endMs,
+                                          saga.backoff().next(wasChanged ? pause : Duration.ZERO),
+                                          true)
+                                      : awaitBuyer(intent, endMs)));
         });
   }
 

@@ -68,7 +68,8 @@ record Saga(Saga.Services node, BookingTerms terms, CompletableFuture<?> deadlin
       Duration pause,
       Supplier<CompletionStage<R>> action,
       Function<R, SagaStep> next) {
-    return new SagaStep(kind, terms, interim, pause, changed -> action.get().thenApply(next));
+    return new SagaStep(
+        kind, terms, interim, pause, changed -> StepOutcomes.logged(action.get()).thenApply(next));
   }
 
   /** Ends a saga whose remaining work is all recorded in the seat log. */

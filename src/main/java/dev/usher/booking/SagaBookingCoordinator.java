@@ -94,6 +94,10 @@ public final class SagaBookingCoordinator implements BookingCoordinator {
 
   @Override
   public CompletionStage<Result> book(BookingRequest request, Duration timeout) {
+    var line = TraceContext.logLine();
+    if (line != null) {
+      line.setBooking(request.order().bookingId());
+    }
     if (!request.order().kindIds().isEmpty()
         && !ClusterFeature.TICKET_LINES.isOn(seats.groupOf(request.order().eventId()))) {
       return done(NOT_READY);

@@ -89,8 +89,7 @@ record SavingSteps(Saga saga) {
         interim,
         pause,
         () ->
-            action
-                .get()
+            StepOutcomes.logged(action.get())
                 .handle(
                     (result, failure) -> {
                       if (failure == null) {

@@ -44,6 +44,7 @@ import dev.usher.cli.room.RoomCommands;
 import dev.usher.cli.term.Terminal;
 import dev.usher.cli.venue.ImportVenueCommand;
 import dev.usher.cli.waitlist.WaitlistCommands;
+import dev.usher.environment.trace.LogLine;
 import dev.usher.text.InvalidTextException;
 import dev.usher.tls.TlsException;
 import dev.usher.upgrade.OldArguments;
@@ -398,7 +399,8 @@ public final class UsherCli {
     return switch (e) {
       case CallFailedException call -> {
         var explanation = ErrorExplanation.of(call);
-        err.print(wantsJson(parsed) ? explanation.json() + "\n" : explanation.text());
+        err.print(
+            wantsJson(parsed) ? explanation.json() + "\n" : explanation.text() + logHint(call));
         yield explanation.exitCode();
       }
       case CliException cliException -> {
@@ -419,6 +421,12 @@ public final class UsherCli {
       }
       default -> throw e;
     };
+  }
+
+  /** Only a node that logs its calls gives an error this id. */
+  private static String logHint(CallFailedException call) {
+    var id = call.metadata().get(LogLine.ERROR_KEY);
+    return id == null ? "" : "To follow the call, search the nodes' logs for " + id + "\n";
   }
 
   private static boolean wantsJson(ParseResult parsed) {

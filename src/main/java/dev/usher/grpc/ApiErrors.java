@@ -293,6 +293,19 @@ public final class ApiErrors {
     return new CallException(reason, status.build(), metadata.getOrDefault("violation", ""));
   }
 
+  /** Returns the error with one more entry in the metadata of its {@code ErrorInfo}. */
+  static CallException withMetadata(CallException error, String key, String value) {
+    var status = error.status().toBuilder();
+    var entry = ErrorInfo.newBuilder().putMetadata(key, value).build().toByteString();
+    for (var detail : status.getDetailsBuilderList()) {
+      if (detail.build().is(ErrorInfo.class)) {
+        // Protobuf reads two messages in a row as one, with the fields of both.
+        detail.setValue(detail.getValue().concat(entry));
+      }
+    }
+    return new CallException(error.reason(), status.build(), error.violationCode());
+  }
+
   private static Status.Builder status(ErrorReason reason, String message) {
     return Status.newBuilder().setCode(reason.code().getNumber()).setMessage(message);
   }

@@ -10,6 +10,7 @@ import dev.usher.auth.AuthActorMessages.Secret;
 import dev.usher.auth.Role;
 import dev.usher.backup.SalesClosure;
 import dev.usher.environment.trace.CallTracer;
+import dev.usher.environment.trace.LogLine;
 import dev.usher.environment.trace.TraceContext;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.limit.CallLimiter;
@@ -88,6 +89,45 @@ public final class CallAuthorizer {
   <T> CompletionStage<T> unary(
       Message request, Metadata metadata, Function<CallContext, CompletionStage<T>> body) {
     var policy = MethodPolicy.ofRequest(request, false);
+    return tracer.trace(
+        policy.method().getService().getFullName(),
+        policy.method().getName(),
+        metadata.getText(CallTracer.HEADER),
+        CallAuthorizer::errorType,
+        () -> {
+          var line = TraceContext.logLine();
+          return line == null
+              ? run(policy, request, metadata, body)
+              : runLogged(line, policy, request, metadata, body);
+        });
+  }
+
+  /** An error tells its caller the id by which to find the call in the logs. */
+  private <T> CompletionStage<T> runLogged(
+      LogLine line,
+      MethodPolicy policy,
+      Message request,
+      Metadata metadata,
+      Function<CallContext, CompletionStage<T>> body) {
+    var field = request.getDescriptorForType().findFieldByName("request_id");
+    if (field != null && request.getField(field) instanceof String id && !id.isEmpty()) {
+      line.setRequestId(id);
+    }
+    return run(policy, request, metadata, body)
+        .exceptionally(
+            failure -> {
+              var cause = ExceptionMapper.unwrap(failure);
+              throw cause instanceof ApiErrors.CallException error
+                  ? ApiErrors.withMetadata(error, LogLine.ERROR_KEY, line.searchId())
+                  : new CompletionException(cause);
+            });
+  }
+
+  private <T> CompletionStage<T> run(
+      MethodPolicy policy,
+      Message request,
+      Metadata metadata,
+      Function<CallContext, CompletionStage<T>> body) {
     Supplier<ApiErrors.CallException> lateError =
         policy.declared().getEffect() == Policy.Effect.EFFECT_READ
             ? ApiErrors::deadlineExceeded
@@ -98,26 +138,18 @@ public final class CallAuthorizer {
         throw ApiErrors.closed(sales);
       }
       var deadline = deadlineOf(policy, metadata);
-      return tracer.trace(
-          policy.method().getService().getFullName(),
-          policy.method().getName(),
-          metadata.getText(CallTracer.HEADER),
-          CallAuthorizer::errorType,
-          () ->
-              authorize(policy, request, metadata, deadline)
-                  .thenCompose(call -> afterReplay(policy, call))
-                  .thenCompose(
-                      call -> {
-                        var work =
-                            audit.run(
-                                policy,
-                                request,
-                                call,
-                                () ->
-                                    whileLinkHolds(
-                                        policy, request, metadata, call, body.apply(call)));
-                        return withDeadline(counted(call, work), deadline, lateError);
-                      }));
+      return authorize(policy, request, metadata, deadline)
+          .thenCompose(call -> afterReplay(policy, call))
+          .thenCompose(
+              call -> {
+                var work =
+                    audit.run(
+                        policy,
+                        request,
+                        call,
+                        () -> whileLinkHolds(policy, request, metadata, call, body.apply(call)));
+                return withDeadline(counted(call, work), deadline, lateError);
+              });
     } catch (ApiErrors.CallException e) {
       return CompletableFuture.failedFuture(e);
     }
@@ -384,8 +416,10 @@ public final class CallAuthorizer {
 
   private CompletionStage<CallContext> authenticate(
       CallContext anonymous, Secret token, boolean linearizable) {
-    return TraceContext.waitFor(
-        "check", "session", () -> checkSession(anonymous, token, linearizable));
+    return TraceContext.logged(
+        TraceContext.waitFor(
+            "check", "session", () -> checkSession(anonymous, token, linearizable)),
+        (line, call) -> line.add("session", "valid"));
   }
 
   private CompletionStage<CallContext> checkSession(

@@ -11,9 +11,15 @@ import java.util.regex.Pattern;
  * card number, as the text format does. Used by logback.xml.
  */
 public final class JsonLogEncoder extends JsonEncoder {
-  /** A trace id (group 1) is kept: one in a hundred contains that many consecutive digits. */
-  private static final Pattern TRACE_ID_OR_CARD_NUMBER =
-      Pattern.compile("(\"" + TraceContext.LOG_KEY + "\": ?\"[0-9a-f]{32}\")|\\d{14,19}");
+  /**
+   * The id of a trace, booking or order (group 1) is kept: one in a hundred contains that many
+   * consecutive digits.
+   */
+  private static final Pattern ID_OR_CARD_NUMBER =
+      Pattern.compile(
+          "(\""
+              + TraceContext.LOG_KEY
+              + "\": ?\"[0-9a-f]{32}\"|\\b[bo][0-9a-f]{32}\\b)|\\d{14,19}");
 
   public JsonLogEncoder() {
     setWithMessage(false);
@@ -27,7 +33,7 @@ public final class JsonLogEncoder extends JsonEncoder {
   @Override
   public byte[] encode(ILoggingEvent event) {
     var line = new String(super.encode(event), StandardCharsets.UTF_8);
-    return TRACE_ID_OR_CARD_NUMBER
+    return ID_OR_CARD_NUMBER
         .matcher(line)
         .replaceAll(found -> found.group(1) == null ? "[digits]" : "$1")
         .getBytes(StandardCharsets.UTF_8);

@@ -6,6 +6,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.joran.JoranConfigurator;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.usher.environment.trace.LogLine;
 import dev.usher.environment.trace.TraceContext;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -16,6 +17,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.Logger;
 
 /** The logging configuration of a node, logback.xml. */
@@ -59,6 +62,31 @@ class LogFormatTest {
     assertThat(standardError(Map.of("USHER_LOG", "json"), traced))
         .contains(id)
         .doesNotContain(CARD);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"text", "json"})
+  void aBookingsIdIsNotTakenForACardNumber(String format) throws Exception {
+    var id = "bab0123456789012345678cdef0123456";
+    Lines lines = context -> context.getLogger("test").info("booking={} b{} {}", id, CARD, CARD);
+
+    assertThat(standardError(Map.of("USHER_LOG", format), lines))
+        .contains("booking=" + id + " b[digits] [digits]");
+  }
+
+  @Test
+  void theLevelAppliesOnlyToUshersLoggers() throws Exception {
+    Lines lines =
+        context -> {
+          context.getLogger("org.apache.fontbox").debug("a font");
+          context.getLogger(LogLine.LOGGER).debug("a call");
+        };
+
+    assertThat(standardError(Map.of("USHER_LOG_LEVEL", "DEBUG"), lines).lines())
+        .singleElement()
+        .asString()
+        .endsWith("a call");
+    assertThat(standardError(Map.of(), lines)).isEmpty();
   }
 
   @Test

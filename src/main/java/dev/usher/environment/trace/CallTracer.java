@@ -90,8 +90,9 @@ public final class CallTracer implements AutoCloseable {
             .setParent(caller)
             .setSpanKind(SpanKind.SERVER)
             .startSpan();
-    var context =
-        new TraceContext(tracer, span.getSpanContext().isValid() ? span : unrecordedSpan());
+    var own = span.getSpanContext().isValid() ? span : unrecordedSpan();
+    var line = LogLine.isOn() ? LogLine.ofCall(method, own.getSpanContext().getTraceId()) : null;
+    var context = new TraceContext(tracer, own, line);
     // Continues in the call's context, because an internal error is logged after it.
     return context.runSpan(span, context, call, errorType);
   }

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +20,8 @@ import org.slf4j.MDC;
 /**
  * The span that a thread is working in. Stages that this class returns are completed in the context
  * that asked for them, so a trace follows a chain of stages from thread to thread. An actor keeps
- * its context in a field. Log lines have the trace's id.
+ * its context in a field. Log lines have the trace's id. At DEBUG, the span of a call or of a
+ * saga's step also writes a {@link LogLine}, with or without a collector.
  *
  * <p>Outside a trace, every method just runs the work. Spans get names of types and resources,
  * never the content of a request, a result or an exception.
@@ -29,21 +31,40 @@ public final class TraceContext {
   public static final String LOG_KEY = "trace_id";
 
   private static final TraceContext NONE =
-      new TraceContext(TracerProvider.noop().get(""), Span.getInvalid());
+      new TraceContext(TracerProvider.noop().get(""), Span.getInvalid(), null);
   private static final ThreadLocal<TraceContext> CURRENT = ThreadLocal.withInitial(() -> NONE);
 
   private final Tracer tracer;
   private final Span span;
-  private final boolean isTraced;
+  private final @Nullable LogLine line;
 
-  TraceContext(Tracer tracer, Span span) {
+  TraceContext(Tracer tracer, Span span, @Nullable LogLine line) {
     this.tracer = tracer;
     this.span = span;
-    this.isTraced = span.getSpanContext().isValid();
+    this.line = line;
   }
 
   public static TraceContext current() {
     return CURRENT.get();
+  }
+
+  /** Returns the line of the current call or step; null unless the level is DEBUG. */
+  public static @Nullable LogLine logLine() {
+    return current().line;
+  }
+
+  /** Returns the same result, after {@code describe} has put it into the current log line. */
+  public static <T> CompletionStage<T> logged(
+      CompletionStage<T> stage, BiConsumer<LogLine, ? super T> describe) {
+    var line = logLine();
+    if (line == null) {
+      return stage;
+    }
+    return stage.thenApply(
+        result -> {
+          describe.accept(line, result);
+          return result;
+        });
   }
 
   private boolean isRecorded() {
@@ -53,11 +74,18 @@ public final class TraceContext {
   /** Runs a step of a saga in a span of its own. */
   public <T> CompletionStage<T> step(
       String kind, String bookingId, Supplier<CompletionStage<T>> work) {
+    var stepLine = LogLine.isOn() ? LogLine.ofStep(line, kind, bookingId) : null;
     if (!isRecorded()) {
-      return resumeAfter(run(work));
+      return stepLine == null
+          ? resumeAfter(run(work))
+          : runSpan(
+              Span.getInvalid(),
+              new TraceContext(tracer, span, stepLine),
+              work,
+              TraceContext::typeOf);
     }
     var step = child("saga " + kind).setAttribute("usher.booking", bookingId).startSpan();
-    return runSpan(step, new TraceContext(tracer, step), work, TraceContext::typeOf);
+    return runSpan(step, new TraceContext(tracer, step, stepLine), work, TraceContext::typeOf);
   }
 
   /**
@@ -82,7 +110,7 @@ public final class TraceContext {
 
   /** The same result, with dependent stages running in this context. */
   public <T> CompletionStage<T> resumeAfter(CompletionStage<T> stage) {
-    if (!isTraced) {
+    if (this == NONE) {
       return stage;
     }
     var resumed = new CompletableFuture<T>();
@@ -138,23 +166,36 @@ public final class TraceContext {
               .whenComplete(
                   (result, failure) -> {
                     if (failure == null) {
-                      started.end();
+                      inner.end(started);
                     } else {
-                      fail(started, failure, errorType);
+                      inner.fail(started, failure, errorType);
                     }
                   }));
     } catch (RuntimeException e) {
-      fail(started, e, errorType);
+      inner.fail(started, e, errorType);
       throw e;
     }
   }
 
-  private static void fail(Span span, Throwable failure, Function<Throwable, String> errorType) {
+  private void fail(Span started, Throwable failure, Function<Throwable, String> errorType) {
     var cause =
         failure instanceof CompletionException && failure.getCause() != null
             ? failure.getCause()
             : failure;
-    span.setStatus(StatusCode.ERROR).setAttribute("error.type", errorType.apply(cause)).end();
+    var type = errorType.apply(cause);
+    if (line != null) {
+      line.setOutcome(type);
+    }
+    end(started.setStatus(StatusCode.ERROR).setAttribute("error.type", type));
+  }
+
+  private void end(Span started) {
+    started.end();
+    var ended = line;
+    if (ended != null) {
+      // In this context, so that the line has the trace's id.
+      carriedTo(Runnable::run).execute(ended::write);
+    }
   }
 
   private <T> T run(Supplier<T> work) {
@@ -172,7 +213,7 @@ public final class TraceContext {
 
   private void makeCurrent() {
     CURRENT.set(this);
-    if (isTraced) {
+    if (span.getSpanContext().isValid()) {
       MDC.put(LOG_KEY, span.getSpanContext().getTraceId());
     } else {
       MDC.remove(LOG_KEY);

@@ -1,5 +1,6 @@
 /**
- * OpenTelemetry traces of calls. Start with {@link dev.usher.environment.trace.TraceContext}.
+ * OpenTelemetry traces of calls, and their lines in the log. Start with {@link
+ * dev.usher.environment.trace.TraceContext}.
  *
  * <p>Depends on no other package. Like the logger, it may be used by all but the consensus core.
  */

@@ -192,9 +192,9 @@ public final class ClientPort {
     }
   }
 
-  /** Anybody can cause these, so they must not fill the log. */
+  /** Anybody can cause these, so they must not fill the log. Their text can quote the client. */
   private static void connectionFailed(Throwable cause) {
-    log.debug("connection failed: cause={}", cause.toString());
+    log.debug("connection failed: cause={}", cause.getClass().getSimpleName());
   }
 
   public InetSocketAddress address() {

@@ -1,5 +1,6 @@
 package dev.usher.replica.engine;
 
+import dev.usher.environment.trace.LogLine;
 import dev.usher.environment.trace.TraceContext;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.NodeId;
@@ -135,11 +136,13 @@ public final class GroupReplica<V> implements Replica<V> {
 
   @Override
   public CompletionStage<ProposalOutcome> propose(Proposal proposal, Duration timeout) {
+    var line = TraceContext.logLine();
     return TraceContext.waitFor(
-        "raft propose", group().value(), () -> startProposal(proposal, timeout));
+        "raft propose", group().value(), () -> startProposal(proposal, timeout, line));
   }
 
-  private CompletionStage<ProposalOutcome> startProposal(Proposal proposal, Duration timeout) {
+  private CompletionStage<ProposalOutcome> startProposal(
+      Proposal proposal, Duration timeout, @Nullable LogLine line) {
     if (proposals.incrementAndGet() > dependencies.maxInFlight()) {
       proposals.decrementAndGet();
       return CompletableFuture.completedFuture(
@@ -150,11 +153,23 @@ public final class GroupReplica<V> implements Replica<V> {
             EnvelopeCodec.encode(proposal), proposal.isRepeatable(), deadlineMs(timeout));
     return start(
         call,
-        call.outcome(),
+        line == null
+            ? call.outcome()
+            : call.outcome().thenApply(outcome -> logEntry(line, call, outcome)),
         () -> {
           proposals.decrementAndGet();
           cancelForward(call);
         });
+  }
+
+  /** The term is that of the leader that answered. A repeated request has its first index. */
+  private ProposalOutcome logEntry(LogLine line, ProposalCall call, ProposalOutcome outcome) {
+    if (outcome instanceof ProposalOutcome.Done done) {
+      line.add("group", group().value());
+      line.add("term", Long.toString(call.answerTerm()));
+      line.add("index", Long.toString(done.revision()));
+    }
+    return outcome;
   }
 
   @Override
@@ -205,25 +220,26 @@ public final class GroupReplica<V> implements Replica<V> {
 
   /** Starts the next attempt; false when no leader is known. */
   boolean attempt(ReplicaCall call) {
-    Optional<NodeId> leader = knownLeader.leader();
+    KnownLeader known = knownLeader;
+    Optional<NodeId> leader = known.leader();
     if (leader.isEmpty()) {
       return false;
     }
     long nowMs = dependencies.clock().now().monotonicMs();
     switch (call) {
-      case ProposalCall proposal -> attempt(proposal, leader.get(), nowMs);
+      case ProposalCall proposal -> attempt(proposal, leader.get(), known.term(), nowMs);
       case ReadCall<?, ?> read -> attempt(read, nowMs);
     }
     return true;
   }
 
-  private void attempt(ProposalCall call, NodeId leader, long nowMs) {
+  private void attempt(ProposalCall call, NodeId leader, long term, long nowMs) {
     int attempt = call.startAttempt(leader, nowMs);
     if (leader.equals(dependencies.self())) {
       raftActor()
           .tell(
               new RaftActor.Propose(
-                  call.envelope(), result -> attemptFinished(call, attempt, result)));
+                  call.envelope(), result -> attemptFinished(call, attempt, term, result)));
     } else {
       cancelForward(call);
       call.setForwardId(
@@ -236,7 +252,7 @@ public final class GroupReplica<V> implements Replica<V> {
                   result ->
                       dependencies
                           .callbacks()
-                          .execute(() -> attemptFinished(call, attempt, result))));
+                          .execute(() -> attemptFinished(call, attempt, term, result))));
     }
   }
 
@@ -250,9 +266,10 @@ public final class GroupReplica<V> implements Replica<V> {
    * Any attempt may complete the call: the request table gives all of them the same outcome, or the
    * command is idempotent.
    */
-  private void attemptFinished(ProposalCall call, int attempt, ProposalAttemptResult result) {
+  private void attemptFinished(
+      ProposalCall call, int attempt, long term, ProposalAttemptResult result) {
     if (result instanceof ProposalAttemptResult.Completed completed) {
-      call.outcome().complete(completed.outcome());
+      call.answer(term, completed.outcome());
     } else {
       retryActor().tell(new RetryActor.ProposalFailed(call, attempt, result));
     }

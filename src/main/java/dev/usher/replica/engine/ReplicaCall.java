@@ -71,6 +71,7 @@ abstract sealed class ReplicaCall {
     private final CompletableFuture<ProposalOutcome> outcome = new CompletableFuture<>();
     private volatile boolean mayBeInLog;
     private volatile long forwardId;
+    private volatile long answerTerm;
 
     ProposalCall(Bytes envelope, boolean isRepeatable, long deadlineMs) {
       super(deadlineMs);
@@ -88,6 +89,18 @@ abstract sealed class ReplicaCall {
 
     CompletableFuture<ProposalOutcome> outcome() {
       return outcome;
+    }
+
+    /** Completes the call with the answer to an attempt that went to the leader of this term. */
+    void answer(long term, ProposalOutcome answer) {
+      if (!outcome.isDone()) {
+        answerTerm = term;
+        outcome.complete(answer);
+      }
+    }
+
+    long answerTerm() {
+      return answerTerm;
     }
 
     /** True if an earlier attempt was appended to the log, or may still be. */

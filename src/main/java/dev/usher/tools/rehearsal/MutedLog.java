@@ -10,7 +10,8 @@ import org.slf4j.Marker;
 
 /**
  * While it is open, this thread and the threads that it starts log nothing, unless the level is
- * DEBUG. An operator would take the throw-away cluster's elections for those of the real one.
+ * TRACE. An operator would take the throw-away cluster's elections and bookings for those of the
+ * real one.
  */
 final class MutedLog extends TurboFilter implements AutoCloseable {
 
@@ -33,7 +34,7 @@ final class MutedLog extends TurboFilter implements AutoCloseable {
   @Override
   public FilterReply decide(
       Marker marker, Logger logger, Level level, String format, Object[] values, Throwable cause) {
-    return isMuted.get() != null && logger.getEffectiveLevel().isGreaterOrEqual(Level.INFO)
+    return isMuted.get() != null && logger.getEffectiveLevel().isGreaterOrEqual(Level.DEBUG)
         ? FilterReply.DENY
         : FilterReply.NEUTRAL;
   }

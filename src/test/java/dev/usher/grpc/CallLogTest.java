@@ -1,0 +1,109 @@
+package dev.usher.grpc;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.usher.cli.TestCli;
+import dev.usher.environment.trace.CallLog;
+import dev.usher.grpc.testing.ApiScene;
+import dev.usher.grpc.testing.EdgeFixture;
+import io.grpc.Metadata;
+import io.grpc.StatusRuntimeException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
+
+/** What a node logs at DEBUG, and how a user finds it with what a command has printed. */
+@Isolated("reads the log")
+class CallLogTest {
+  private static final Pattern PRINTED_ID = Pattern.compile("(?:/bookings/|logs for )(\\w+)");
+
+  @AutoClose private final EdgeFixture edge = new EdgeFixture();
+  @AutoClose private final CallLog log = new CallLog();
+  private ApiScene scene;
+  private TestCli cli;
+
+  @BeforeEach
+  void logIn(@TempDir Path home) {
+    ApiScene.prepare(edge);
+    scene = new ApiScene(edge);
+    cli =
+        new TestCli(home)
+            .withEnvironment("USHER_NODES", "127.0.0.1:" + edge.server.address().getPort());
+    var email = scene.fill("$email# $user");
+    var login = cli.run(scene.get("$password") + "\n", "login", "--email", email, "--password-file", "-");
+    assertThat(login.code()).as(login.err()).isZero();
+  }
+
+  private TestCli.Result book(String card) {
+    return cli.run("", "book", scene.get("$event"), "--seats", "A-1", "--test-card", card);
+  }
+
+  private List<String> storyOf(TestCli.Result command) {
+    var printed = PRINTED_ID.matcher(command.out() + command.err());
+    assertThat(printed.find()).as(command.toString()).isTrue();
+    return log.grep(printed.group(1));
+  }
+
+  @Test
+  void theIdThatACommandPrintsFindsItsStory() {
+    assertThat(storyOf(book("insufficient-funds")))
+        .containsExactly(
+            "step=CHECK outcome=Passed next=AUTHORIZE",
+            "step=AUTHORIZE outcome=Declined reason=insufficient_funds next=END",
+            "call=CreateBooking session=valid outcome=PAYMENT_DECLINED");
+    assertThat(storyOf(book("ok")))
+        .containsExactly(
+            "step=CHECK outcome=Passed next=AUTHORIZE",
+            "step=AUTHORIZE outcome=Authorized next=COMMIT",
+            "step=COMMIT outcome=Applied next=CAPTURE",
+            "step=CAPTURE outcome=STATE_CONFIRMED next=END",
+            "call=CreateBooking session=valid outcome=OK");
+    assertThat(storyOf(book("ok")))
+        .containsExactly(
+            "step=CHECK outcome=PreflightFailed reason=SEAT_UNAVAILABLE next=REFUSE",
+            "step=REFUSE outcome=Applied reason=SEAT_UNAVAILABLE next=END",
+            "call=CreateBooking session=valid outcome=SEAT_UNAVAILABLE");
+
+    scene.call("owner", "DeleteSession", "name: 'users/me/sessions/current'");
+    assertThat(storyOf(book("ok"))).singleElement().asString().endsWith("outcome=SESSION_REVOKED");
+  }
+
+  @Test
+  void anErrorNamesNoIdUnlessCallsAreLogged() {
+    log.close();
+
+    assertThat(book("insufficient-funds").err())
+        .contains("PAYMENT_DECLINED")
+        .doesNotContain("logs");
+  }
+
+  @Test
+  void aLineHasNothingThatACallerSent() {
+    var forged = "x outcome=OK 4242424242424242 ann@example.org";
+    var headers = scene.headersOf("owner");
+    for (var name : List.of("traceparent", "tracestate", "user-agent", "x-forwarded-for")) {
+      headers.put(Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER), forged);
+    }
+    var booking = "parent: '$event' booking { seats: '$event/seats/A-9' } payment_method: '$card'";
+    scene.call(headers, "CreateBooking", booking + " request_id: '\\n\\033[2J" + forged + "'");
+    scene.call("GATE", "RedeemTicket", "event: '$event' code: '$ticketCode'");
+    scene.call("owner", "GetBooking", "name: '$booking' # $link");
+    assertThatThrownBy(() -> scene.call(headers, "GetBooking", "name: '$event/bookings/$token'"))
+        .isInstanceOf(StatusRuntimeException.class);
+
+    assertThat(log.grep("call=CreateBooking")).hasSize(2);
+    assertThat(log.lines())
+        .allMatch(
+            Pattern.compile(
+                    "trace_id=[0-9a-f]{32} request=[0-9a-f]{12} (booking=b[0-9a-f]{32} )?"
+                        + "(call|step)=[A-Za-z]+ (session=valid )?outcome=[A-Za-z_]+ "
+                        + "(next=[A-Z]+ )?ms=\\d+")
+                .asMatchPredicate());
+  }
+}
