@@ -7,6 +7,7 @@ import dev.usher.cli.TestCli;
 import dev.usher.environment.trace.CallLog;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.grpc.testing.GrpcTestClient;
 import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ class CallLogTest {
   @AutoClose private final CallLog log = new CallLog();
   private ApiScene scene;
   private TestCli cli;
+  private String cliToken;
 
   @BeforeEach
   void logIn(@TempDir Path home) {
@@ -36,8 +38,17 @@ class CallLogTest {
         new TestCli(home)
             .withEnvironment("USHER_NODES", "127.0.0.1:" + edge.server.address().getPort());
     var email = scene.fill("$email# $user");
-    var login = cli.run(scene.get("$password") + "\n", "login", "--email", email, "--password-file", "-");
+    var login =
+        cli.run(
+            scene.get("$password") + "\n",
+            "login",
+            "--email",
+            email,
+            "--password-file",
+            "-",
+            "--print-token");
     assertThat(login.code()).as(login.err()).isZero();
+    cliToken = login.out().strip();
   }
 
   private TestCli.Result book(String card) {
@@ -52,10 +63,10 @@ class CallLogTest {
 
   @Test
   void theIdThatACommandPrintsFindsItsStory() {
-    assertThat(storyOf(book("insufficient-funds")))
+    assertThat(storyOf(book("declined")))
         .containsExactly(
             "step=CHECK outcome=Passed next=AUTHORIZE",
-            "step=AUTHORIZE outcome=Declined reason=insufficient_funds next=END",
+            "step=AUTHORIZE outcome=Declined reason=generic_decline next=END",
             "call=CreateBooking session=valid outcome=PAYMENT_DECLINED");
     assertThat(storyOf(book("ok")))
         .containsExactly(
@@ -70,17 +81,16 @@ class CallLogTest {
             "step=REFUSE outcome=Applied reason=SEAT_UNAVAILABLE next=END",
             "call=CreateBooking session=valid outcome=SEAT_UNAVAILABLE");
 
-    scene.call("owner", "DeleteSession", "name: 'users/me/sessions/current'");
-    assertThat(storyOf(book("ok"))).singleElement().asString().endsWith("outcome=SESSION_REVOKED");
+    scene.call(
+        GrpcTestClient.bearer(cliToken), "DeleteSession", "name: 'users/me/sessions/current'");
+    assertThat(storyOf(book("ok"))).singleElement().asString().endsWith("outcome=SESSION_EXPIRED");
   }
 
   @Test
   void anErrorNamesNoIdUnlessCallsAreLogged() {
     log.close();
 
-    assertThat(book("insufficient-funds").err())
-        .contains("PAYMENT_DECLINED")
-        .doesNotContain("logs");
+    assertThat(book("declined").err()).contains("PAYMENT_DECLINED").doesNotContain("logs");
   }
 
   @Test
