@@ -18,7 +18,6 @@ import dev.usher.seats.proto.PriceRecord;
 import dev.usher.seats.proto.PublishEvent;
 import dev.usher.seats.proto.SeatCommand;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
@@ -38,9 +37,15 @@ public final class BookingTestData {
 
   /** Opens the sale of an event that starts 30 days after the log time {@code nowMs}. */
   public static void openSale(SeatGroups seats, String eventId, long nowMs) {
+    openSale(seats, eventId, nowMs, 5, 4);
+  }
+
+  /** Opens the sale of an event whose row has the seats a-1 to a-{@code seatCount}. */
+  static void openSale(
+      SeatGroups seats, String eventId, long nowMs, int seatCount, int seatsPerBooking) {
     var plan = Plan.newBuilder().addCategories("A").addCategories("Free");
-    for (var id : List.of("a-1", "a-2", "a-3", "a-4", "a-5")) {
-      plan.addSeats(PlanSeat.newBuilder().setSeatId(id).setRow("a").setCategory("A"));
+    for (int number = 1; number <= seatCount; number++) {
+      plan.addSeats(PlanSeat.newBuilder().setSeatId("a-" + number).setRow("a").setCategory("A"));
     }
     plan.addSeats(PlanSeat.newBuilder().setSeatId("f-1").setRow("f").setCategory("Free"));
     var event =
@@ -53,7 +58,7 @@ public final class BookingTestData {
             .setCurrency("EUR")
             .addPrices(PriceRecord.newBuilder().setCategory("A").setPriceMinor(PRICE))
             .addPrices(PriceRecord.newBuilder().setCategory("Free").setPriceMinor(0))
-            .setSeatLimitPerBooking(4)
+            .setSeatLimitPerBooking(seatsPerBooking)
             .setPlan(plan);
     propose(seats, "create", SeatCommand.newBuilder().setCreateEvent(event).build());
     propose(

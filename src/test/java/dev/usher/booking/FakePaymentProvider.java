@@ -89,6 +89,17 @@ public final class FakePaymentProvider implements PaymentProvider {
     holdBackUntil = count;
   }
 
+  /** Authorizations are made, but not answered before {@link #releaseAuthorizations}. */
+  synchronized void holdBackAuthorizations() {
+    holdBackUntil = Integer.MAX_VALUE;
+  }
+
+  synchronized void releaseAuthorizations() {
+    holdBackUntil = 0;
+    heldBack.forEach(Runnable::run);
+    heldBack.clear();
+  }
+
   /** The next authorization does nothing, and waits for the answer that the test gives. */
   synchronized CompletableFuture<AuthorizeOutcome> answerNextAuthorization() {
     nextAnswer = Optional.of(new CompletableFuture<>());
@@ -157,8 +168,7 @@ public final class FakePaymentProvider implements PaymentProvider {
     var later = new CompletableFuture<AuthorizeOutcome>();
     heldBack.add(() -> later.complete(answer));
     if (heldBack.size() == holdBackUntil) {
-      heldBack.forEach(Runnable::run);
-      holdBackUntil = 0;
+      releaseAuthorizations();
     }
     return later;
   }

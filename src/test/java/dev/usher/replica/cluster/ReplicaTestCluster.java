@@ -33,6 +33,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -64,7 +65,7 @@ public final class ReplicaTestCluster implements AutoCloseable {
       new GroupSpec<>(new GroupId("system"), ListStateMachine::new);
   public static final NodeId ONE = new NodeId("node-1");
   public static final NodeId TWO = new NodeId("node-2");
-  static final NodeId THREE = new NodeId("node-3");
+  public static final NodeId THREE = new NodeId("node-3");
   public static final SortedSet<NodeId> ALL = new TreeSet<>(List.of(ONE, TWO, THREE));
 
   /** Much longer than any operation here takes. */
@@ -81,6 +82,9 @@ public final class ReplicaTestCluster implements AutoCloseable {
   static final MemberAddress UNUSED = new MemberAddress(new PeerAddress("unused", 1), "");
 
   private static final AtomicLong NODES_STARTED = new AtomicLong();
+
+  /** A node that leads a group, and the term in which it was elected. */
+  public record Leader(NodeId node, long term) {}
 
   private record Running(
       ReplicaManager replicas,
@@ -104,7 +108,7 @@ public final class ReplicaTestCluster implements AutoCloseable {
   private final List<GroupSpec<?>> groups;
   private final TestProbe<Object> probe;
   private final Map<NodeId, Running> running = new ConcurrentHashMap<>();
-  private final Map<Long, NodeId> leaders = new TreeMap<>();
+  private final Map<GroupId, Map<Long, NodeId>> leaders = new HashMap<>();
   private final Queue<Throwable> fatal = new ConcurrentLinkedQueue<>();
 
   ReplicaTestCluster(ActorTestKit kit, Path directory) {
@@ -145,7 +149,7 @@ public final class ReplicaTestCluster implements AutoCloseable {
         self, new TreeSet<>(), 200, 600, 1200, 4096, 16L << 20, 1024, 1 << 20, 16);
   }
 
-  void start(NodeId node) {
+  public void start(NodeId node) {
     start(raftSettings(node));
   }
 
@@ -226,7 +230,7 @@ public final class ReplicaTestCluster implements AutoCloseable {
             });
   }
 
-  void stop(NodeId node) {
+  public void stop(NodeId node) {
     Running stopping = running.remove(node);
     assertThat(stopping).isNotNull();
     network.detach(node);
@@ -309,34 +313,46 @@ public final class ReplicaTestCluster implements AutoCloseable {
     return get(node(node).status()).groups().getFirst();
   }
 
-  /** Waits until these nodes agree on a leader among them. */
+  /** Waits until these nodes agree on a leader of the first group among them. */
   NodeId awaitLeader(NodeId... among) {
-    NodeId[] found = new NodeId[1];
-    await(
-        () -> {
-          Optional<NodeId> leader = agreedLeader(List.of(among));
-          leader.ifPresent(node -> found[0] = node);
-          return leader.isPresent();
-        });
-    return found[0];
+    return awaitLeader(groups.getFirst(), List.of(among)).node();
   }
 
-  private Optional<NodeId> agreedLeader(List<NodeId> among) {
-    List<NodeStatus.GroupStatus> statuses = among.stream().map(this::status).toList();
-    Optional<NodeId> leader = Optional.empty();
+  /** Waits until these nodes agree on a leader of the group among them. */
+  public Leader awaitLeader(GroupSpec<?> group, List<NodeId> among) {
+    return probe.awaitAssert(TIMEOUT, () -> agreedLeader(group.id(), among));
+  }
+
+  private Leader agreedLeader(GroupId group, List<NodeId> among) {
+    List<NodeStatus.GroupStatus> statuses =
+        among.stream().map(node -> status(node, group)).toList();
+    Leader leader = null;
     for (int i = 0; i < among.size(); i++) {
       if (statuses.get(i).role() == RaftStatus.Role.LEADER) {
-        NodeId known = leaders.putIfAbsent(statuses.get(i).term(), among.get(i));
-        assertThat(known == null || known.equals(among.get(i)))
-            .as("one leader in term %s", statuses.get(i).term())
+        leader = new Leader(among.get(i), statuses.get(i).term());
+        NodeId known =
+            leaders
+                .computeIfAbsent(group, id -> new TreeMap<>())
+                .putIfAbsent(leader.term(), leader.node());
+        assertThat(known == null || known.equals(leader.node()))
+            .as("one leader in term %s", leader.term())
             .isTrue();
-        leader = Optional.of(among.get(i));
       }
     }
-    Optional<NodeId> agreed = leader;
-    boolean allAgree =
-        agreed.isPresent() && statuses.stream().allMatch(s -> s.leader().equals(agreed));
-    return allAgree ? agreed : Optional.empty();
+    if (leader == null) {
+      throw new AssertionError("none of " + among + " leads " + group);
+    }
+    assertThat(statuses)
+        .map(NodeStatus.GroupStatus::leader)
+        .containsOnly(Optional.of(leader.node()));
+    return leader;
+  }
+
+  private NodeStatus.GroupStatus status(NodeId node, GroupId group) {
+    return get(node(node).status()).groups().stream()
+        .filter(status -> status.group().equals(group))
+        .findFirst()
+        .orElseThrow();
   }
 
   NodeId awaitLeader() {
