@@ -485,7 +485,7 @@ final class BookingCommands {
     protected int run(UsherClient client) {
       var request =
           CancelBookingRequest.newBuilder()
-              .setName(booking.validated())
+              .setName(booking.name(client))
               .setRequestId(requestId.id())
               .setReason(reason)
               .setUnfinishedOnly(unfinishedOnly)

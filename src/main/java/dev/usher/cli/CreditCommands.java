@@ -77,7 +77,7 @@ final class CreditCommands {
 
     @Override
     protected int run(UsherClient client) {
-      var name = booking.validated();
+      var name = booking.name(client);
       if (all != seats.isEmpty()) {
         throw CliException.usage("name the seats to return, or give --all");
       }
@@ -165,7 +165,7 @@ final class CreditCommands {
 
     @Override
     protected int run(UsherClient client) {
-      var name = booking.validated();
+      var name = booking.name(client);
       if (full == amount.isPresent()) {
         throw CliException.usage("give either --amount for each ticket, or --full");
       }

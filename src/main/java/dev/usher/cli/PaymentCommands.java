@@ -373,7 +373,7 @@ final class PaymentCommands {
 
     @Override
     protected int run(UsherClient client) {
-      var name = booking.orOrder();
+      var name = booking.orOrder(client);
       var response =
           client.call(
               PaymentServiceGrpc.getWriteOffSettlementMethod(),

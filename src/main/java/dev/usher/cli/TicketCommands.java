@@ -21,6 +21,7 @@ import dev.usher.api.mail.v1.ResendTicketsRequest;
 import dev.usher.api.mail.v1.ResendTicketsResponse;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.BookingLookup;
 import dev.usher.cli.command.BookingNameParameter;
 import dev.usher.cli.command.CatalogLookup;
 import dev.usher.cli.command.CliContext;
@@ -124,7 +125,7 @@ final class TicketCommands {
           client.call(
               BookingServiceGrpc.getGetBookingMethod(),
               GetBookingRequest.newBuilder()
-                  .setName(booking.validated())
+                  .setName(booking.name(client))
                   .setIncludeSeats(true)
                   .build());
       if (prices) {
@@ -141,7 +142,7 @@ final class TicketCommands {
           client.call(
               BookingServiceGrpc.getGetBookingPdfMethod(),
               GetBookingPdfRequest.newBuilder()
-                  .setName(booking.validated())
+                  .setName(booking.name(client))
                   .setLanguage(language)
                   .setContent(reservation ? Content.CONTENT_RESERVATION : ofSale)
                   .build());
@@ -218,7 +219,7 @@ final class TicketCommands {
               : client.call(
                   MailServiceGrpc.getResendTicketsMethod(),
                   ResendTicketsRequest.newBuilder()
-                      .setName(booking.orOrder())
+                      .setName(booking.orOrder(client))
                       .setRequestId(newRequestId())
                       .build());
       return print(
@@ -229,7 +230,7 @@ final class TicketCommands {
     private ResendTicketsResponse redirect(UsherClient client, String email) {
       var request =
           RedirectBookingRequest.newBuilder()
-              .setName(booking.orOrder())
+              .setName(booking.orOrder(client))
               .setEmail(email)
               .setRequestId(newRequestId());
       var redirected = client.call(BookingServiceGrpc.getRedirectBookingMethod(), request.build());
@@ -315,7 +316,7 @@ final class TicketCommands {
         }
         return requests;
       }
-      var booking = BookingNameParameter.validated(tickets.getFirst());
+      var booking = BookingLookup.booking(client, tickets.getFirst());
       if (tickets.size() == 1) {
         throw CliException.usage("missing seats: give the booking and the seats of its tickets");
       }

@@ -84,8 +84,9 @@ public final class UsherCli {
       },
       footer = {
         "",
-        "`usher COMMAND --help` describes a command. The last part of a resource name is enough:"
-            + " hamlet stands for events/hamlet.",
+        "`usher help COMMAND` describes a command, as `usher COMMAND --help` does. The last part of"
+            + " a resource name is enough: hamlet stands for events/hamlet. A booking is also known"
+            + " by its number.",
         "",
         "Exit codes:",
         "  0  success",
@@ -142,7 +143,10 @@ public final class UsherCli {
     String[] expanded =
         ArgumentFiles.expand(
             args, () -> commandLine(context, neededFor(args, commands(context, tools))));
-    String[] current = OldArguments.upgrade(expanded, note -> err.println("usher: " + note));
+    String[] current =
+        expanded.length > 0 && expanded[0].equals("help")
+            ? helpArguments(Arrays.copyOfRange(expanded, 1, expanded.length), context, tools)
+            : OldArguments.upgrade(expanded, note -> err.println("usher: " + note));
     int code =
         commandLine(context, neededFor(current, commands(context, tools)))
             .setOut(out)
@@ -153,6 +157,28 @@ public final class UsherCli {
     err.flush();
     terminal.out().flush();
     return code;
+  }
+
+  /**
+   * Turns the words after {@code usher help} into a command line that prints the help. For a word
+   * that is no command, it returns a line that fails with the usual suggestions.
+   */
+  private static String[] helpArguments(
+      String[] words, CliContext context, List<Function<CliContext, Object>> tools) {
+    var command = commandLine(context, neededFor(words, commands(context, tools)));
+    var path = new ArrayList<String>();
+    for (String word : words) {
+      if (word.startsWith("-") || command.getSubcommands().isEmpty()) {
+        break;
+      }
+      path.add(word);
+      command = command.getSubcommands().get(word);
+      if (command == null) {
+        return path.toArray(String[]::new);
+      }
+    }
+    path.add("--help");
+    return path.toArray(String[]::new);
   }
 
   /** With all commands, for the manual. */

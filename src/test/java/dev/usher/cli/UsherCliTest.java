@@ -50,6 +50,21 @@ class UsherCliTest {
         });
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "help, --help",
+    "help --help, --help",
+    "help book, book --help",
+    "help book hamlet, book --help",
+    "help cluster, cluster --help",
+    "help cluster status, cluster status --help",
+    "help evnts, evnts",
+    "help cluster statsu, cluster statsu"
+  })
+  void helpAnswersAsTheOptionDoesAndRunsNothing(String line, String same) {
+    assertThat(run(line.split(" ", -1))).isEqualTo(run(same.split(" ", -1)));
+  }
+
   @Test
   void suggestsACommandForAMistypedOne() {
     var ran = run("evnts");

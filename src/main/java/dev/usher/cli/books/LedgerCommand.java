@@ -13,6 +13,7 @@ import dev.usher.api.ledger.v1.ListLedgerRecordsResponse;
 import dev.usher.api.ledger.v1.SummarizeLedgerRequest;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.BookingLookup;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CsvOptions;
 import dev.usher.cli.command.ExitCode;
@@ -73,7 +74,7 @@ public final class LedgerCommand extends ApiCommand {
   @Option(
       names = "--booking",
       paramLabel = "BOOKING",
-      description = "Only records of this booking, events/EVENT/bookings/ID.")
+      description = "Only records of this booking, by its number, id or full name.")
   String booking = "";
 
   @Option(
@@ -106,7 +107,7 @@ public final class LedgerCommand extends ApiCommand {
     boolean isCsv = csv.isWanted(common);
     var house = GetHouseRequest.newBuilder().setOmitTexts(true).build();
     var zone = ZoneId.of(client.call(HouseServiceGrpc.getGetHouseMethod(), house).getTimeZone());
-    var filter = filter(zone);
+    var filter = filter(client, zone);
     var summary =
         client
             .withAttemptTimeout(Duration.ofSeconds(timeoutSeconds))
@@ -130,12 +131,12 @@ public final class LedgerCommand extends ApiCommand {
     return ExitCode.OK;
   }
 
-  private LedgerFilter.Builder filter(ZoneId zone) {
+  private LedgerFilter.Builder filter(UsherClient client, ZoneId zone) {
     var filter =
         LedgerFilter.newBuilder()
             .setGroup(ShortNames.id(group))
             .setFirstNumber(firstNumber)
-            .setBooking(booking.strip());
+            .setBooking(BookingLookup.expand(client, booking.strip()));
     event.ifPresent(id -> filter.setEvent(ShortNames.expand("events", id)));
     from.ifPresent(text -> filter.setStartTime(time("--from", text, 0, zone)));
     to.ifPresent(text -> filter.setEndTime(time("--to", text, 1, zone)));

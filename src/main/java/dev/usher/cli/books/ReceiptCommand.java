@@ -8,13 +8,16 @@ import dev.usher.api.ledger.v1.Receipt;
 import dev.usher.api.ledger.v1.Seller;
 import dev.usher.api.ledger.v1.SetReceiptBuyerRequest;
 import dev.usher.api.ledger.v1.TaxedAmount;
+import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.BookingLookup;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
 import dev.usher.cli.term.Times;
+import io.grpc.Status;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
@@ -45,7 +48,8 @@ public final class ReceiptCommand extends ApiCommand {
 
   @Parameters(
       paramLabel = "NUMBER|BOOKING",
-      description = "A receipt's number, or a booking's full name for all its documents.")
+      description =
+          "A receipt's number, or a booking's number, id or full name for all its documents.")
   String name = "";
 
   @Option(
@@ -66,21 +70,21 @@ public final class ReceiptCommand extends ApiCommand {
 
   @Override
   protected int run(UsherClient client) {
-    boolean isBooking = name.strip().startsWith("events/");
+    var booking = booking(client);
     if (buyer.isPresent() || !address.isEmpty()) {
       var change =
           SetReceiptBuyerRequest.newBuilder()
-              .setParent(isBooking ? name.strip() : get(client).getBooking())
+              .setParent(booking.orElseGet(() -> get(client).getBooking()))
               .setBuyerDisplayName(buyer.filter(given -> !given.equals("none")).orElse(""))
               .setBuyerPostalAddress(String.join("\n", address).replace("\\n", "\n"))
               .setRequestId(requestId.id());
       requestId.call(cli, client, LedgerServiceGrpc.getSetReceiptBuyerMethod(), change.build());
     }
-    if (!isBooking) {
+    if (booking.isEmpty()) {
       var receipt = get(client);
       return print(receipt, () -> text(receipt));
     }
-    var request = ListReceiptsRequest.newBuilder().setParent(name.strip()).build();
+    var request = ListReceiptsRequest.newBuilder().setParent(booking.get()).build();
     var all = client.call(LedgerServiceGrpc.getListReceiptsMethod(), request).getReceiptsList();
     return print(
         all,
@@ -90,6 +94,25 @@ public final class ReceiptCommand extends ApiCommand {
                 : all.stream()
                     .map(ReceiptCommand::text)
                     .collect(Collectors.joining("\n\n" + "-".repeat(60) + "\n\n")));
+  }
+
+  /** Empty if a receipt is meant. A number such as AB-000128 can be either; the receipt wins. */
+  private Optional<String> booking(UsherClient client) {
+    if (name.strip().startsWith("events/")) {
+      return Optional.of(name.strip());
+    }
+    if (!BookingLookup.isIdOrNumber(name)) {
+      return Optional.empty();
+    }
+    try {
+      get(client);
+      return Optional.empty();
+    } catch (CallFailedException e) {
+      if (e.code() == Status.Code.UNAVAILABLE) {
+        throw e;
+      }
+      return Optional.of(BookingLookup.tryFind(client, name).orElseThrow(() -> e));
+    }
   }
 
   private Receipt get(UsherClient client) {

@@ -1,36 +1,23 @@
 package dev.usher.cli.command;
 
+import dev.usher.cli.client.UsherClient;
 import picocli.CommandLine.Parameters;
 
-/** A booking's full name; its id alone does not identify the event. */
+/** The booking that a command acts on, in any form that {@link BookingLookup} takes. */
 public final class BookingNameParameter {
   @Parameters(
       index = "0",
       paramLabel = "BOOKING",
-      description =
-          "The booking's full name, events/EVENT/bookings/ID, as `usher bookings` shows it.")
-  private String name = "";
+      description = "The booking's number, id or full name, as `usher bookings` shows them.")
+  private String typed = "";
 
-  public String validated() {
-    return validated(name);
+  /** Returns the booking's full name. */
+  public String name(UsherClient client) {
+    return BookingLookup.booking(client, typed);
   }
 
-  /** Also takes {@code orders/ID}. */
-  public String orOrder() {
-    return orOrder(name);
-  }
-
-  public static String orOrder(String name) {
-    return name.matches("orders/[^/]+") ? name : validated(name);
-  }
-
-  public static String validated(String name) {
-    if (!name.matches("events/[^/]+/bookings/[^/]+")) {
-      throw CliException.usage(
-          "invalid booking '"
-              + name
-              + "'; expected events/EVENT/bookings/ID, as shown by usher bookings");
-    }
-    return name;
+  /** As {@link #name}, but also takes an order. */
+  public String orOrder(UsherClient client) {
+    return BookingLookup.bookingOrOrder(client, typed);
   }
 }

@@ -42,7 +42,7 @@ public abstract class NewCodesCommand extends ApiCommand {
 
   @Override
   protected final int run(UsherClient client) {
-    var name = booking.validated();
+    var name = booking.name(client);
     var lookup = new SeatLookup(client, name);
     return run(client, new NamedTickets(name, lookup.seats(typedSeats), lookup));
   }

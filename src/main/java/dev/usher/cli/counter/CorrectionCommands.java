@@ -60,7 +60,7 @@ final class CorrectionCommands {
 
     @Override
     protected int run(UsherClient client) {
-      var name = booking.orOrder();
+      var name = booking.orOrder(client);
       var request =
           CorrectMethodRequest.newBuilder()
               .setName(name)
@@ -130,7 +130,7 @@ final class CorrectionCommands {
 
     @Override
     protected int run(UsherClient client) {
-      var name = booking.validated();
+      var name = booking.name(client);
       var before = get(client, name).getTotal();
       var request =
           CorrectKindRequest.newBuilder()

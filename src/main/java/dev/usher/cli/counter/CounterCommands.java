@@ -144,7 +144,7 @@ public final class CounterCommands {
     protected int run(UsherClient client) {
       var request =
           PayBookingRequest.newBuilder()
-              .setName(booking.validated())
+              .setName(booking.name(client))
               .setTender(payment.tender(client))
               .setRequestId(requestId.id())
               .build();
@@ -181,7 +181,7 @@ public final class CounterCommands {
 
     @Override
     protected int run(UsherClient client) {
-      var name = booking.orOrder();
+      var name = booking.orOrder(client);
       if (elsewhere && payment.method.isGiven()) {
         throw CliException.usage("--elsewhere takes nothing from the till; give only one method");
       }

@@ -98,7 +98,7 @@ public final class ExchangeTicketsCommand extends ApiCommand {
 
   @Override
   protected int run(UsherClient client) {
-    var name = booking.validated();
+    var name = booking.name(client);
     var newEvent = CatalogLookup.event(client, event);
     var lookup = new SeatLookup(client, newEvent);
     var request =

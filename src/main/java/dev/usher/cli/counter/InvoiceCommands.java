@@ -85,7 +85,7 @@ public final class InvoiceCommands {
         throw CliException.usage("--days: must be at least 1");
       }
       var request =
-          PayBookingRequest.newBuilder().setName(booking.validated()).setRequestId(requestId.id());
+          PayBookingRequest.newBuilder().setName(booking.name(client)).setRequestId(requestId.id());
       request
           .getInvoiceBuilder()
           .setBuyerDisplayName(buyer)
@@ -190,7 +190,7 @@ public final class InvoiceCommands {
       if (isCorrection && isPaidBack) {
         throw CliException.usage("give either --correction or --paid-back");
       }
-      var name = booking.orOrder();
+      var name = booking.orOrder(client);
       var incoming = isCorrection ? Kind.KIND_CORRECTION : Kind.KIND_RECEIVED;
       var request =
           RecordBankTransferRequest.newBuilder()

@@ -17,13 +17,11 @@ import dev.usher.api.order.v1.Order;
 import dev.usher.api.order.v1.OrderServiceGrpc;
 import dev.usher.api.order.v1.PayOrderRequest;
 import dev.usher.api.order.v1.SellOrderRequest;
-import dev.usher.api.report.v1.FoundOrder;
-import dev.usher.api.report.v1.ReportServiceGrpc;
-import dev.usher.api.report.v1.SearchBookingsRequest;
 import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.BookingLookup;
 import dev.usher.cli.command.CatalogLookup;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
@@ -266,7 +264,7 @@ public final class OrderCommands {
   abstract static class OnOneOrder extends ApiCommand {
     @Parameters(
         paramLabel = "ORDER",
-        description = "The order, as orders/ID. Staff can give its number instead.")
+        description = "The order's number, id or full name, orders/ID.")
     String typed = "";
 
     abstract Order call(UsherClient client, String name);
@@ -277,20 +275,10 @@ public final class OrderCommands {
           call(
               client,
               BookingNumber.parse(typed)
-                  .flatMap(number -> find(client, number))
+                  .flatMap(number -> BookingLookup.tryFind(client, number))
+                  .filter(name -> name.startsWith("orders/"))
                   .orElse(ShortNames.expand("orders", typed)));
       return print(order, () -> text(order));
-    }
-
-    private static Optional<String> find(UsherClient client, String number) {
-      var request = SearchBookingsRequest.newBuilder().setQuery(number).build();
-      return client
-          .call(ReportServiceGrpc.getSearchBookingsMethod(), request)
-          .getOrdersList()
-          .stream()
-          .filter(found -> found.getNumber().equals(number))
-          .map(FoundOrder::getName)
-          .findFirst();
     }
   }
 

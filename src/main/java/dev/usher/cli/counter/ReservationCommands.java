@@ -104,7 +104,7 @@ final class ReservationCommands {
 
     @Override
     protected int run(UsherClient client) {
-      var found = read(client, booking.validated());
+      var found = read(client, booking.name(client));
       var history =
           client.call(
               ReportServiceGrpc.getGetBookingHistoryMethod(),
@@ -164,7 +164,7 @@ final class ReservationCommands {
 
     @Override
     protected int run(UsherClient client) {
-      var old = read(client, booking.validated());
+      var old = read(client, booking.name(client));
       var event =
           newEvent
               .map(typed -> CatalogLookup.event(client, typed))

@@ -6,7 +6,7 @@ import dev.usher.api.order.v1.SettleRequest;
 import dev.usher.api.order.v1.SettleResponse;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.BookingNameParameter;
+import dev.usher.cli.command.BookingLookup;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.term.Amounts;
@@ -40,7 +40,7 @@ public final class SettleCommand extends ApiCommand {
   @Parameters(
       arity = "1..*",
       paramLabel = "NAME",
-      description = "Bookings or orders of one customer, as events/EVENT/bookings/ID or orders/ID.")
+      description = "Bookings or orders of one customer, each by its number, id or full name.")
   List<String> names = List.of();
 
   @Mixin final CounterCommands.TenderOptions atTill = new CounterCommands.TenderOptions();
@@ -78,7 +78,7 @@ public final class SettleCommand extends ApiCommand {
   protected int run(UsherClient client) {
     long ways = Stream.of(atTill.method.isGiven(), byTransfer, asVoucher).filter(is -> is).count();
     checkOptions(ways);
-    var all = names.stream().map(BookingNameParameter::orOrder).toList();
+    var all = names.stream().map(typed -> BookingLookup.bookingOrOrder(client, typed)).toList();
     var named =
         SettleRequest.newBuilder()
             .setName(all.getFirst())

@@ -206,7 +206,9 @@ public final class VoucherCommands {
     @Override
     protected int run(UsherClient client) {
       var request =
-          TakeCreditRequest.newBuilder().setName(booking.orOrder()).setRequestId(requestId.id());
+          TakeCreditRequest.newBuilder()
+              .setName(booking.orOrder(client))
+              .setRequestId(requestId.id());
       var credit =
           requestId.call(cli, client, OrderServiceGrpc.getTakeCreditMethod(), request.build());
       return print(credit, () -> text(credit));

@@ -179,7 +179,7 @@ public final class GateCommands {
 
     @Override
     protected int run(UsherClient client) {
-      var name = booking.validated();
+      var name = booking.name(client);
       var seats = new SeatLookup(client, name).seats(List.of(seat));
       if (seats.size() != 1) {
         throw CliException.usage("SEAT must be one seat");

@@ -12,6 +12,7 @@ import dev.usher.api.report.v1.ReportServiceGrpc;
 import dev.usher.api.report.v1.SalesReport;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
+import dev.usher.cli.command.BookingLookup;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.term.ShortNames;
@@ -319,8 +320,7 @@ public final class ReportCommands {
     @Parameters(
         paramLabel = "BOOKING",
         description =
-            "The booking or order, as `usher search` shows it: events/EVENT/bookings/ID or"
-                + " orders/ID.")
+            "The number, id or full name of a booking or order, as `usher search` shows them.")
     String booking = "";
 
     @Override
@@ -328,7 +328,9 @@ public final class ReportCommands {
       var history =
           client.call(
               ReportServiceGrpc.getGetBookingHistoryMethod(),
-              GetBookingHistoryRequest.newBuilder().setName(booking.strip()).build());
+              GetBookingHistoryRequest.newBuilder()
+                  .setName(BookingLookup.expand(client, booking.strip()))
+                  .build());
       return print(history, () -> ReportText.history(history));
     }
   }

@@ -55,6 +55,9 @@ public final class BookingSearch {
   /** A ticket's code is longer. */
   private static final int MIN_CODE_LENGTH = 100;
 
+  private static final Pattern BOOKING_ID = Pattern.compile("b[0-9a-f]{32}");
+  private static final Pattern ORDER_ID = Pattern.compile("o[0-9a-f]{32}");
+
   private static final Pattern RECEIPT =
       Pattern.compile("#?(?:([A-Za-z]{1,3})|([A-Za-z][A-Za-z0-9]*)[ \\p{Pd}]+)([0-9]+)");
 
@@ -145,6 +148,7 @@ public final class BookingSearch {
       hits.addAll(byId(old.eventId(), old.bookingId(), Match.MATCH_TICKET_CODE, call));
     }
     hits.addAll(byName(query, call));
+    hits.addAll(byIdAlone(query, call));
     hits.addAll(byReceipt(query, call));
     var telephone = TelephoneQuery.parse(query);
     telephone.ifPresent(number -> hits.addAll(byTelephone(number, call)));
@@ -156,6 +160,9 @@ public final class BookingSearch {
     boolean hasMorePeople = buyers.size() > MAX_PEOPLE;
     var orders = new OrderSearch(sources, call);
     ResourceNames.match(query, "orders").ifPresent(ids -> orders.addById(ids.getFirst()));
+    if (ORDER_ID.matcher(query).matches()) {
+      orders.addById(query);
+    }
     for (var person : buyers.stream().limit(MAX_PEOPLE).toList()) {
       hits.addAll(of(person, names, hits, call));
       orders.addOf(person.user(), person.names(), names);
@@ -215,6 +222,17 @@ public final class BookingSearch {
     return ResourceNames.match(query, "events", "bookings")
         .map(ids -> byId(ids.getFirst(), ids.getLast(), Match.MATCH_BOOKING, call))
         .orElse(List.of());
+  }
+
+  /** An id does not name its event, so any group may have the booking. */
+  private List<Hit> byIdAlone(String query, CallContext call) {
+    if (!BOOKING_ID.matcher(query).matches()) {
+      return List.of();
+    }
+    return sources.seats().all().stream()
+        .flatMap(group -> read(group, view -> view.findSoldBooking(query), call).stream())
+        .flatMap(sold -> byId(sold.getEventId(), query, Match.MATCH_BOOKING, call).stream())
+        .toList();
   }
 
   /** With the bookings that have paid such reservations online. */
