@@ -8,7 +8,9 @@ import dev.usher.tools.scenario.BookingOutcome;
 import dev.usher.tools.scenario.Buyer;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -16,6 +18,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +33,12 @@ final class BuyerRequestTracker {
   /** Number of requests under way for a seat. */
   private final Map<String, Integer> asked = new ConcurrentHashMap<>();
 
+  private final LongSupplier nanoTime;
+
   // All fields below are guarded by this.
+  /** When each request that is under way began, the oldest first. */
+  private final List<Long> openSinceNanos = new ArrayList<>();
+
   private final Deque<Wait> waits = new ArrayDeque<>();
   private int errors;
   private String lastError = "";
@@ -58,15 +66,23 @@ final class BuyerRequestTracker {
   /**
    * Waiting times of the last minute, and all errors.
    *
-   * @param typicalWaitMillis the median
+   * @param longestWaitMillis also counts the requests that have no answer yet
+   * @param typicalWaitMillis the median of the answered requests
    * @param lastError empty if there was none
    */
   record Service(long longestWaitMillis, long typicalWaitMillis, int errors, String lastError) {}
 
+  BuyerRequestTracker() {
+    this(System::nanoTime);
+  }
+
+  BuyerRequestTracker(LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
+  }
+
   /** Books for a buyer and records the answer. */
   Answer book(String seat, Supplier<Booking> request) {
-    asked.merge(seat, 1, Integer::sum);
-    long begin = System.nanoTime();
+    long begin = begin(seat);
     try {
       var booking = request.get();
       sold.add(seat);
@@ -91,15 +107,14 @@ final class BuyerRequestTracker {
           Map.of(),
           answered(begin, false));
     } finally {
-      asked.computeIfPresent(seat, (name, count) -> count == 1 ? null : count - 1);
+      end(seat, begin);
     }
   }
 
   /** Returns a ticket. Empty if that failed. */
   OptionalLong cancel(Buyer buyer, Booking booking) {
     String seat = booking.getSeats(0);
-    asked.merge(seat, 1, Integer::sum);
-    long begin = System.nanoTime();
+    long begin = begin(seat);
     try {
       buyer
           .client()
@@ -115,12 +130,24 @@ final class BuyerRequestTracker {
       error(e.getMessage());
       return OptionalLong.empty();
     } finally {
-      asked.computeIfPresent(seat, (name, count) -> count == 1 ? null : count - 1);
+      end(seat, begin);
     }
   }
 
+  private synchronized long begin(String seat) {
+    asked.merge(seat, 1, Integer::sum);
+    long now = nanoTime.getAsLong();
+    openSinceNanos.add(now);
+    return now;
+  }
+
+  private synchronized void end(String seat, long begin) {
+    asked.computeIfPresent(seat, (name, count) -> count == 1 ? null : count - 1);
+    openSinceNanos.remove(Long.valueOf(begin));
+  }
+
   private synchronized long answered(long begin, boolean booked) {
-    long now = System.nanoTime();
+    long now = nanoTime.getAsLong();
     long wait = TimeUnit.NANOSECONDS.toMillis(now - begin);
     waits.add(new Wait(wait, now));
     if (waits.size() > MAX_WAITS) {
@@ -141,7 +168,7 @@ final class BuyerRequestTracker {
 
   /** A node has just been killed. */
   synchronized void killed() {
-    killNanos = System.nanoTime();
+    killNanos = nanoTime.getAsLong();
     firstAfterKillMillis = OptionalLong.empty();
   }
 
@@ -153,12 +180,21 @@ final class BuyerRequestTracker {
   }
 
   synchronized Service service() {
-    long oldest = System.nanoTime() - WINDOW.toNanos();
+    long now = nanoTime.getAsLong();
+    long oldest = now - WINDOW.toNanos();
     waits.removeIf(wait -> wait.answeredNanos() - oldest < 0);
     var sorted = waits.stream().mapToLong(Wait::millis).sorted().toArray();
+    long open =
+        openSinceNanos.isEmpty()
+            ? 0
+            : TimeUnit.NANOSECONDS.toMillis(now - openSinceNanos.getFirst());
     return sorted.length == 0
-        ? new Service(0, 0, errors, lastError)
-        : new Service(sorted[sorted.length - 1], sorted[sorted.length / 2], errors, lastError);
+        ? new Service(open, 0, errors, lastError)
+        : new Service(
+            Math.max(open, sorted[sorted.length - 1]),
+            sorted[sorted.length / 2],
+            errors,
+            lastError);
   }
 
   /** Seats whose bookings were acknowledged to their buyers. */

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.cli.client.CallFailedException;
 import io.grpc.Status;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 class BuyerRequestTrackerTest {
@@ -28,6 +30,24 @@ class BuyerRequestTrackerTest {
     assertThat(record.sold()).containsExactly(SEAT);
     assertThat(record.isAsked(SEAT)).isFalse();
     assertThat(record.service().errors()).isZero();
+  }
+
+  @Test
+  void theLongestWaitCountsABuyerWhoStillWaits() {
+    var nanos = new AtomicLong();
+    var tracker = new BuyerRequestTracker(nanos::get);
+
+    tracker.book(
+        SEAT,
+        () -> {
+          nanos.addAndGet(Duration.ofSeconds(27).toNanos());
+          tracker.book(SEAT, Booking::getDefaultInstance);
+          assertThat(tracker.service().longestWaitMillis()).isEqualTo(27_000);
+          return Booking.getDefaultInstance();
+        });
+
+    nanos.addAndGet(Duration.ofMinutes(2).toNanos());
+    assertThat(tracker.service().longestWaitMillis()).isZero();
   }
 
   @Test
