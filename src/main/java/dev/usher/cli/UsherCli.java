@@ -1,5 +1,7 @@
 package dev.usher.cli;
 
+import picocli.CommandLine.Parameters;
+import java.util.concurrent.Callable;
 import dev.usher.cli.books.HouseCommands;
 import dev.usher.cli.books.LedgerCommand;
 import dev.usher.cli.books.ReceiptCommand;
@@ -44,6 +46,7 @@ import dev.usher.cli.room.RoomCommands;
 import dev.usher.cli.term.Terminal;
 import dev.usher.cli.venue.ImportVenueCommand;
 import dev.usher.cli.waitlist.WaitlistCommands;
+import dev.usher.environment.trace.LogLine;
 import dev.usher.text.InvalidTextException;
 import dev.usher.tls.TlsException;
 import dev.usher.upgrade.OldArguments;
@@ -83,8 +86,9 @@ public final class UsherCli {
       },
       footer = {
         "",
-        "`usher COMMAND --help` describes a command. The last part of a resource name is enough:"
-            + " hamlet stands for events/hamlet.",
+        "`usher help COMMAND` describes a command, as `usher COMMAND --help` does. The last part of"
+            + " a resource name is enough: hamlet stands for events/hamlet. A booking is also known"
+            + " by its number.",
         "",
         "Exit codes:",
         "  0  success",
@@ -106,6 +110,41 @@ public final class UsherCli {
 
     @Option(names = "--version", versionHelp = true, description = "Show the version.")
     boolean version;
+  }
+
+  @Command(name = "help", header = "Describe a command, or list all commands.")
+  static final class Help implements Callable<Integer> {
+    @Mixin final CommonOptions common = new CommonOptions();
+
+    @Parameters(paramLabel = "COMMAND", description = "The command, such as book or cluster status.")
+    List<String> words = List.of();
+
+    private final CliContext cli;
+    private final List<Function<CliContext, Object>> tools;
+
+    Help(CliContext cli, List<Function<CliContext, Object>> tools) {
+      this.cli = cli;
+      this.tools = tools;
+    }
+
+    @Override
+    public Integer call() {
+      var command = commandLine(cli, neededFor(words.toArray(String[]::new), commands(cli, tools)));
+      var line = new ArrayList<String>();
+      for (String word : words) {
+        if (command.getSubcommands().isEmpty()) {
+          break;
+        }
+        line.add(word);
+        command = command.getSubcommands().get(word);
+        if (command == null) {
+          // This line fails with the usual suggestions.
+          return run(line.toArray(String[]::new), tools, cli);
+        }
+      }
+      line.add("--help");
+      return run(line.toArray(String[]::new), tools, cli);
+    }
   }
 
   /** An additional command that the help lists under Operations. */
@@ -319,7 +358,8 @@ public final class UsherCli {
             ApiKeyCommands.group(),
             WebhookCommands.group(),
             AuditCommands.group(cli),
-            SandboxCommands.group(cli)));
+            SandboxCommands.group(cli),
+ new Help(cli, tools)));
     sections.put("Operations", operations);
     if (!added.isEmpty()) {
       sections.put("Demo, tests and benchmarks", added);
@@ -398,7 +438,8 @@ public final class UsherCli {
     return switch (e) {
       case CallFailedException call -> {
         var explanation = ErrorExplanation.of(call);
-        err.print(wantsJson(parsed) ? explanation.json() + "\n" : explanation.text());
+        err.print(
+            wantsJson(parsed) ? explanation.json() + "\n" : explanation.text() + logHint(call));
         yield explanation.exitCode();
       }
       case CliException cliException -> {
@@ -419,6 +460,12 @@ public final class UsherCli {
       }
       default -> throw e;
     };
+  }
+
+  /** Only a node that logs its calls gives an error this id. */
+  private static String logHint(CallFailedException call) {
+    var id = call.metadata().get(LogLine.ERROR_KEY);
+    return id == null ? "" : "To follow the call, search the nodes' logs for " + id + "\n";
   }
 
   private static boolean wantsJson(ParseResult parsed) {
