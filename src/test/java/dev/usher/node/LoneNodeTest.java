@@ -1,6 +1,5 @@
 package dev.usher.node;
 
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,6 +13,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,8 +43,9 @@ class LoneNodeTest {
       var said =
           Poll.until(
               Duration.ofMinutes(2),
-              () -> Optional.of(cli.run("", "venues", "--timeout", "4").err())
-              .filter(err -> err.contains("A majority of the nodes is missing")));
+              () ->
+                  Optional.of(cli.run("", "venues", "--timeout", "4").err())
+                      .filter(err -> err.contains("A majority of the nodes is missing")));
 
       assertThat(said.orElseThrow())
           .contains(

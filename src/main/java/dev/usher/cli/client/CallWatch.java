@@ -167,12 +167,12 @@ final class CallWatch implements AutoCloseable {
       return;
     }
     // A node that is drained or starting still serves some calls.
-    if (diagnosis.isOutage() && (hasFailed || state != ClusterDiagnosis.State.NOT_READY)) {
+    if (diagnosis.isOutage() && (hasFailed || state != ClusterDiagnosis.ProbedState.NOT_READY)) {
       var summary = diagnosis.summary();
       tell(to, summary, summary, diagnosis, "→ " + diagnosis.nextStep() + "\n");
     } else if (refused.isPresent()) {
       tell(to, refused.get().reason(), String.valueOf(refused.get().getMessage()), diagnosis, "");
-    } else if (state == ClusterDiagnosis.State.SILENT) {
+    } else if (state == ClusterDiagnosis.ProbedState.SILENT) {
       var address = channels.nodes().get(node);
       tell(to, "silent", "The call waits for " + address + ". Other nodes answer.", diagnosis, "");
     }

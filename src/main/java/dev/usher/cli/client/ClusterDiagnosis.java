@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param nodes in the client's order
  */
-public record ClusterDiagnosis(List<NodeReport> nodes) {
+public record ClusterDiagnosis(List<NodeAnswer> nodes) {
   private static final String ASK_NODE =
       "A node gives its reason at its operations port: curl -sk https://NODE:7301/ready";
 
@@ -16,7 +16,7 @@ public record ClusterDiagnosis(List<NodeReport> nodes) {
       " If the disks of a majority are lost for good, do not start those nodes empty: follow"
           + " \"Recover from a lost majority\" in docs/operating/restore.md.";
 
-  enum State {
+  enum ProbedState {
     READY,
     /** Drained, shutting down, or still starting. */
     NOT_READY,
@@ -34,16 +34,16 @@ public record ClusterDiagnosis(List<NodeReport> nodes) {
   /**
    * @param text a phrase whose subject is the node
    */
-  record NodeReport(NodeAddress address, State state, String text) {}
+  record NodeAnswer(NodeAddress address, ProbedState state, String text) {}
 
   /** Whether none of the nodes is ready. */
   public boolean isOutage() {
-    return count(State.READY) == 0;
+    return count(ProbedState.READY) == 0;
   }
 
   /** One line for each node, or none if all are ready. */
   public List<String> lines() {
-    return count(State.READY) == nodes.size()
+    return count(ProbedState.READY) == nodes.size()
         ? List.of()
         : nodes.stream().map(node -> node.address() + " " + node.text()).toList();
   }
@@ -84,10 +84,10 @@ public record ClusterDiagnosis(List<NodeReport> nodes) {
   }
 
   private String stepWithoutAnswer() {
-    if (count(State.SILENT) > 0) {
+    if (count(ProbedState.SILENT) > 0) {
       return "Check the machines, their load, and the network to them. Restart a node that hangs.";
     }
-    if (nodes.stream().map(NodeReport::address).toList().equals(NodeAddress.DEFAULTS)) {
+    if (nodes.stream().map(NodeAnswer::address).toList().equals(NodeAddress.DEFAULTS)) {
       return "Start a local cluster with `usher nodes start`, or specify a running one with"
           + " --nodes, and with --ca if it uses TLS.";
     }
@@ -98,14 +98,14 @@ public record ClusterDiagnosis(List<NodeReport> nodes) {
 
   /** A drained node does not say whether it has a leader. */
   private boolean lacksLeader() {
-    return count(State.NO_LEADER) > 0 || answering() * 2 < nodes.size();
+    return count(ProbedState.NO_LEADER) > 0 || answering() * 2 < nodes.size();
   }
 
   private long answering() {
     return nodes.stream().filter(node -> node.state().answers()).count();
   }
 
-  private long count(State state) {
+  private long count(ProbedState state) {
     return nodes.stream().filter(node -> node.state() == state).count();
   }
 }

@@ -5,8 +5,8 @@ import dev.usher.api.health.v1.HealthCheckResponse.ServingStatus;
 import dev.usher.api.health.v1.HealthGrpc;
 import dev.usher.api.house.v1.GetHouseRequest;
 import dev.usher.api.house.v1.HouseServiceGrpc;
-import dev.usher.cli.client.ClusterDiagnosis.NodeReport;
-import dev.usher.cli.client.ClusterDiagnosis.State;
+import dev.usher.cli.client.ClusterDiagnosis.NodeAnswer;
+import dev.usher.cli.client.ClusterDiagnosis.ProbedState;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.Deadline;
@@ -27,16 +27,16 @@ final class NodeProbe {
   private final NodeChannels channels;
   private final int node;
   private final Duration limit;
-  private final CompletableFuture<NodeReport> report = new CompletableFuture<>();
+  private final CompletableFuture<NodeAnswer> report = new CompletableFuture<>();
 
   /** What is reported if the time ends now. */
-  private volatile NodeReport soFar;
+  private volatile NodeAnswer soFar;
 
   private NodeProbe(NodeChannels channels, int node, Duration limit) {
     this.channels = channels;
     this.node = node;
     this.limit = limit;
-    this.soFar = report(State.SILENT, "does not answer: it is frozen, overloaded or cut off");
+    this.soFar = report(ProbedState.SILENT, "does not answer: it is frozen, overloaded or cut off");
   }
 
   /** Asks all nodes in parallel. Completes within {@code limit}, and never fails. */
@@ -51,14 +51,14 @@ final class NodeProbe {
   }
 
   /** The look-up of a host name has no deadline, so a timer ends the wait. */
-  private CompletableFuture<NodeReport> start() {
+  private CompletableFuture<NodeAnswer> start() {
     Thread.ofPlatform().daemon().start(() -> report.complete(ask()));
     CompletableFuture.delayedExecutor(limit.toNanos(), TimeUnit.NANOSECONDS, Runnable::run)
         .execute(() -> report.complete(soFar));
     return report;
   }
 
-  private NodeReport ask() {
+  private NodeAnswer ask() {
     var end = Deadline.after(limit.toNanos(), TimeUnit.NANOSECONDS);
     try {
       var channel = channels.channel(node);
@@ -69,33 +69,33 @@ final class NodeProbe {
               CallOptions.DEFAULT.withDeadline(end),
               HealthCheckRequest.getDefaultInstance());
       return health.getStatus() == ServingStatus.SERVING
-          ? report(State.READY, "is ready")
+          ? report(ProbedState.READY, "is ready")
           : askWhyNotReady(channel);
     } catch (StatusRuntimeException e) {
       return reportOf(CallFailedException.of(e));
     }
   }
 
-  private NodeReport reportOf(CallFailedException failure) {
+  private NodeAnswer reportOf(CallFailedException failure) {
     if (failure.isTlsProblem()) {
-      return report(State.UNREACHABLE, "fails at TLS: " + failure.reason());
+      return report(ProbedState.UNREACHABLE, "fails at TLS: " + failure.reason());
     }
     if (failure.code() == Status.Code.DEADLINE_EXCEEDED) {
       return soFar;
     }
     if (failure.reason().equals("DRAINING")) {
-      return report(State.NOT_READY, "is shutting down");
+      return report(ProbedState.NOT_READY, "is shutting down");
     }
     // A node that refuses the check, for example at a rate limit, gives no sign of an outage.
     if (!failure.reason().isEmpty() || failure.code() == Status.Code.UNIMPLEMENTED) {
-      return report(State.READY, "answers");
+      return report(ProbedState.READY, "answers");
     }
-    return report(State.UNREACHABLE, "cannot be reached: " + failure.getMessage());
+    return report(ProbedState.UNREACHABLE, "cannot be reached: " + failure.getMessage());
   }
 
-  private NodeReport askWhyNotReady(Channel channel) {
-    var noLeader = report(State.NO_LEADER, "runs, but reaches no leader");
-    var starting = report(State.NOT_READY, "runs, but is not ready");
+  private NodeAnswer askWhyNotReady(Channel channel) {
+    var noLeader = report(ProbedState.NO_LEADER, "runs, but reaches no leader");
+    var starting = report(ProbedState.NOT_READY, "runs, but is not ready");
     soFar = noLeader;
     try {
       var unused =
@@ -108,7 +108,7 @@ final class NodeProbe {
     } catch (StatusRuntimeException e) {
       var failure = CallFailedException.of(e);
       if (failure.reason().equals("DRAINING")) {
-        return report(State.NOT_READY, "is drained");
+        return report(ProbedState.NOT_READY, "is drained");
       }
       return failure.reason().equals("NO_LEADER") || failure.code() == Status.Code.DEADLINE_EXCEEDED
           ? noLeader
@@ -116,7 +116,7 @@ final class NodeProbe {
     }
   }
 
-  private NodeReport report(State state, String text) {
-    return new NodeReport(channels.nodes().get(node), state, text);
+  private NodeAnswer report(ProbedState state, String text) {
+    return new NodeAnswer(channels.nodes().get(node), state, text);
   }
 }

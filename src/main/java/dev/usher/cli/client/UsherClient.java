@@ -124,7 +124,8 @@ public final class UsherClient {
 
   /**
    * The same client for a person. While a call has no success, it asks the nodes for their state,
-   * and a call that runs out of time has a {@link CallFailedException#diagnosis}. A node that does not complete a new connection is passed over, also by a stream or a long call.
+   * and a call that runs out of time has a {@link CallFailedException#diagnosis}. A node that does
+   * not complete a new connection is passed over, also by a stream or a long call.
    *
    * @param listener gets lines that say why a call waits, on another thread
    */

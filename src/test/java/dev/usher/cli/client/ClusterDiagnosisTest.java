@@ -1,6 +1,5 @@
 package dev.usher.cli.client;
 
-import dev.usher.api.cluster.v1.WatchClusterResponse;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -9,14 +8,15 @@ import dev.usher.api.cluster.v1.ClusterServiceGrpc;
 import dev.usher.api.cluster.v1.ClusterStatus;
 import dev.usher.api.cluster.v1.GetClusterStatusRequest;
 import dev.usher.api.cluster.v1.WatchClusterRequest;
+import dev.usher.api.cluster.v1.WatchClusterResponse;
 import dev.usher.api.health.v1.HealthCheckRequest;
 import dev.usher.api.health.v1.HealthCheckResponse;
 import dev.usher.api.health.v1.HealthCheckResponse.ServingStatus;
 import dev.usher.api.health.v1.HealthGrpc;
 import dev.usher.api.house.v1.HouseServiceGrpc;
 import dev.usher.cli.TestCli;
-import dev.usher.cli.client.ClusterDiagnosis.NodeReport;
-import dev.usher.cli.client.ClusterDiagnosis.State;
+import dev.usher.cli.client.ClusterDiagnosis.NodeAnswer;
+import dev.usher.cli.client.ClusterDiagnosis.ProbedState;
 import dev.usher.cli.client.FakeNode.Answering;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.local.FreePorts;
@@ -162,7 +162,7 @@ class ClusterDiagnosisTest {
 
   private static ClusterDiagnosis unreachable(List<NodeAddress> addresses) {
     return new ClusterDiagnosis(
-        addresses.stream().map(node -> new NodeReport(node, State.UNREACHABLE, "")).toList());
+        addresses.stream().map(node -> new NodeAnswer(node, ProbedState.UNREACHABLE, "")).toList());
   }
 
   /** Lets the call wait until a notice has these words. A busy machine may cause others first. */
