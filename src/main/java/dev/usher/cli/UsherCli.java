@@ -57,6 +57,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.LogManager;
@@ -69,6 +70,7 @@ import picocli.CommandLine.Help.TextTable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
 
 /** Entry point of the command line: parses the arguments, runs the command, reports errors. */
@@ -110,6 +112,43 @@ public final class UsherCli {
     boolean version;
   }
 
+  @Command(name = "help", header = "Describe a command, or list all commands.")
+  static final class Help implements Callable<Integer> {
+    @Mixin final CommonOptions common = new CommonOptions();
+
+    @Parameters(
+        paramLabel = "COMMAND",
+        description = "The command, such as book or cluster status.")
+    List<String> words = List.of();
+
+    private final CliContext cli;
+    private final List<Function<CliContext, Object>> tools;
+
+    Help(CliContext cli, List<Function<CliContext, Object>> tools) {
+      this.cli = cli;
+      this.tools = tools;
+    }
+
+    @Override
+    public Integer call() {
+      var command = commandLine(cli, neededFor(words.toArray(String[]::new), commands(cli, tools)));
+      var line = new ArrayList<String>();
+      for (String word : words) {
+        if (command.getSubcommands().isEmpty()) {
+          break;
+        }
+        line.add(word);
+        command = command.getSubcommands().get(word);
+        if (command == null) {
+          // This line fails with the usual suggestions.
+          return run(line.toArray(String[]::new), tools, cli);
+        }
+      }
+      line.add("--help");
+      return run(line.toArray(String[]::new), tools, cli);
+    }
+  }
+
   /** An additional command that the help lists under Operations. */
   public interface ForOperators {}
 
@@ -143,10 +182,7 @@ public final class UsherCli {
     String[] expanded =
         ArgumentFiles.expand(
             args, () -> commandLine(context, neededFor(args, commands(context, tools))));
-    String[] current =
-        expanded.length > 0 && expanded[0].equals("help")
-            ? helpArguments(Arrays.copyOfRange(expanded, 1, expanded.length), context, tools)
-            : OldArguments.upgrade(expanded, note -> err.println("usher: " + note));
+    String[] current = OldArguments.upgrade(expanded, note -> err.println("usher: " + note));
     int code =
         commandLine(context, neededFor(current, commands(context, tools)))
             .setOut(out)
@@ -157,28 +193,6 @@ public final class UsherCli {
     err.flush();
     terminal.out().flush();
     return code;
-  }
-
-  /**
-   * Turns the words after {@code usher help} into a command line that prints the help. For a word
-   * that is no command, it returns a line that fails with the usual suggestions.
-   */
-  private static String[] helpArguments(
-      String[] words, CliContext context, List<Function<CliContext, Object>> tools) {
-    var command = commandLine(context, neededFor(words, commands(context, tools)));
-    var path = new ArrayList<String>();
-    for (String word : words) {
-      if (word.startsWith("-") || command.getSubcommands().isEmpty()) {
-        break;
-      }
-      path.add(word);
-      command = command.getSubcommands().get(word);
-      if (command == null) {
-        return path.toArray(String[]::new);
-      }
-    }
-    path.add("--help");
-    return path.toArray(String[]::new);
   }
 
   /** With all commands, for the manual. */
@@ -346,7 +360,8 @@ public final class UsherCli {
             ApiKeyCommands.group(),
             WebhookCommands.group(),
             AuditCommands.group(cli),
-            SandboxCommands.group(cli)));
+            SandboxCommands.group(cli),
+            new Help(cli, tools)));
     sections.put("Operations", operations);
     if (!added.isEmpty()) {
       sections.put("Demo, tests and benchmarks", added);

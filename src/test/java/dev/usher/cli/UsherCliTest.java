@@ -53,7 +53,6 @@ class UsherCliTest {
   @ParameterizedTest
   @CsvSource({
     "help, --help",
-    "help --help, --help",
     "help book, book --help",
     "help book hamlet, book --help",
     "help cluster, cluster --help",
