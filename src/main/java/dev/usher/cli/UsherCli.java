@@ -1,7 +1,5 @@
 package dev.usher.cli;
 
-import picocli.CommandLine.Parameters;
-import java.util.concurrent.Callable;
 import dev.usher.cli.books.HouseCommands;
 import dev.usher.cli.books.LedgerCommand;
 import dev.usher.cli.books.ReceiptCommand;
@@ -59,6 +57,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.LogManager;
@@ -71,6 +70,7 @@ import picocli.CommandLine.Help.TextTable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ParseResult;
 
 /** Entry point of the command line: parses the arguments, runs the command, reports errors. */
@@ -116,7 +116,9 @@ public final class UsherCli {
   static final class Help implements Callable<Integer> {
     @Mixin final CommonOptions common = new CommonOptions();
 
-    @Parameters(paramLabel = "COMMAND", description = "The command, such as book or cluster status.")
+    @Parameters(
+        paramLabel = "COMMAND",
+        description = "The command, such as book or cluster status.")
     List<String> words = List.of();
 
     private final CliContext cli;
@@ -359,7 +361,7 @@ public final class UsherCli {
             WebhookCommands.group(),
             AuditCommands.group(cli),
             SandboxCommands.group(cli),
- new Help(cli, tools)));
+            new Help(cli, tools)));
     sections.put("Operations", operations);
     if (!added.isEmpty()) {
       sections.put("Demo, tests and benchmarks", added);
