@@ -1,5 +1,6 @@
 package dev.usher.grpc.ledger;
 
+import com.google.common.collect.Ordering;
 import com.google.protobuf.Empty;
 import dev.usher.api.ledger.v1.GetReceiptRequest;
 import dev.usher.api.ledger.v1.ListReceiptsRequest;
@@ -83,7 +84,7 @@ final class ReceiptRpcHandler {
     if (!isStaff(call)) {
       return Optional.empty();
     }
-    var searches = call.readAll(view -> List.of(view.withNumber(number)), (one, other) -> 0);
+    var searches = call.readAll(view -> List.of(view.withNumber(number)), Ordering.allEqual());
     var found = scans.run(() -> searches.stream().flatMap(search -> search).toList());
     return found.stream()
         .flatMap(

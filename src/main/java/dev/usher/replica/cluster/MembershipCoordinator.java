@@ -1,5 +1,6 @@
 package dev.usher.replica.cluster;
 
+import com.google.common.base.Throwables;
 import dev.usher.raft.Configuration;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.MembershipChange;
@@ -7,16 +8,15 @@ import dev.usher.raft.NodeId;
 import dev.usher.replica.NodeStatus;
 import dev.usher.replica.PeerAddress;
 import dev.usher.replica.peer.NodeHandshake;
+import io.grpc.Status;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -90,11 +90,14 @@ final class MembershipCoordinator implements MemberControl {
   }
 
   private static String reason(Throwable failure) {
-    Throwable cause =
-        failure instanceof CompletionException && failure.getCause() != null
-            ? failure.getCause()
-            : failure;
-    return cause instanceof TimeoutException ? "no answer" : String.valueOf(cause.getMessage());
+    Status status = Status.fromThrowable(failure);
+    if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+      return "no answer";
+    }
+    // gRPC calls every failure to connect an "io exception"; the cause says which.
+    return status.getCause() == null
+        ? String.valueOf(status.getDescription())
+        : String.valueOf(Throwables.getRootCause(status.getCause()).getMessage());
   }
 
   private CompletionStage<MemberOutcome> addToGroups(NodeHandshake handshake, DeadlineRetry retry) {

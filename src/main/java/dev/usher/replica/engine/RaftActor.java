@@ -200,8 +200,8 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
         && core.configuration().voters().equals(Set.of(node.settings().self()))) {
       LOG.error(
           "log cannot be repaired: group={}; no other voter has the lost entries. Save the"
-              + " remaining data with 'usher snapshot save --offline --data DIR', then restore it"
-              + " with 'usher snapshot restore'",
+              + " remaining data with 'usher snapshot save FILE --offline --data DIR', then restore"
+              + " it with 'usher snapshot restore'",
           group);
     }
     this.timeAdvancedMs = now.monotonicMs();

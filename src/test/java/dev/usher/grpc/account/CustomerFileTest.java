@@ -208,7 +208,10 @@ class CustomerFileTest {
     assertThat(save(Map.of("name", owner, "note", "Aisle"))).isEqualTo(owner);
     assertThat(save(Map.of("name", stranger))).isNotEqualTo(stranger);
     var staff = operator.me();
-    assertThat(find("query", staff.get("email").asText())).isEmpty();
+    // The search forgives a typing error, so it may find other tests' buyers with similar
+    // addresses.
+    assertThat(find("query", staff.get("email").asText()))
+        .doesNotContain(staff.get("name").asText());
     assertThat(clerk.reason(GET, Map.of("name", staff.get("name"))))
         .isEqualTo("RESOURCE_NOT_FOUND");
   }
