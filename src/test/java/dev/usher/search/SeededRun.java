@@ -1,19 +1,19 @@
 package dev.usher.search;
 
-import java.util.stream.LongStream;
-import java.util.concurrent.Executors;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.Optional;
-import dev.usher.life.Life;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectMethod;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectPackage;
 
 import dev.usher.TestSeeds;
 import dev.usher.TestSelection;
 import dev.usher.house.HouseRun;
+import dev.usher.life.Life;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executors;
+import java.util.stream.LongStream;
 import net.jqwik.api.Property;
 import org.junit.platform.engine.TestTag;
 import org.junit.platform.engine.discovery.ClassNameFilter;

@@ -1,6 +1,5 @@
 package dev.usher.replica.cluster;
 
-import org.junit.jupiter.api.Tag;
 import static dev.usher.replica.cluster.ReplicaTestCluster.ALL;
 import static dev.usher.replica.cluster.ReplicaTestCluster.GROUP;
 import static dev.usher.replica.cluster.ReplicaTestCluster.TIMEOUT;
@@ -51,6 +50,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
