@@ -1,6 +1,7 @@
 package dev.usher.grpc;
 
 import com.google.protobuf.Any;
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.rpc.BadRequest;
 import com.google.rpc.BadRequest.FieldViolation;
@@ -349,6 +350,20 @@ public final class ApiErrors {
 
     public ErrorReason reason() {
       return reason;
+    }
+
+    /** The metadata of the error's {@link ErrorInfo}. */
+    Map<String, String> metadata() {
+      try {
+        for (var detail : status.getDetailsList()) {
+          if (detail.is(ErrorInfo.class)) {
+            return detail.unpack(ErrorInfo.class).getMetadataMap();
+          }
+        }
+        return Map.of();
+      } catch (InvalidProtocolBufferException e) {
+        throw new IllegalStateException("this node has packed the details itself", e);
+      }
     }
 
     /** Code, message and details (AIP-193). */

@@ -1,5 +1,6 @@
 package dev.usher.grpc;
 
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Message;
 import com.google.rpc.Code;
 import dev.usher.api.auth.v1.AuthServiceGrpc;
@@ -114,13 +115,29 @@ public final class CallAuthorizer {
       line.setRequestId(id);
     }
     return run(policy, request, metadata, body)
-        .exceptionally(
-            failure -> {
+        .handle(
+            (response, failure) -> {
+              if (failure == null) {
+                logState(line, response);
+                return response;
+              }
               var cause = ExceptionMapper.unwrap(failure);
-              throw cause instanceof ApiErrors.CallException error
-                  ? ApiErrors.withMetadata(error, LogLine.ERROR_KEY, line.searchId())
-                  : new CompletionException(cause);
+              if (cause instanceof ApiErrors.CallException error) {
+                line.add("decline", error.metadata().getOrDefault("declineCode", ""));
+                throw ApiErrors.withMetadata(error, LogLine.ERROR_KEY, line.searchId());
+              }
+              throw new CompletionException(cause);
             });
+  }
+
+  /** A call that succeeds may return a booking whose payment is still open. */
+  private static void logState(LogLine line, Object response) {
+    if (response instanceof Message message) {
+      var field = message.getDescriptorForType().findFieldByName("state");
+      if (field != null && message.getField(field) instanceof EnumValueDescriptor state) {
+        line.add("state", state.getName());
+      }
+    }
   }
 
   private <T> CompletionStage<T> run(

@@ -45,7 +45,7 @@ public sealed interface Message {
   record PreVoteResponse(long term, long requestedTerm, boolean granted) implements VoterResponse {}
 
   /**
-   * Asks for the vote in {@code term}.
+   * RequestVote (§5.2): asks for the vote in {@code term}.
    *
    * @param transfer the leader asked the sender to campaign, so the receiver may vote although it
    *     still hears a leader (thesis §4.2.3)

@@ -67,14 +67,18 @@ class CallLogTest {
         .containsExactly(
             "step=CHECK outcome=Passed next=AUTHORIZE",
             "step=AUTHORIZE outcome=Declined reason=generic_decline next=END",
-            "call=CreateBooking session=valid outcome=PAYMENT_DECLINED");
+            "call=CreateBooking session=valid decline=generic_decline outcome=PAYMENT_DECLINED");
+    assertThat(storyOf(book("insufficient-funds")))
+        .containsExactly(
+            "call=CreatePaymentMethod session=valid decline=insufficient_funds"
+                + " outcome=PAYMENT_DECLINED");
     assertThat(storyOf(book("ok")))
         .containsExactly(
             "step=CHECK outcome=Passed next=AUTHORIZE",
             "step=AUTHORIZE outcome=Authorized next=COMMIT",
             "step=COMMIT outcome=Applied next=CAPTURE",
             "step=CAPTURE outcome=STATE_CONFIRMED next=END",
-            "call=CreateBooking session=valid outcome=OK");
+            "call=CreateBooking session=valid state=STATE_CONFIRMED outcome=OK");
     assertThat(storyOf(book("ok")))
         .containsExactly(
             "step=CHECK outcome=PreflightFailed reason=SEAT_UNAVAILABLE next=REFUSE",
@@ -111,9 +115,9 @@ class CallLogTest {
     assertThat(log.lines())
         .allMatch(
             Pattern.compile(
-                    "trace_id=[0-9a-f]{32} request=[0-9a-f]{12} (booking=b[0-9a-f]{32} )?"
-                        + "(call|step)=[A-Za-z]+ (session=valid )?outcome=[A-Za-z_]+ "
-                        + "(next=[A-Z]+ )?ms=\\d+")
+                    "trace_id=[0-9a-f]{32} request=[0-9a-f]{12} (booking=b[0-9a-f]{32}"
+                        + " )?(call|step)=[A-Za-z]+ (session=valid )?(state=[A-Z_]+"
+                        + " )?outcome=[A-Za-z_]+ (next=[A-Z]+ )?ms=\\d+")
                 .asMatchPredicate());
   }
 }

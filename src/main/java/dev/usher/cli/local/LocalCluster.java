@@ -1,6 +1,7 @@
 package dev.usher.cli.local;
 
 import dev.usher.cli.local.ProcessProbe.HealthLevel;
+import dev.usher.node.operations.Readiness;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -63,10 +64,11 @@ public final class LocalCluster implements AutoCloseable {
    * fails, stops everything that this call started.
    *
    * @param progress receives what startup is waiting for
+   * @return the nodes that the cluster has removed, and that are therefore stopped again
    * @throws LocalClusterException if a process fails to start
    */
-  public void start(Consumer<String> progress) {
-    start(layout.processes(), HealthLevel.READY, progress);
+  public List<ProcessSpec> start(Consumer<String> progress) {
+    return start(layout.processes(), HealthLevel.READY, progress);
   }
 
   /** Starts all nodes without the sandbox, and waits until they are ready. */
@@ -117,7 +119,8 @@ public final class LocalCluster implements AutoCloseable {
     return startTimeout;
   }
 
-  private void start(List<ProcessSpec> processes, HealthLevel level, Consumer<String> progress) {
+  private List<ProcessSpec> start(
+      List<ProcessSpec> processes, HealthLevel level, Consumer<String> progress) {
     List<ProcessSpec> stopped = processes.stream().filter(p -> running(p).isEmpty()).toList();
     StartupCheck.check(stopped);
     layout.ensureSecrets();
@@ -128,11 +131,16 @@ public final class LocalCluster implements AutoCloseable {
         started.add(spec);
         launch(spec);
       }
+      var removed = new ArrayList<ProcessSpec>();
       for (ProcessSpec spec : processes) {
-        await(spec, processes, level, progress);
+        if (!await(spec, processes, level, progress)) {
+          removed.add(spec);
+        }
       }
       requireRunning(processes);
+      stop(removed);
       complete = true;
+      return removed;
     } finally {
       if (!complete) {
         stop(started);
@@ -158,16 +166,17 @@ public final class LocalCluster implements AutoCloseable {
 
   /**
    * @param all processes that start together; one may be unable to get ready without the others
+   * @return false if the node was removed from the cluster, and so will never be ready
    */
-  private void await(
+  private boolean await(
       ProcessSpec spec, List<ProcessSpec> all, HealthLevel level, Consumer<String> progress) {
     ProcessHandle process =
         running(spec).orElseThrow(() -> new LocalClusterException(exitedMessage(spec)));
     var deadline = new StartDeadline(startTimeout);
     while (true) {
       Optional<String> reason = ProcessProbe.notReadyReason(spec, level);
-      if (reason.isEmpty()) {
-        return;
+      if (reason.isEmpty() || reason.get().endsWith(Readiness.REMOVED)) {
+        return reason.isEmpty();
       }
       requireRunning(all);
       progress.accept(spec.name() + ": " + reason.get());

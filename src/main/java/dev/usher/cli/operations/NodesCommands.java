@@ -134,8 +134,13 @@ public final class NodesCommands {
     private static void startAll(LocalCluster cluster, ProgressDisplay progress) {
       String what = cluster.layout().memberNodes().size() + " nodes and the payment sandbox";
       progress.begin("Starting " + what);
-      cluster.start(progress::update);
-      progress.done("Started " + what);
+      var done = new StringBuilder("Started " + what);
+      for (var removed : cluster.start(progress::update)) {
+        done.append(
+            ". %s was removed from the cluster and is stopped again; move %s away"
+                .formatted(removed.name(), removed.config()));
+      }
+      progress.done(done.toString());
     }
 
     private void startOne(LocalCluster cluster, String id, ProgressDisplay progress) {

@@ -7,6 +7,8 @@ import java.util.Optional;
 
 /** Whether this node serves clients. */
 public final class Readiness {
+  public static final String REMOVED = "removed from its cluster; stop this node";
+
   private final ReplicatedGroups replication;
   private final ClusteredSystem clustered;
 
@@ -26,7 +28,7 @@ public final class Readiness {
                   + replication.self()
                   + " "
                   + replication.peerAddress());
-      case REMOVED -> Optional.of("removed from its cluster; stop this node");
+      case REMOVED -> Optional.of(REMOVED);
       case OTHER_DISK ->
           Optional.of(
               "its data directory is not the one that joined the cluster as "

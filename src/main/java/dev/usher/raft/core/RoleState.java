@@ -147,8 +147,8 @@ abstract sealed class RoleState permits Follower, Campaign, Leader {
   }
 
   /**
-   * The conditions for a vote in the current term (§5.2, §5.4.1). The candidate need not be a
-   * member of the configuration that this node knows (thesis §4.1).
+   * The conditions for granting a RequestVote in the current term (§5.2, §5.4.1). The candidate
+   * need not be a member of the configuration that this node knows (thesis §4.1).
    */
   final boolean mayGrantVote(NodeId from, Message.VoteRequest request) {
     return state.logRepair.allowsVoteFor(request.lastIndex(), request.lastTerm())

@@ -37,6 +37,9 @@ import java.util.Optional;
  * Books seats, a hold or a reservation, or rejects the booking. Both are recorded together with the
  * settlement of the authorization: a pending capture or a pending void (G2,
  * docs/internals/bookings.md T4).
+ *
+ * <p>The first buyer of a seat wins here. Every node applies the log's entries one at a time and in
+ * the same order, so a later sale finds the seat {@link SeatAssignment.Taken}, and is rejected.
  */
 public final class CommitBookingHandler {
   private sealed interface Decision {}
@@ -307,6 +310,7 @@ public final class CommitBookingHandler {
     return switch (SeatAssignment.named(
         event, named, standing, command.getByStaff(), promoOf(command).getBlock(), List.of())) {
       case SeatAssignment.Unavailable(var refusal) -> new Rejected(refusal);
+      // An earlier entry of the log has sold or held one of the seats: the first buyer wins.
       case SeatAssignment.Taken(var taken) ->
           new Rejected(holds.seatsUnavailable(event, taken, index, timeMs));
       case SeatAssignment.Found(var seatIds) ->

@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usher.cli.client.NodeAddress;
+import dev.usher.node.operations.OperationsServer;
+import dev.usher.node.operations.Readiness;
+import dev.usher.node.settings.PortSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -101,6 +104,27 @@ class LocalClusterTest {
     for (ProcessSpec process : layout.processes()) {
       assertThat(cluster.running(process)).isEmpty();
       assertThat(process.pidFile()).doesNotExist();
+    }
+  }
+
+  @Test
+  void aStartStopsARemovedNodeAndDoesNotWaitForIt() throws Exception {
+    var node = layout.memberNodes().getFirst();
+    var process = new ProcessBuilder("sleep", "600").start();
+    var address = new PortSettings.Address(node.host(), node.operationsPort());
+    var pages =
+        OperationsServer.start(
+            address, Optional.empty(), () -> Optional.of(Readiness.REMOVED), () -> "");
+    try {
+      Files.createDirectories(node.runDir());
+      LocalCluster.PidFile.write(node.pidFile(), process.toHandle());
+
+      withoutJar().restart(node, progress -> {});
+
+      assertThat(process.onExit()).succeedsWithin(Duration.ofSeconds(60));
+    } finally {
+      pages.close();
+      process.destroyForcibly();
     }
   }
 
