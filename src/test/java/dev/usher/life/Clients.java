@@ -1,7 +1,7 @@
 package dev.usher.life;
 
-import static dev.usher.life.Machine.SEATS;
-import static dev.usher.life.Machine.SYSTEM;
+import static dev.usher.life.TestMachine.SEATS;
+import static dev.usher.life.TestMachine.SYSTEM;
 
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryOutcome;
@@ -71,7 +71,7 @@ final class Clients {
 
   /** Makes the logs of both groups long enough for a snapshot. */
   void fillLogs(ReplicaNode node) {
-    var text = "x".repeat(Machine.SNAPSHOT_INTERVAL_BYTES);
+    var text = "x".repeat(TestMachine.SNAPSHOT_INTERVAL_BYTES);
     var user = DirectoryCommand.newBuilder();
     user.getCreateUserBuilder().setUserId("filler").setEmail("f@example.org").setPasswordHash(text);
     new AccountDirectoryClient(node.replica(SYSTEM))

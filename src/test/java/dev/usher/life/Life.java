@@ -1,7 +1,7 @@
 package dev.usher.life;
 
-import static dev.usher.life.Machine.GROUPS;
-import static dev.usher.life.Machine.HOST;
+import static dev.usher.life.TestMachine.GROUPS;
+import static dev.usher.life.TestMachine.HOST;
 import static dev.usher.replica.cluster.ReplicaTestCluster.get;
 
 import dev.usher.backup.BackupWriter;
@@ -50,7 +50,7 @@ public final class Life {
   private @Nullable Backup backup;
 
   /** The machine that restarts in the middle of the next command of the manual. */
-  private Optional<Machine> interrupted = Optional.empty();
+  private Optional<TestMachine> interrupted = Optional.empty();
 
   private Life(Site site) {
     this.site = site;
@@ -137,7 +137,7 @@ public final class Life {
                 founder.name,
                 new TreeSet<>(names),
                 1,
-                Machine.SEGMENT_BYTES,
+                TestMachine.SEGMENT_BYTES,
                 founder.disk);
         SnapshotRestore.restore(founder.disk, cluster, List.of(from.get().directory()), true);
       }
@@ -177,7 +177,7 @@ public final class Life {
    *
    * @param isUnlisted its configuration file lists no other node, and theirs do not list it
    */
-  private Machine newJoiner(NodeId name, boolean isUnlisted) throws IOException {
+  private TestMachine newJoiner(NodeId name, boolean isUnlisted) throws IOException {
     var machine = site.newMachine(name);
     machine.joins = true;
     site.install(machine);
@@ -188,7 +188,7 @@ public final class Life {
     return machine;
   }
 
-  private void add(Machine machine) throws IOException {
+  private void add(TestMachine machine) throws IOException {
     machine.hasMembersDisk = true;
     demand("add", control -> control.add(machine.name, machine.address(), PATIENCE));
     site.awaitMember(machine);
@@ -242,7 +242,7 @@ public final class Life {
    *
    * @param isUnlisted the configuration files of the others keep its old address
    */
-  private void move(Machine machine, boolean isUnlisted) throws IOException {
+  private void move(TestMachine machine, boolean isUnlisted) throws IOException {
     machine.stop();
     machine.moveTo(FreePorts.take(1).getFirst());
     if (!isUnlisted) {
@@ -252,7 +252,7 @@ public final class Life {
   }
 
   /** The machine starts with an empty disk, and its configuration file is unchanged. */
-  private void wipe(Machine machine) throws IOException {
+  private void wipe(TestMachine machine) throws IOException {
     machine.stop();
     machine.hasMembersDisk = false;
     Directories.delete(machine.disk);
@@ -313,7 +313,7 @@ public final class Life {
     }
   }
 
-  private boolean startsWithBadHost(Machine machine) throws IOException {
+  private boolean startsWithBadHost(TestMachine machine) throws IOException {
     try {
       site.start(machine, BAD_HOST);
       return true;
@@ -326,7 +326,7 @@ public final class Life {
   }
 
   /** The operator tries to add a machine, and then takes that back. */
-  private void addByMistake(Machine machine, PeerAddress address) {
+  private void addByMistake(TestMachine machine, PeerAddress address) {
     attempt(control -> control.add(machine.name, address, MISTAKE_TIMEOUT));
     site.check();
     machine.wasRemoved = true;
@@ -416,7 +416,7 @@ public final class Life {
   }
 
   /** The operator calls a healthy voter, preferably one that stays. */
-  private Machine called() {
+  private TestMachine called() {
     var voters = site.healthyVoters();
     return voters.stream().filter(each -> !each.wasRemoved).findFirst().orElseGet(voters::getFirst);
   }

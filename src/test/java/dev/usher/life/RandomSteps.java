@@ -67,7 +67,7 @@ final class RandomSteps {
 
   private void offerFaults(Site site) {
     var members = site.members().stream().map(site::machine).toList();
-    var running = members.stream().filter(Machine::runs).toList();
+    var running = members.stream().filter(TestMachine::runs).toList();
     boolean isDown = site.healthyVoters().isEmpty();
     offer(isDown ? 1 : 3, "stop", running, "");
     offer(2, "restart", running, "");
@@ -119,7 +119,7 @@ final class RandomSteps {
   }
 
   /** True if the healthy voters are still a majority without this member. */
-  private static boolean keepsMajority(Site site, Machine removed) {
+  private static boolean keepsMajority(Site site, TestMachine removed) {
     long voters =
         site.members().stream()
             .filter(name -> site.isVoter(name) && !name.equals(removed.name))
@@ -137,7 +137,7 @@ final class RandomSteps {
     offer(3, "mistake " + pick(WRONG_ADDITIONS) + " " + number(Life.freeName(site)));
   }
 
-  private void offer(int weight, String verb, List<Machine> machines, String rest) {
+  private void offer(int weight, String verb, List<TestMachine> machines, String rest) {
     if (!machines.isEmpty()) {
       offer(weight, verb + " " + number(pick(machines).name) + rest);
     }
@@ -157,15 +157,16 @@ final class RandomSteps {
     return items.get(random.nextInt(items.size()));
   }
 
-  private static List<Machine> where(List<Machine> machines, Predicate<Machine> condition) {
+  private static List<TestMachine> where(
+      List<TestMachine> machines, Predicate<TestMachine> condition) {
     return machines.stream().filter(condition).toList();
   }
 
-  private static List<Machine> without(List<Machine> machines, Machine one) {
+  private static List<TestMachine> without(List<TestMachine> machines, TestMachine one) {
     return where(machines, machine -> !machine.equals(one));
   }
 
-  private static String numbers(List<Machine> machines) {
+  private static String numbers(List<TestMachine> machines) {
     return machines.stream()
         .map(machine -> number(machine.name))
         .distinct()

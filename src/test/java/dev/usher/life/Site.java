@@ -1,7 +1,7 @@
 package dev.usher.life;
 
 import static dev.usher.life.Life.PATIENCE;
-import static dev.usher.life.Machine.GROUPS;
+import static dev.usher.life.TestMachine.GROUPS;
 import static dev.usher.replica.cluster.ReplicaTestCluster.get;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 
@@ -65,10 +65,10 @@ final class Site implements AutoCloseable {
           ConfigFactory.parseString(ReplicaTestCluster.CONFIGURATION)
               .withFallback(ConfigFactory.load()));
   private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
-  private final List<Machine> all = new CopyOnWriteArrayList<>();
+  private final List<TestMachine> all = new CopyOnWriteArrayList<>();
 
   /** The machine that the operator means by each name. */
-  private final Map<NodeId, Machine> named = new ConcurrentSkipListMap<>();
+  private final Map<NodeId, TestMachine> named = new ConcurrentSkipListMap<>();
 
   private final CompletableFuture<String> brokenRule = new CompletableFuture<>();
 
@@ -108,7 +108,7 @@ final class Site implements AutoCloseable {
     }
   }
 
-  private static boolean hasStatus(Machine machine, MembershipStatus status) {
+  private static boolean hasStatus(TestMachine machine, MembershipStatus status) {
     return machine.running().filter(node -> node.membershipStatus() == status).isPresent();
   }
 
@@ -119,7 +119,7 @@ final class Site implements AutoCloseable {
   }
 
   /** Returns a machine that does not run, and that the operator does not mean by its name yet. */
-  Machine newMachine(NodeId name) throws IOException {
+  TestMachine newMachine(NodeId name) throws IOException {
     var leftovers =
         all.stream()
             .filter(each -> each.runs() && !(each.equals(named.get(each.name)) && isMember(each)))
@@ -127,16 +127,17 @@ final class Site implements AutoCloseable {
     for (var leftover : leftovers.subList(0, Math.max(0, leftovers.size() - MAX_LEFTOVERS))) {
       leftover.stop();
     }
-    var machine = new Machine(name, cluster, newDirectory(), network);
+    var machine = new TestMachine(name, cluster, newDirectory(), network);
     all.add(machine);
     return machine;
   }
 
-  void install(Machine machine) {
+  void install(TestMachine machine) {
     named.put(machine.name, machine);
   }
 
-  synchronized List<Machine> newCluster(List<NodeId> names, Clients itsClients) throws IOException {
+  synchronized List<TestMachine> newCluster(List<NodeId> names, Clients itsClients)
+      throws IOException {
     clients = itsClients;
     configurations = List.of(Configuration.of(new TreeSet<>(names)));
     for (var name : names) {
@@ -164,11 +165,11 @@ final class Site implements AutoCloseable {
     }
   }
 
-  Machine machine(NodeId name) {
+  TestMachine machine(NodeId name) {
     return Objects.requireNonNull(named.get(name), () -> "no machine is called " + name);
   }
 
-  List<Machine> machines() {
+  List<TestMachine> machines() {
     return List.copyOf(named.values());
   }
 
@@ -177,7 +178,7 @@ final class Site implements AutoCloseable {
   }
 
   /** Writes the present nodes into a machine's configuration file. */
-  void list(Machine machine) {
+  void list(TestMachine machine) {
     machine.listedNodes.clear();
     named.values().stream()
         .filter(each -> !each.wasRemoved || isMember(each))
@@ -188,14 +189,14 @@ final class Site implements AutoCloseable {
     named.values().forEach(this::list);
   }
 
-  void start(Machine machine, String host) throws IOException {
+  void start(TestMachine machine, String host) throws IOException {
     machine.start(
         kit.system(), host, failure -> brokenRule.complete(machine + " has ended: " + failure));
   }
 
   void start(List<NodeId> names) throws IOException {
     for (var name : names) {
-      start(machine(name), Machine.HOST);
+      start(machine(name), TestMachine.HOST);
     }
   }
 
@@ -222,7 +223,7 @@ final class Site implements AutoCloseable {
         .toList();
   }
 
-  private boolean isMember(Machine machine) {
+  private boolean isMember(TestMachine machine) {
     return members().contains(machine.name);
   }
 
@@ -232,7 +233,7 @@ final class Site implements AutoCloseable {
   }
 
   /** True if these machines are a majority of the voters of each group. */
-  boolean isMajority(Collection<Machine> machines) {
+  boolean isMajority(Collection<TestMachine> machines) {
     var names = machines.stream().map(machine -> machine.name).collect(Collectors.toSet());
     return configurations.stream()
         .allMatch(
@@ -246,7 +247,7 @@ final class Site implements AutoCloseable {
   }
 
   /** The members that run with their disks, and can reach a majority; empty without one. */
-  List<Machine> healthyMembers() {
+  List<TestMachine> healthyMembers() {
     return named.values().stream()
         .filter(machine -> isMember(machine) && machine.runs() && machine.hasMembersDisk)
         .collect(Collectors.partitioningBy(machine -> network.isApart(machine.label)))
@@ -257,11 +258,11 @@ final class Site implements AutoCloseable {
         .orElse(List.of());
   }
 
-  List<Machine> healthyVoters() {
+  List<TestMachine> healthyVoters() {
     return healthyMembers().stream().filter(machine -> isVoter(machine.name)).toList();
   }
 
-  boolean isHealthy(Machine machine) {
+  boolean isHealthy(TestMachine machine) {
     return healthyMembers().contains(machine);
   }
 
@@ -312,7 +313,7 @@ final class Site implements AutoCloseable {
     return get(node.ownStatus().thenApply(Optional::of).exceptionally(late -> Optional.empty()));
   }
 
-  private CompletionStage<Boolean> serves(Machine machine) {
+  private CompletionStage<Boolean> serves(TestMachine machine) {
     var node = machine.node();
     var hasAll =
         clients
@@ -328,17 +329,17 @@ final class Site implements AutoCloseable {
   }
 
   /** A node that the operator has added learns that it is a member, even after a removal. */
-  void awaitMember(Machine machine) {
+  void awaitMember(TestMachine machine) {
     check();
     await("an added node becomes a member", () -> hasStatus(machine, MembershipStatus.MEMBER));
     machine.wasRemoved = false;
   }
 
-  void awaitServing(Machine machine) {
+  void awaitServing(TestMachine machine) {
     await("a healthy majority serves", () -> result(serves(machine)));
   }
 
-  void awaitRemoved(Machine machine) {
+  void awaitRemoved(TestMachine machine) {
     await("a removed node is told so", () -> hasStatus(machine, MembershipStatus.REMOVED));
   }
 
@@ -377,7 +378,7 @@ final class Site implements AutoCloseable {
   @Override
   public String toString() {
     var text = new StringBuilder();
-    for (var machine : all.stream().filter(Machine::runs).toList()) {
+    for (var machine : all.stream().filter(TestMachine::runs).toList()) {
       var node = machine.node();
       text.append(
           "%s: %s, links to %s%n"

@@ -30,7 +30,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.jspecify.annotations.Nullable;
 
 /** One machine: its disk, its address, its configuration file and, while it runs, its node. */
-final class Machine {
+final class TestMachine {
   static final GroupSpec<SeatGroupView> SEATS =
       SeatStateMachine.group(0, ScratchFile.Factory.inTemporaryDirectory());
   static final GroupSpec<AccountDirectoryView> SYSTEM = AccountDirectoryState.group();
@@ -66,7 +66,7 @@ final class Machine {
   private Closeable relay = () -> {};
   private volatile @Nullable ReplicaNode node;
 
-  Machine(NodeId name, String cluster, Path disk, Network network) throws IOException {
+  TestMachine(NodeId name, String cluster, Path disk, Network network) throws IOException {
     this.name = name;
     this.label = disk.getFileName() + ":1";
     this.cluster = cluster;
