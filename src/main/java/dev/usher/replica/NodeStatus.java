@@ -1,6 +1,7 @@
 package dev.usher.replica;
 
 import dev.usher.raft.Configuration;
+import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.NodeId;
 import dev.usher.raft.RaftStatus;
@@ -14,6 +15,7 @@ import java.util.Optional;
  * @param clusterVersion newest {@link ClusterVersion} that the node supports
  * @param draining the node transfers its leaderships and sends clients to other nodes
  * @param leaderPriority groups prefer leaders with a higher one
+ * @param directory the node's data directory; unknown for releases up to cluster version 9
  */
 public record NodeStatus(
     NodeId node,
@@ -21,7 +23,19 @@ public record NodeStatus(
     List<GroupStatus> groups,
     boolean draining,
     int leaderPriority,
-    ProcessStatus process) {
+    ProcessStatus process,
+    DataDirectoryId directory) {
+  /** The status of a node whose data directory is unknown. */
+  public NodeStatus(
+      NodeId node,
+      int clusterVersion,
+      List<GroupStatus> groups,
+      boolean draining,
+      int leaderPriority,
+      ProcessStatus process) {
+    this(node, clusterVersion, groups, draining, leaderPriority, process, DataDirectoryId.UNKNOWN);
+  }
+
   /**
    * The replica of one group on this node.
    *

@@ -1,7 +1,6 @@
 package dev.usher.replica.cluster;
 
 import dev.usher.raft.Configuration;
-import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.NodeId;
 import dev.usher.raft.RaftStatus;
@@ -54,23 +53,12 @@ public record ClusterView(List<NodeStatus> nodes) {
     return configurations;
   }
 
-  /**
-   * True if the node answers, and its vote would count. A voter whose disk was emptied answers too,
-   * but its own log does not have the directory that the group has recorded for it.
-   */
+  /** True if the node answers, and with the disk that the group knows. */
   private boolean counts(GroupId group, NodeId node) {
     Configuration members = configurations().getOrDefault(group, Configuration.EMPTY);
-    return replica(group, node)
-        .filter(
-            own ->
-                !members.isVoter(node)
-                    || directory(own.configuration(), node).equals(directory(members, node)))
+    return status(node)
+        .filter(own -> !members.isMember(node) || members.recognizes(node, own.directory()))
         .isPresent();
-  }
-
-  private static Optional<DataDirectoryId> directory(Configuration configuration, NodeId node) {
-    return Optional.ofNullable(configuration.members().get(node))
-        .map(Configuration.Identity::directory);
   }
 
   Optional<NodeStatus> status(NodeId node) {

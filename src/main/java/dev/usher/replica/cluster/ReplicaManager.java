@@ -325,7 +325,8 @@ final class ReplicaManager {
                       reports.stream().map(CompletableFuture::join).toList(),
                       drainStatus.isOn(),
                       settings.leaderPriority(),
-                      processStatus.get()));
+                      processStatus.get(),
+                      directoryId));
     }
 
     @Override

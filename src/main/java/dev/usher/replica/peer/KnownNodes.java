@@ -159,7 +159,10 @@ public final class KnownNodes {
   public synchronized MembershipStatus membershipStatus() {
     int majority = logs.members().size() / 2 + 1;
     if (logs.waitsToBeAdded()) {
-      return MembershipStatus.WAITING;
+      // An emptied node can receive a small snapshot, which names it with its former directory.
+      return logs.members().contains(logs.self()) && saying(Answer.REMOVED).size() >= majority
+          ? MembershipStatus.OTHER_DISK
+          : MembershipStatus.WAITING;
     }
     // A single peer may be behind; a majority has at least one with the latest configuration.
     if (logs.hasCommittedOwnRemoval()

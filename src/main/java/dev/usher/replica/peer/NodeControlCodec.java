@@ -33,6 +33,7 @@ final class NodeControlCodec {
     dev.usher.replica.proto.peer.NodeStatus.Builder wire =
         dev.usher.replica.proto.peer.NodeStatus.newBuilder()
             .setNode(status.node().value())
+            .setDirectoryId(status.directory().value())
             .setClusterAddress(status.process().clusterAddress())
             .setMembership(status.process().membership())
             .setUptimeSeconds(status.process().uptimeSeconds())
@@ -88,7 +89,8 @@ final class NodeControlCodec {
             wire.getMembership(),
             wire.getUptimeSeconds(),
             wire.getActiveCalls(),
-            wire.hasVitals() ? Optional.of(decodeVitals(wire.getVitals())) : Optional.empty()));
+            wire.hasVitals() ? Optional.of(decodeVitals(wire.getVitals())) : Optional.empty()),
+        directory(wire.getDirectoryId()));
   }
 
   private static NodeVitals encodeVitals(NodeStatus.Vitals vitals) {
@@ -113,6 +115,14 @@ final class NodeControlCodec {
   /** Nodes that do not report a version support the first one. */
   static int clusterVersion(int wire) {
     return Math.max(ClusterVersion.V1, wire);
+  }
+
+  private static DataDirectoryId directory(String wire) throws PeerCodec.MalformedFrameException {
+    try {
+      return new DataDirectoryId(wire);
+    } catch (IllegalArgumentException e) {
+      throw new PeerCodec.MalformedFrameException("invalid directory id");
+    }
   }
 
   private static Configuration configuration(ByteString wire)

@@ -190,6 +190,16 @@ class KnownNodesTest {
   }
 
   @Test
+  void anEmptiedNodeThatHasReceivedASnapshotStillHasAnotherDisk() {
+    var emptied = new TestLogs("1b").committed(5, "1 2 3");
+
+    answer(emptied, "2", Answer.REMOVED);
+    answer(emptied, "3", Answer.REMOVED);
+
+    assertThat(emptied.nodes.membershipStatus()).isEqualTo(MembershipStatus.OTHER_DISK);
+  }
+
+  @Test
   void aNodeHasAnotherDiskWhenAMajoritySaysSo() {
     answer(one, "2", Answer.OTHER_DISK);
     // A peer that is behind may know an older directory.

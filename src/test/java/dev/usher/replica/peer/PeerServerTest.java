@@ -83,7 +83,8 @@ class PeerServerTest {
               "Up",
               12,
               3,
-              Optional.of(new NodeStatus.Vitals(1, 2, 3, 4, 5))));
+              Optional.of(new NodeStatus.Vitals(1, 2, 3, 4, 5))),
+          new DataDirectoryId("id-1"));
 
   private static final LinkedBlockingQueue<Frame> RECEIVED = new LinkedBlockingQueue<>();
   private static final TestLogs LOGS = member("1");
