@@ -64,6 +64,13 @@ record MemberLogs(
         return Admission.REMOVED;
       }
     }
+    // A founder can be removed before it has learned of the history, but its log names this disk.
+    if (caller.knowsThisDisk()
+        && caller.progress() > 0
+        && !names(caller.node())
+        && !isAhead(caller)) {
+      return Admission.REMOVED;
+    }
     // A member's name on another disk is accepted, so that its node learns what is wrong.
     return waitsToBeAdded() || names(caller.node()) ? Admission.ACCEPTED : Admission.UNKNOWN;
   }
@@ -72,6 +79,7 @@ record MemberLogs(
   boolean mayBeAddedBy(Caller caller) {
     return isOfThisCluster(caller)
         || waitsToBeAdded()
+        || identities(caller.node()).anyMatch(known -> known.directory().equals(caller.directory()))
         || (names(caller.node()) && !any(group -> group.commitIndex() > 0));
   }
 

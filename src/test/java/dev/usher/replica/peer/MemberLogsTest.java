@@ -17,6 +17,7 @@ class MemberLogsTest {
           a member | 2: 5: 1 2 3: h | 1: 5: 1 2 3: h | ACCEPTED
           a member that is behind | 2: 5: 1 2 3: h | 1: 9: 1 2 4: h | ACCEPTED
           a removed node | 3: 5: 1 2 3: h | 1: 9: 1 2 4: h | REMOVED
+          a node that was removed before the history | 3: 5: 1 2 3: | 1: 9: 1 2: h | REMOVED
           a removed node that knows it | 3: 9: 1 2: h | 1: 9: 1 2: h | REMOVED
           a node whose name was taken over | 3: 5: 1 2 3: h | 1: 9: 1 2 3b: h | REMOVED
           a node that was added later | 4: 9: 1 2 4: h | 1: 5: 1 2 3: h | ACCEPTED
@@ -68,6 +69,13 @@ class MemberLogsTest {
     assertThat(called.nodes.logs().admit(Caller.of(hello.build(), called.identity.directoryId())))
         .as(story)
         .isEqualTo(expected);
+  }
+
+  @Test
+  void aNodeThatWasRemovedBeforeTheHistoryCanBeAddedAgain() {
+    var removed = node("3: 5: 1 2 3:");
+
+    assertThat(removed.nodes.logs().mayBeAddedBy(node("1: 9: 1 2: h").calling(removed))).isTrue();
   }
 
   @Test

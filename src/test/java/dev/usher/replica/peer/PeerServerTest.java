@@ -177,7 +177,7 @@ class PeerServerTest {
   void theStatusTellsARemovedNodeFromAStranger(String history, long index, String code) {
     Hello hello =
         new TestLogs("9")
-            .committed(index, "1 9").helloTo(LOGS).toBuilder().setHistoryId(history).build();
+            .committed(index, "1b 9").helloTo(LOGS).toBuilder().setHistoryId(history).build();
 
     assertThatThrownBy(() -> get(exchange(hello, keepAlive())))
         .hasMessageContaining(code)
