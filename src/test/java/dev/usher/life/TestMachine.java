@@ -2,6 +2,7 @@ package dev.usher.life;
 
 import static dev.usher.replica.cluster.ReplicaTestCluster.get;
 
+import dev.usher.cli.local.ClosedPorts;
 import dev.usher.cli.local.FreePorts;
 import dev.usher.directory.AccountDirectoryState;
 import dev.usher.directory.AccountDirectoryView;
@@ -125,6 +126,8 @@ final class TestMachine {
     relay.close();
     if (stopping != null) {
       get(stopping.stop());
+      ClosedPorts.await(ownPort);
+      ClosedPorts.await(port);
     }
   }
 

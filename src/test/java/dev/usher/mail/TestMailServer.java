@@ -2,6 +2,7 @@ package dev.usher.mail;
 
 import com.icegreen.greenmail.util.GreenMail;
 import com.icegreen.greenmail.util.ServerSetup;
+import dev.usher.cli.local.ClosedPorts;
 import dev.usher.cli.local.ClusterLayoutWriter;
 import dev.usher.cli.local.FreePorts;
 import dev.usher.mail.transport.Mail;
@@ -71,6 +72,7 @@ public final class TestMailServer implements AutoCloseable {
     if (server.isRunning()) {
       beforeOutage.addAll(List.of(server.getReceivedMessages()));
       server.stop();
+      ClosedPorts.await(port);
     }
   }
 

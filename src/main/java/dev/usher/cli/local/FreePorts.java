@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.SocketException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -71,12 +71,24 @@ public final class FreePorts {
     }
   }
 
-  private static boolean isFree(int port) {
-    try (var socket = new ServerSocket()) {
-      socket.bind(new InetSocketAddress(HOST, port));
+  static boolean isFree(int port) {
+    try {
+      probe(new InetSocketAddress(HOST, port));
       return true;
     } catch (IOException taken) {
       return false;
+    }
+  }
+
+  /**
+   * Throws if a server could not open this address. The probe must not listen: a process that
+   * another thread is starting inherits its socket for a moment, and would block the port.
+   */
+  static void probe(InetSocketAddress address) throws IOException {
+    try (var socket = new Socket()) {
+      // As the servers do: connections in TIME_WAIT do not block the port.
+      socket.setReuseAddress(true);
+      socket.bind(address);
     }
   }
 }

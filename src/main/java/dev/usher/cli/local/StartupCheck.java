@@ -2,7 +2,6 @@ package dev.usher.cli.local;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,10 +55,8 @@ final class StartupCheck {
   }
 
   private static void checkPortFree(ProcessSpec process, ProcessSpec.Port port) {
-    try (var socket = new ServerSocket()) {
-      // As the servers do: connections in TIME_WAIT do not block the port.
-      socket.setReuseAddress(true);
-      socket.bind(new InetSocketAddress(process.host(), port.number()));
+    try {
+      FreePorts.probe(new InetSocketAddress(process.host(), port.number()));
     } catch (IOException e) {
       throw new LocalCluster.LocalClusterException(
           ("cannot open port %d (%s of %s) on %s: %s. If another local cluster uses it, run"

@@ -13,6 +13,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import dev.usher.cli.local.ClosedPorts;
 import dev.usher.cli.local.FreePorts;
 import dev.usher.raft.Bytes;
 import dev.usher.raft.NodeId;
@@ -269,6 +270,7 @@ class ReplicaNodeTest {
     if (killed != null) {
       killed.system().terminate();
       get(killed.system().getWhenTerminated());
+      ClosedPorts.await(peers.get(node).peer().port());
     }
   }
 
