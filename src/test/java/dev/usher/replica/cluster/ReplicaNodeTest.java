@@ -270,7 +270,7 @@ class ReplicaNodeTest {
     if (killed != null) {
       killed.system().terminate();
       get(killed.system().getWhenTerminated());
-      ClosedPorts.await(peers.get(node).peer().port());
+      ClosedPorts.await(peers.get(node).peers().port());
     }
   }
 
