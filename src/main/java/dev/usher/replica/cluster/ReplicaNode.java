@@ -105,7 +105,9 @@ public final class ReplicaNode implements ClusterControl {
     } catch (IOException e) {
       return CompletableFuture.failedFuture(e);
     }
-    KnownNodes nodes = new KnownNodes(settings.self(), settings.raft().voters(), settings.peers());
+    KnownNodes nodes =
+        new KnownNodes(
+            settings.self(), settings.raft().voters(), settings.peers(), storage.firstDisks());
     PeerIdentity identity =
         new PeerIdentity(
             settings.cluster(),

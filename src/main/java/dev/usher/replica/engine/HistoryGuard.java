@@ -17,8 +17,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps a cluster from getting a second history. The data directory of this node may be empty by
  * mistake, for example because it is not mounted, while others have the group's data. So this node
- * founds no group while a peer knows it with another directory, and first waits some time for peers
- * that do not answer. Later the history gets an identity, by which nodes recognize each other.
+ * elects nobody while a peer knows it with another directory, and before it founds a group it waits
+ * some time for peers that do not answer. Later the history gets an identity, by which nodes
+ * recognize each other.
  */
 final class HistoryGuard {
   private static final Logger LOG = LoggerFactory.getLogger(HistoryGuard.class);
@@ -45,27 +46,27 @@ final class HistoryGuard {
   }
 
   /**
-   * True for a message that could make this node help to elect the first leader of the group, when
-   * it must not. The message must then be dropped, as if it were lost on the network.
+   * True for a message that could make this node, while it has no entries, help to elect a leader
+   * when it must not. The message must then be dropped, as if it were lost on the network.
    */
   boolean refuses(Message message) {
-    boolean isFounding =
-        switch (message) {
-          // A candidate that has entries may be elected.
-          case Message.PreVoteRequest request -> request.lastIndex() == 0;
-          case Message.VoteRequest request -> request.lastIndex() == 0;
-          case Message.LostEntriesRequest request -> false;
-          case Message.LostEntries lost -> false;
-          case Message.VoterResponse response -> true;
-          case Message.LeaderRequest request -> false;
-          case Message.LeaderResponse response -> false;
-          case Message.FollowerRequest request -> false;
-          case Message.FollowerResponse response -> false;
-        };
-    return isFounding && core.status().lastIndex() == 0 && !mayFound();
+    return switch (message) {
+      case Message.PreVoteRequest request -> !mayVoteFor(request.lastIndex());
+      case Message.VoteRequest request -> !mayVoteFor(request.lastIndex());
+      case Message.LostEntriesRequest request -> false;
+      case Message.LostEntries lost -> false;
+      case Message.VoterResponse response -> !mayVoteFor(0);
+      case Message.LeaderRequest request -> false;
+      case Message.LeaderResponse response -> false;
+      case Message.FollowerRequest request -> false;
+      case Message.FollowerResponse response -> false;
+    };
   }
 
-  private boolean mayFound() {
+  private boolean mayVoteFor(long lastIndexOfCandidate) {
+    if (core.status().lastIndex() > 0) {
+      return true;
+    }
     NodeContext.Peers peers = node.peers();
     if (peers.nodes().hasOtherDiskAccordingToPeer()) {
       if (!isRefusalLogged) {
@@ -78,11 +79,11 @@ final class HistoryGuard {
       return false;
     }
     long waitedMs = node.environment().clock().now().monotonicMs() - startedMs;
-    return waitedMs >= FOUNDING_WAIT_HEARTBEATS * node.settings().heartbeatMs()
+    return lastIndexOfCandidate > 0
+        || waitedMs >= FOUNDING_WAIT_HEARTBEATS * node.settings().heartbeatMs()
         || core.configuration().voters().stream()
             .allMatch(
-                voter ->
-                    voter.equals(node.settings().self()) || peers.transport().isConnected(voter));
+                voter -> voter.equals(node.settings().self()) || peers.transport().hasMet(voter));
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.usher.raft.log.SnapshotStore;
 import dev.usher.raft.log.WriteAheadLog;
 import dev.usher.replica.ReplicaSettings;
 import dev.usher.replica.TimeSource;
+import dev.usher.replica.peer.FirstDisks;
 import dev.usher.replica.peer.KnownNodes;
 import dev.usher.replica.peer.PeerTransport;
 import dev.usher.replica.peer.ProposalForwarder;
@@ -28,7 +29,8 @@ public record NodeContext(
     Environment environment,
     GroupId historyGroup) {
   /** The files of all groups of a node. */
-  public record Storage(WriteAheadLog log, SnapshotStore snapshots, HistoryIdFile history) {
+  public record Storage(
+      WriteAheadLog log, SnapshotStore snapshots, HistoryIdFile history, FirstDisks firstDisks) {
     /**
      * Opens the log and the snapshots. Blocks while the log is read.
      *
@@ -45,7 +47,8 @@ public record NodeContext(
         return new Storage(
             log,
             SnapshotStore.open(disk, settings.logDirectory()),
-            HistoryIdFile.open(disk, settings.logDirectory()));
+            HistoryIdFile.open(disk, settings.logDirectory()),
+            FirstDisks.open(disk, settings.logDirectory()));
       } catch (IOException | RuntimeException e) {
         log.close();
         throw e;

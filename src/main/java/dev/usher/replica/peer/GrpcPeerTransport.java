@@ -123,6 +123,11 @@ public final class GrpcPeerTransport implements PeerTransport, PeerLinkActor.Lis
   }
 
   @Override
+  public boolean hasMet(NodeId node) {
+    return isConnected(node) && identity.nodes().disk(node).isPresent();
+  }
+
+  @Override
   public int clusterVersion(NodeId node) {
     PeerStream stream = activeStream(node);
     return node.equals(identity.self())

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -47,7 +48,7 @@ public final class KnownNodes {
     /** The peer cannot be reached, or refuses this node for another reason. */
     NONE,
     ACCEPTED,
-    /** The peer accepts this node, but its configuration names another data directory. */
+    /** The peer accepts this node, but knows it with another data directory. */
     OTHER_DISK,
     /** The peer does not know this node. Releases up to cluster version 9 never say more. */
     NOT_A_MEMBER,
@@ -60,6 +61,7 @@ public final class KnownNodes {
   private static final int MAX_FORMER_MEMBERS = 256;
 
   private final AddressBook book;
+  private final FirstDisks firstDisks;
   private final Set<NodeId> formerMembers = new HashSet<>();
   private final Map<NodeId, Answer> answers = new HashMap<>();
 
@@ -72,6 +74,12 @@ public final class KnownNodes {
   private volatile int clusterVersion = ClusterVersion.V1;
   private MembershipStatus loggedStatus = MembershipStatus.MEMBER;
 
+  /** For a node that keeps nothing about its peers on the disk. */
+  public KnownNodes(
+      NodeId self, SortedSet<NodeId> founders, Map<NodeId, MemberAddress> configured) {
+    this(self, founders, configured, FirstDisks.inMemory());
+  }
+
   /**
    * Starts without any group.
    *
@@ -79,7 +87,11 @@ public final class KnownNodes {
    * @param configured addresses from the configuration file
    */
   public KnownNodes(
-      NodeId self, SortedSet<NodeId> founders, Map<NodeId, MemberAddress> configured) {
+      NodeId self,
+      SortedSet<NodeId> founders,
+      Map<NodeId, MemberAddress> configured,
+      FirstDisks firstDisks) {
+    this.firstDisks = firstDisks;
     this.logs = new MemberLogs(self, founders, new TreeMap<>(), HistoryId.UNKNOWN);
     this.book = new AddressBook(configured);
     this.addresses = book.peerAddresses(logs);
@@ -124,9 +136,28 @@ public final class KnownNodes {
   }
 
   /** An accepted caller has opened a stream. */
-  synchronized void connected(Caller caller) {
-    book.add(caller);
-    changed();
+  void connected(Caller caller) {
+    MemberLogs now = logs;
+    if (now.members().contains(caller.node()) && now.recordedDisk(caller.node()).isEmpty()) {
+      firstDisks.remember(caller.node(), caller.directory());
+    }
+    synchronized (this) {
+      book.add(caller);
+      changed();
+    }
+  }
+
+  /** The member's data directory by the logs, or else by its first call. */
+  Optional<DataDirectoryId> disk(NodeId member) {
+    return logs.recordedDisk(member).or(() -> firstDisks.of(member));
+  }
+
+  /** True if this node knows a member of this name with another data directory. */
+  boolean hasOtherDisk(NodeId node, DataDirectoryId directory) {
+    MemberLogs now = logs;
+    return now.hasOtherDisk(node, directory)
+        || (now.members().contains(node)
+            && disk(node).filter(known -> !known.equals(directory)).isPresent());
   }
 
   /**
@@ -231,13 +262,7 @@ public final class KnownNodes {
         .setCommitIndex(logs.commitIndex())
         .putAllConfigurationIndexes(logs.configurationIndexes())
         .putAllHeardAddresses(book.heardAddresses(logs))
-        .setToDirectoryId(
-            logs.identities(peer)
-                .map(Configuration.Identity::directory)
-                .filter(DataDirectoryId::isKnown)
-                .findFirst()
-                .orElse(DataDirectoryId.UNKNOWN)
-                .value());
+        .setToDirectoryId(logs.recordedDisk(peer).orElse(DataDirectoryId.UNKNOWN).value());
   }
 
   /** The highest version of this node's groups, which members must support. */
@@ -254,7 +279,7 @@ public final class KnownNodes {
     return logs.history();
   }
 
-  /** True if a peer's configuration names another data directory for this node. */
+  /** True if a peer knows this node with another data directory. */
   public synchronized boolean hasOtherDiskAccordingToPeer() {
     return answers.containsValue(Answer.OTHER_DISK);
   }

@@ -7,6 +7,7 @@ import dev.usher.raft.HistoryId;
 import dev.usher.raft.LoggedMembers;
 import dev.usher.raft.NodeId;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -150,6 +151,14 @@ record MemberLogs(
   Stream<Configuration.Identity> identities(NodeId node) {
     return groups.values().stream()
         .flatMap(group -> Stream.ofNullable(group.latest().members().get(node)));
+  }
+
+  /** Empty for a founder until a leader has recorded its data directory. */
+  Optional<DataDirectoryId> recordedDisk(NodeId node) {
+    return identities(node)
+        .map(Configuration.Identity::directory)
+        .filter(DataDirectoryId::isKnown)
+        .findFirst();
   }
 
   private Map<String, Long> indexes(ToLongFunction<LoggedMembers> index) {

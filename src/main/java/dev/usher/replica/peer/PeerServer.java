@@ -346,7 +346,7 @@ public final class PeerServer {
     }
 
     private boolean hasOtherDisk() {
-      return identity.nodes().logs().hasOtherDisk(peer, directory);
+      return identity.nodes().hasOtherDisk(peer, directory);
     }
 
     /** A connection starts with a keep-alive. */

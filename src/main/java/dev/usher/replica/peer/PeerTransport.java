@@ -14,6 +14,11 @@ public interface PeerTransport {
   /** False if a frame sent now would certainly be lost. */
   boolean isConnected(NodeId to);
 
+  /** True if the node is connected, and each of the two knows the other's data directory. */
+  default boolean hasMet(NodeId node) {
+    return isConnected(node);
+  }
+
   /** How often a link to another node has ended; 0 for a transport without links. */
   default long lostLinks() {
     return 0;

@@ -15,6 +15,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import dev.usher.cli.local.ClosedPorts;
 import dev.usher.cli.local.FreePorts;
+import dev.usher.environment.Directories;
 import dev.usher.raft.Bytes;
 import dev.usher.raft.NodeId;
 import dev.usher.replica.MemberAddress;
@@ -158,6 +159,27 @@ class ReplicaNodeTest {
     start(ReplicaTestCluster.TWO);
     propose(ReplicaTestCluster.TWO, "k2", "and on");
     await(() -> lines(ReplicaTestCluster.ONE).equals(List.of("sold", "and on")));
+  }
+
+  /** The two could elect a leader without the entries that the third has committed since. */
+  @Test
+  void aFounderWithoutEntriesStillRecognizesAnEmptiedOne() throws IOException {
+    var pair = List.of(ReplicaTestCluster.ONE, ReplicaTestCluster.THREE);
+    ALL.forEach(this::kill);
+    for (NodeId node : pair) {
+      Directories.delete(directory.resolve(node.value()));
+    }
+    pair.forEach(this::start);
+    await(() -> node(ReplicaTestCluster.THREE).isConnected(ReplicaTestCluster.ONE));
+    pair.forEach(this::kill);
+    Directories.delete(directory.resolve(ReplicaTestCluster.THREE.value()));
+
+    RefusalCounter refusals = new RefusalCounter();
+    pair.forEach(this::start);
+    await(() -> refusals.count.get() == 1);
+    refusals.close();
+
+    assertThat(replica(ReplicaTestCluster.THREE).leader()).isEmpty();
   }
 
   private boolean knowsAllDisks(NodeId node) {
