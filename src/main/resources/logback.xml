@@ -40,6 +40,10 @@
   </appender>
   <!-- The log must never hold a node up: at the limit it drops lines and says nothing of it. -->
   <appender name="ASYNC" class="ch.qos.logback.classic.AsyncAppender">
+    <!-- A level above INFO quiets the libraries too. -->
+    <filter class="ch.qos.logback.classic.filter.ThresholdFilter">
+      <level>${USHER_LOG_LEVEL:-INFO}</level>
+    </filter>
     <queueSize>4096</queueSize>
     <neverBlock>true</neverBlock>
     <maxFlushTime>10000</maxFlushTime>

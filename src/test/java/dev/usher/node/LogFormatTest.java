@@ -90,6 +90,14 @@ class LogFormatTest {
   }
 
   @Test
+  void aHigherLevelQuietsTheLibrariesToo() throws Exception {
+    Lines lines = context -> context.getLogger("org.apache.fontbox").info("a font");
+
+    assertThat(standardError(Map.of(), lines)).contains("a font");
+    assertThat(standardError(Map.of("USHER_LOG_LEVEL", "WARN"), lines)).isEmpty();
+  }
+
+  @Test
   void aLogFileIsRotatedAndBounded(@TempDir Path directory) throws Exception {
     var file = directory.resolve("node.log");
     var settings =
