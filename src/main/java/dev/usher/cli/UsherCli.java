@@ -183,6 +183,11 @@ public final class UsherCli {
         ArgumentFiles.expand(
             args, () -> commandLine(context, neededFor(args, commands(context, tools))));
     String[] current = OldArguments.upgrade(expanded, note -> err.println("usher: " + note));
+    if (isHelpOfGroup(current, commands(context, tools))) {
+      current = current.clone();
+      current[1] = current[0];
+      current[0] = "help";
+    }
     int code =
         commandLine(context, neededFor(current, commands(context, tools)))
             .setOut(out)
@@ -193,6 +198,16 @@ public final class UsherCli {
     err.flush();
     terminal.out().flush();
     return code;
+  }
+
+  /** {@code usher cluster help add} means {@code usher help cluster add}. */
+  private static boolean isHelpOfGroup(String[] args, Map<String, List<Object>> all) {
+    return args.length > 1
+        && args[1].equals("help")
+        && all.values().stream()
+            .flatMap(List::stream)
+            .anyMatch(
+                command -> command instanceof CommandGroup group && group.name().equals(args[0]));
   }
 
   /** With all commands, for the manual. */
@@ -276,6 +291,12 @@ public final class UsherCli {
   private static int execute(CliContext cli, ParseResult parsed) {
     if (parsed.asCommandLineList().getLast().getCommand() instanceof ApiCommand command) {
       command.setContext(cli);
+    }
+    var last = parsed.asCommandLineList().getLast();
+    var unknown = last.getUnmatchedArguments();
+    // Only a request for help gets here with an unknown command.
+    if (!unknown.isEmpty() && !last.getSubcommands().isEmpty()) {
+      printUsageError(cli, new CommandLine.UnmatchedArgumentException(last, unknown));
     }
     return new CommandLine.RunLast().execute(parsed);
   }
@@ -409,13 +430,18 @@ public final class UsherCli {
 
   private static int reportUsageError(CliContext cli, CommandLine.ParameterException e) {
     CommandLine command = e.getCommandLine();
+    printUsageError(cli, e);
+    cli.terminal().err().println("Try '" + command.getCommandSpec().qualifiedName() + " --help'.");
+    return ExitCode.USAGE;
+  }
+
+  private static void printUsageError(CliContext cli, CommandLine.ParameterException e) {
+    CommandLine command = e.getCommandLine();
     String name = command.getCommandSpec().qualifiedName();
     var err = writer(cli.terminal().err());
     cli.terminal().err().println(name + ": " + describe(e, !command.getSubcommands().isEmpty()));
     CommandLine.UnmatchedArgumentException.printSuggestions(e, err);
-    err.println("Try '" + name + " --help'.");
     err.flush();
-    return ExitCode.USAGE;
   }
 
   private static String describe(CommandLine.ParameterException e, boolean hasSubcommands) {
@@ -441,7 +467,9 @@ public final class UsherCli {
       case CallFailedException call -> {
         var explanation = ErrorExplanation.of(call);
         err.print(
-            wantsJson(parsed) ? explanation.json() + "\n" : explanation.text() + logHint(call));
+            wantsJson(parsed)
+                ? explanation.json() + "\n"
+                : forTypedEvent(explanation, parsed).text() + logHint(call));
         yield explanation.exitCode();
       }
       case CliException cliException -> {
@@ -462,6 +490,17 @@ public final class UsherCli {
       }
       default -> throw e;
     };
+  }
+
+  /** A next step about the command's event can then be run as it is printed. */
+  private static ErrorExplanation forTypedEvent(ErrorExplanation explanation, ParseResult parsed) {
+    return parsed.asCommandLineList().getLast().getParseResult().matchedPositionals().stream()
+        .filter(parameter -> parameter.paramLabel().equals("EVENT"))
+        .map(CommandLine.Model.ArgSpec::originalStringValues)
+        .filter(values -> values.size() == 1 && values.getFirst().matches("\\w[\\w/-]*"))
+        .findFirst()
+        .map(values -> explanation.forEvent(values.getFirst()))
+        .orElse(explanation);
   }
 
   /** Only a node that logs its calls gives an error this id. */

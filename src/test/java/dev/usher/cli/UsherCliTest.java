@@ -206,6 +206,39 @@ class UsherCliTest {
   }
 
   @Test
+  void aNextStepNamesTheEventOfTheCommand() throws IOException {
+    try (var node =
+        FakeNode.start(
+            refusal(
+                CatalogServiceGrpc.getGetEventMethod(),
+                Code.FAILED_PRECONDITION,
+                "SEAT_UNAVAILABLE"))) {
+      assertThat(run(node, "event", "show", "hamlet").err()).contains("usher seats hamlet\n");
+      assertThat(run(node, "event", "show", "hamlet", "-o", "json").err())
+          .contains("usher seats EVENT");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"cluster help, cluster --help", "event help create, event create --help"})
+  void helpMayFollowTheNameOfAGroup(String typed, String same) {
+    var ran = run(typed.split(" ", -1));
+
+    assertThat(ran.code()).isEqualTo(ExitCode.OK);
+    assertThat(ran.out()).isEqualTo(run(same.split(" ", -1)).out()).contains("Usage");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"booking -h, booking, bookings", "cluster statsu --help, statsu, status"})
+  void helpForAnUnknownCommandSaysSo(String typed, String unknown, String meant) {
+    var ran = run(typed.split(" ", -1));
+
+    assertThat(ran.code()).isEqualTo(ExitCode.OK);
+    assertThat(ran.err()).contains("unknown command '" + unknown + "'", meant);
+    assertThat(ran.out()).contains("Usage");
+  }
+
+  @Test
   void namesTheNodeThatDoesNotAnswerAndAdvisesNoLocalClusterForItsAddress() throws IOException {
     int port = FreePorts.take(1).getFirst();
     var ran = run("events", "--timeout", "1", "--nodes", "127.0.0.1:" + port);

@@ -345,6 +345,12 @@ public record ErrorExplanation(
     };
   }
 
+  /** Names this event where the next step has a placeholder for one. */
+  public ErrorExplanation forEvent(String event) {
+    return new ErrorExplanation(
+        exitCode, reason, message, details, nextStep.replace(" EVENT", " " + event));
+  }
+
   /** Several lines of text. */
   public String text() {
     var text = new StringBuilder();

@@ -132,10 +132,13 @@ public final class NodesCommands {
     }
 
     private static void startAll(LocalCluster cluster, ProgressDisplay progress) {
-      String what = cluster.layout().memberNodes().size() + " nodes and the payment sandbox";
-      progress.begin("Starting " + what);
-      var done = new StringBuilder("Started " + what);
-      for (var removed : cluster.start(progress::update)) {
+      int listed = cluster.layout().memberNodes().size();
+      progress.begin("Starting " + listed + " nodes and the payment sandbox");
+      var stopped = cluster.start(progress::update);
+      var done =
+          new StringBuilder(
+              "Started " + (listed - stopped.size()) + " nodes and the payment sandbox");
+      for (var removed : stopped) {
         done.append(
             ". %s was removed from the cluster and is stopped again; move %s away"
                 .formatted(removed.name(), removed.config()));
