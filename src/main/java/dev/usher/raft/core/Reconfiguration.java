@@ -32,6 +32,8 @@ final class Reconfiguration {
   }
 
   void change(Input.ChangeMembership request, boolean transferring) {
+    // Without the directories in its log, a removed founder could not show whose member it was.
+    recordDirectories(transferring);
     Outcome outcome;
     if (!committedInTerm) {
       outcome = Outcome.NOT_READY;

@@ -10,6 +10,7 @@ import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.HistoryId;
 import dev.usher.raft.Input;
 import dev.usher.raft.LogEntry;
+import dev.usher.raft.MembershipChange;
 import dev.usher.raft.Message;
 import dev.usher.raft.RaftStatus;
 import dev.usher.raft.RecoveredState;
@@ -78,6 +79,21 @@ class DirectoryIdentityTest {
     assertThat(candidate.core.configuration().members())
         .containsEntry(n(2), new Configuration.Identity(NEW, ""))
         .containsEntry(n(3), Configuration.Identity.UNKNOWN);
+  }
+
+  @Test
+  void theDisksAreRecordedBeforeTheMembersChange() {
+    TestNode leader = new TestNode(TestNode.config(1, 3).withDirectory(OLD), RecoveredState.EMPTY);
+    leader.advance(300);
+    leader.step(new Input.Received(n(2), NEW, new Message.PreVoteResponse(0, 1, true)));
+    leader.step(new Input.Received(n(2), NEW, new Message.VoteResponse(1, true)));
+    leader.step(new Input.Received(n(2), NEW, new Message.AppendSucceeded(1, 1, 0)));
+
+    leader.step(new Input.ChangeMembership(1, new MembershipChange.Remove(n(2))));
+
+    assertThat(leader.core.configuration().isJoint()).isFalse();
+    assertThat(leader.core.configuration().members())
+        .containsEntry(n(2), new Configuration.Identity(NEW, ""));
   }
 
   @Test
