@@ -292,7 +292,7 @@ class ReplicaNodeTest {
     if (killed != null) {
       killed.system().terminate();
       get(killed.system().getWhenTerminated());
-      ClosedPorts.await(peers.get(node).peers().port());
+      ClosedPorts.await(Objects.requireNonNull(peers.get(node)).peers().port());
     }
   }
 
