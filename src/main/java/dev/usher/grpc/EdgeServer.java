@@ -1,9 +1,11 @@
 package dev.usher.grpc;
 
 import dev.usher.grpc.admission.Admission;
+import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.port.ClientPort;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 import org.apache.pekko.Done;
@@ -22,6 +24,7 @@ public final class EdgeServer {
   private final ClientPort port;
   private final DrainControl drainControl;
   private final Admission admission;
+  private final CallLimiter limits;
   private final LongSupplier requests;
   private final Runnable quietWork;
 
@@ -29,11 +32,13 @@ public final class EdgeServer {
       ClientPort port,
       DrainControl drainControl,
       Admission admission,
+      CallLimiter limits,
       LongSupplier requests,
       Runnable quietWork,
       ActorSystem<?> system) {
     this.port = port;
     this.admission = admission;
+    this.limits = limits;
     this.requests = requests;
     this.quietWork = quietWork;
     this.drainControl = drainControl;
@@ -61,6 +66,11 @@ public final class EdgeServer {
   /** Prepares what later calls will need. It blocks a pool's thread, and ends early in a rush. */
   public void useQuietTime() {
     quietWork.run();
+  }
+
+  /** From now on, the proxies are those of these networks. */
+  public void trust(List<String> networks) {
+    limits.trust(networks);
   }
 
   public Admission lines() {

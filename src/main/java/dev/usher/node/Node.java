@@ -99,6 +99,7 @@ public final class Node {
   private final Optional<Surroundings> host;
 
   private @Nullable RunningNode running;
+  private @Nullable EdgeServer clientPort;
   private volatile boolean isStartFailed;
 
   private Node(NodeSettings settings, Consumer<Throwable> onFatal, Optional<Surroundings> host) {
@@ -119,14 +120,18 @@ public final class Node {
    * @param rehearsals starts them, and returns what stops them
    */
   public static void run(Path configFile, Function<RunningNode, Runnable> rehearsals) {
-    ProcessStart.runOrExit("usher node", () -> serve(NodeSettings.load(configFile), rehearsals));
+    ProcessStart.runOrExit("usher node", () -> serve(configFile, rehearsals));
   }
 
-  private static void serve(NodeSettings settings, Function<RunningNode, Runnable> rehearsals) {
+  private static void serve(Path configFile, Function<RunningNode, Runnable> rehearsals) {
+    var proxies = new TrustedNetworksWatch(configFile);
+    var settings = NodeSettings.load(configFile);
     var node = start(settings, Node::halt);
     node.stopIfItFails(
         () -> {
           node.stops.addLast(HeapShrinker.start(node.environment));
+          node.stops.addLast(
+              proxies.start(node.environment, Objects.requireNonNull(node.clientPort)::trust));
           if (settings.rehearses()) {
             node.stops.addLast(rehearsals.apply(node.running()));
           }
@@ -265,6 +270,7 @@ public final class Node {
                 tracer),
             () -> settings.web().publicUrl().isPresent() && readiness.isBehindOthers());
     stops.push(() -> closeEdge(edge));
+    clientPort = edge;
     services.giveWayTo(edge.lines());
     replication.setActiveCalls(edge::activeCalls);
     replication.drainStatus().subscribe(edge::setDraining);

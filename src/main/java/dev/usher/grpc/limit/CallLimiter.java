@@ -6,6 +6,7 @@ import dev.usher.api.policy.v1.Policy;
 import dev.usher.grpc.policy.MethodPolicy;
 import io.netty.channel.Channel;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -116,6 +117,11 @@ public final class CallLimiter {
 
   public Visits visits() {
     return visits;
+  }
+
+  /** Replaces the networks of {@link LimitSettings#trustedNetworks}. */
+  public void trust(List<String> networks) {
+    trusted.replace(networks);
   }
 
   /** Where a request comes from. */

@@ -19,7 +19,7 @@ import org.apache.pekko.http.javadsl.model.RemoteAddress;
 final class TrustedNetworks {
   private static final Splitter HOPS = Splitter.on(',').trimResults().omitEmptyStrings();
 
-  private final List<IpNetwork> networks;
+  private volatile List<IpNetwork> networks;
 
   private TrustedNetworks(List<IpNetwork> networks) {
     this.networks = networks;
@@ -32,6 +32,10 @@ final class TrustedNetworks {
    */
   static TrustedNetworks parse(List<String> networks) {
     return new TrustedNetworks(networks.stream().map(IpNetwork::parse).toList());
+  }
+
+  void replace(List<String> others) {
+    networks = parse(others).networks;
   }
 
   /** Where a request comes from: the last address on its way that is not a proxy's. */

@@ -268,6 +268,7 @@ public final class EdgeServices {
                     binding,
                     edge.drainControl,
                     edge.admission,
+                    edge.limits,
                     requests::sum,
                     edge::useQuietTime,
                     system));
