@@ -5,6 +5,7 @@ import dev.usher.cli.command.CliContext;
 import dev.usher.cli.local.Installation;
 import dev.usher.node.Node;
 import dev.usher.node.SandboxProcess;
+import dev.usher.setup.InviteCommand;
 import dev.usher.setup.RecoverOperatorCommand;
 import dev.usher.setup.SetupCommand;
 import dev.usher.tools.bench.AotTrainingRun;
@@ -68,6 +69,7 @@ public final class Main {
         new ArrayList<Function<CliContext, Object>>(
             List.of(
                 SetupCommand::new,
+                cli -> new InviteCommand(),
                 RecoverOperatorCommand::new,
                 DemoCommand::new,
                 cli -> new DemoProgrammeCommand(),

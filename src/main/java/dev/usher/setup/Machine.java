@@ -29,6 +29,11 @@ record Machine(Path root) {
    */
   static final String SECRET = "rw-r-----";
 
+  /** The commands that make room for other data, and keep the old. */
+  static final String MOVE_DATA_AWAY =
+      "  systemctl stop usher\n"
+          + "  mv -T --backup=numbered /var/lib/usher/data /var/lib/usher/data.old";
+
   /** A program's exit code and captured output. */
   record Output(int code, String text) {}
 
@@ -42,6 +47,11 @@ record Machine(Path root) {
 
   boolean hasData() throws IOException {
     return !list(dataDir()).isEmpty();
+  }
+
+  /** The version and the commit of the installed package. */
+  String release() throws IOException {
+    return Files.readString(path("/usr/lib/usher/release.txt")).strip();
   }
 
   /** Returns the sorted names in a directory, or none if the directory is missing. */
@@ -62,9 +72,19 @@ record Machine(Path root) {
     var directory = Files.createDirectories(Objects.requireNonNull(file.getParent()));
     var next = Files.createTempFile(directory, ".setup", "");
     Files.write(next, content, StandardOpenOption.WRITE, StandardOpenOption.SYNC);
+    if (permissions.equals(SECRET)) {
+      keepGroup(file, next);
+    }
     Files.setPosixFilePermissions(next, PosixFilePermissions.fromString(permissions));
     Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
     return true;
+  }
+
+  /** A node that runs reads a replaced secret through its group. */
+  private static void keepGroup(Path file, Path next) throws IOException {
+    if (Files.exists(file)) {
+      Files.setAttribute(next, "posix:group", Files.getAttribute(file, "posix:group"));
+    }
   }
 
   /** Runs a program. If it fails, throws an exception with the program's output. */

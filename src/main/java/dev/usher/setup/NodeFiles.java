@@ -2,6 +2,7 @@ package dev.usher.setup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.sun.management.OperatingSystemMXBean;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
@@ -11,28 +12,27 @@ import dev.usher.backup.MachineNote;
 import dev.usher.backup.SalesClosure;
 import dev.usher.backup.copy.RecoverySheet;
 import dev.usher.cli.command.CliException;
-import dev.usher.environment.Directories;
 import dev.usher.environment.Environment;
 import dev.usher.text.TextFiles;
-import dev.usher.tls.CertificateAuthority;
-import dev.usher.tls.CertificateSummary;
-import dev.usher.tls.TlsException;
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Configuration, secrets and certificates of the one node. Changes stay in memory until {@link
- * #save}. The administrator's own lines in a file are kept.
+ * Configuration and secrets of this machine's node. Changes stay in memory until {@link #save}. The
+ * administrator's own lines in a file are kept.
  */
 final class NodeFiles {
   static final String OPERATOR_PASSWORD = "operator-password";
@@ -42,10 +42,12 @@ final class NodeFiles {
   static final String SMTP_PASSWORD = "smtp-password";
   static final String SHEET = "sheet.txt";
 
+  /** Every node needs a first operator's password, but that of a node that joins is never used. */
+  private static final String UNUSED_PASSWORD = "unused-password";
+
   /** The file whose content {@code usher.service} passes to the node as the machine's id. */
   private static final String HARDWARE_ID = "/sys/class/dmi/id/product_uuid";
 
-  private static final String NODE = "node-1";
   private static final int MAX_FILE_BYTES = 1 << 20;
   private static final Duration RENEWAL_MARGIN = Duration.ofDays(365);
 
@@ -103,42 +105,147 @@ final class NodeFiles {
     this.document = ConfigDocumentFactory.parseString(existing.orElse(TEMPLATE));
   }
 
-  /**
-   * Reads the node's files, or prepares new ones. Refuses a node that was set up by hand, or that
-   * other nodes have joined.
-   */
+  /** Reads the node's files, if this command has written them. */
+  static Optional<NodeFiles> existing(Machine machine) throws IOException {
+    return Optional.of(read(machine.path("/etc/usher/node.conf")))
+        .filter(text -> text.contains(MARK))
+        .map(text -> new NodeFiles(machine, Optional.of(text)));
+  }
+
+  /** Reads the node's files, or prepares new ones. Refuses a node that was set up by hand. */
   static NodeFiles open(Machine machine) throws IOException {
-    var text = read(machine.path("/etc/usher/node.conf"));
-    if (isOfSetup(text)) {
-      return new NodeFiles(machine, Optional.of(text));
+    var existing = existing(machine);
+    if (existing.isPresent()) {
+      return existing.get();
     }
-    if (machine.hasData() || text.contains(MARK)) {
+    if (machine.hasData()) {
       throw CliException.usage(
-          "this node was set up by hand, or is one of several. Edit /etc/usher/node.conf instead"
+          "this node was set up by hand. Edit /etc/usher/node.conf instead"
               + " (docs/operating/cluster.md)");
     }
     var files = new NodeFiles(machine, Optional.empty());
-    files.set("node.data-dir", machine.dataDir().toString());
-    files.set("tls.directory", files.certificates().toString());
+    files.setDirectories();
     files.set(
         "backup.files",
-        List.of(files.config(), machine.path("/etc/usher/jvm.options"), files.secretFile(""))
-            .stream()
+        List.of(files.config(), files.jvmOptions(), files.secretFile("")).stream()
             .map(Path::toString)
             .toList());
-    var password = new byte[12];
-    Environment.system().random().nextBytes(password);
-    files.setSecret(
-        OPERATOR_PASSWORD,
-        HexFormat.of().formatHex(password).replaceAll("(.{4})(?!$)", "$1-"),
-        "auth.operator-password-file");
+    files.setNewPassword(OPERATOR_PASSWORD);
     return files;
   }
 
-  /** Whether a {@code node.conf} is that of a single node that this command has set up. */
-  static boolean isOfSetup(String text) {
-    return text.contains(MARK)
-        && ConfigFactory.parseString(text).resolve().getList("usher.cluster.nodes").size() == 1;
+  /** Prepares the files of a new machine from those of its house. */
+  static NodeFiles joining(
+      Machine machine, InvitationFile.HouseFiles house, String name, MachineList machines)
+      throws IOException {
+    var files = new NodeFiles(machine, Optional.of(house.config()));
+    files.become(name, machines);
+    files.set("cluster.join", true);
+    files.secrets.putAll(house.secrets());
+    files.setNewPassword(UNUSED_PASSWORD);
+    write(files.jvmOptions(), house.jvmOptions(), Machine.PUBLIC);
+    write(files.variables(), house.variables(), Machine.PUBLIC);
+    return files;
+  }
+
+  /**
+   * Reads the files that were restored from any node of a house, and makes them a single node's.
+   */
+  static NodeFiles restored(Machine machine) throws IOException {
+    var text = read(machine.path("/etc/usher/node.conf"));
+    var files =
+        new NodeFiles(machine, Optional.of(text.contains(MARK) ? text : MARK + ".\n" + text));
+    if (!text.contains(MARK) || !files.machines().equals(MachineList.SINGLE)) {
+      files.become(MachineList.FIRST_NODE, MachineList.SINGLE);
+      files.set("cluster.join", false);
+      files.certificates().replace(MachineList.FIRST_NODE, MachineList.LOOPBACK);
+    }
+    return files;
+  }
+
+  /** Replaces what the configuration says about the machine from which it comes. */
+  private void become(String name, MachineList machines) {
+    document = document.withValue("usher.node.id", ConfigValueFactory.fromAnyRef(name));
+    setMachines(machines);
+    setDirectories();
+    set("tls.client-port", "on");
+    for (var file : List.of("ca", "certificate", "key", "client-certificate", "client-key")) {
+      set("tls." + file, "");
+    }
+    for (var port : List.of("client", "peer", "operations", "cluster")) {
+      set("listen." + port, "");
+    }
+  }
+
+  private void setDirectories() {
+    set("node.data-dir", machine.dataDir().toString());
+    set("tls.directory", certificates().directory().toString());
+  }
+
+  private void setNewPassword(String name) {
+    var password = new byte[12];
+    Environment.system().random().nextBytes(password);
+    setSecret(
+        name,
+        HexFormat.of().formatHex(password).replaceAll("(.{4})(?!$)", "$1-"),
+        "auth.operator-password-file");
+  }
+
+  /** False on a machine that has joined, or was rebuilt from the copy of such a machine. */
+  boolean hasFirstPassword() {
+    return !get("auth.operator-password-file").equals(secretFile(UNUSED_PASSWORD).toString());
+  }
+
+  Machine machine() {
+    return machine;
+  }
+
+  String name() {
+    return get("node.id");
+  }
+
+  /** This machine, the other members, and the invited machines. */
+  MachineList machines() {
+    return MachineList.read(settings());
+  }
+
+  boolean isOneOfSeveral() {
+    return machines().size() > 1;
+  }
+
+  /** Also trusts the proxies of these machines, and no longer those of the others. */
+  void setMachines(MachineList machines) {
+    var before = machines();
+    var trusted = new LinkedHashSet<>(settings().getStringList("limits.trusted-networks"));
+    before.proxies().stream()
+        .filter(proxy -> !machines.proxies().contains(proxy))
+        .forEach(trusted::remove);
+    trusted.addAll(machines.proxies());
+    set("limits.trusted-networks", List.copyOf(trusted));
+    if (!before.equals(machines)) {
+      document = document.withValueText("usher.cluster.nodes", machines.asSetting());
+    }
+  }
+
+  /** Has only the secrets that settings name, and never the first operator's password. */
+  InvitationFile.HouseFiles commonFiles() throws IOException {
+    var named =
+        settings()
+            .withoutPath("auth.operator-password-file")
+            .withoutPath("sandbox")
+            .entrySet()
+            .stream()
+            .filter(setting -> setting.getKey().endsWith("-file"))
+            .map(setting -> String.valueOf(setting.getValue().unwrapped()))
+            .toList();
+    var common = new TreeMap<String, String>();
+    for (var name : Machine.list(secretFile(""))) {
+      if (name.equals(WEBHOOK_ID) || named.contains(secretFile(name).toString())) {
+        common.put(name, read(secretFile(name)).replaceFirst("\\R\\z", ""));
+      }
+    }
+    return new InvitationFile.HouseFiles(
+        document.render(), read(jvmOptions()), read(variables()), common);
   }
 
   boolean isNew() {
@@ -153,8 +260,12 @@ final class NodeFiles {
     return machine.path("/etc/usher/secrets").resolve(name);
   }
 
-  private Path certificates() {
-    return machine.path("/etc/usher/certs");
+  NodeCertificates certificates() {
+    return new NodeCertificates(machine.path("/etc/usher/certs"));
+  }
+
+  private Path jvmOptions() {
+    return machine.path("/etc/usher/jvm.options");
   }
 
   /** Returns the settings below {@code usher}, with their defaults. */
@@ -231,6 +342,11 @@ final class NodeFiles {
   }
 
   /** Writes all changed files. Returns whether a running node must restart. */
+  boolean save() throws IOException {
+    var system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+    return save(system.getTotalMemorySize(), Instant.now());
+  }
+
   boolean save(long memoryBytes, Instant now) throws IOException {
     boolean changed = false;
     for (var secret : secrets.entrySet()) {
@@ -242,17 +358,17 @@ final class NodeFiles {
     }
     changed |= renewCertificates(now);
     changed |= saveDropIn();
-    var options = machine.path("/etc/usher/jvm.options");
-    if (memoryBytes < SMALL_MEMORY_BYTES && !machine.hasData()) {
-      write(options, read(options).replace("-Xmx1g\n", "-Xmx640m\n"), Machine.PUBLIC);
+    // All machines of a house need the same heap.
+    if (memoryBytes < SMALL_MEMORY_BYTES && !machine.hasData() && !isOneOfSeveral()) {
+      write(jvmOptions(), read(jvmOptions()).replace("-Xmx1g\n", "-Xmx640m\n"), Machine.PUBLIC);
     }
-    setVariable("USHER_NODES", "127.0.0.1:7101");
-    setVariable("USHER_CA", certificates().resolve("ca.crt").toString());
+    setVariable("USHER_NODES", machines().clientAddresses(name()));
+    setVariable("USHER_CA", certificates().authorityFile().toString());
     if (!hasCopy() && !read(variables()).contains("\nUSHER_BACKUP_EMAIL=")) {
       var email = get("auth.operator-email");
       setVariable("USHER_BACKUP_EMAIL", '"' + email.replaceAll("[\"$`\\\\]", "\\\\$0") + '"');
     }
-    if (isNew && Files.exists(config())) {
+    if (Files.exists(config()) && !read(config()).contains(MARK)) {
       write(config().resolveSibling("node.conf.before-setup"), read(config()), Machine.PUBLIC);
     }
     // node.conf is written last, since a later run takes it as the sign that the other files exist.
@@ -293,39 +409,13 @@ final class NodeFiles {
         Machine.PUBLIC);
   }
 
-  /**
-   * Creates a new authority and node certificate unless the current certificate is valid for
-   * another year. No other machine needs a certificate, so the authority's key is not kept.
-   */
+  /** Gives a single node a new certificate, unless its own is valid for another year. */
   private boolean renewCertificates(Instant now) throws IOException {
-    if (hasCertificatesUntil(now.plus(RENEWAL_MARGIN))) {
+    if (isOneOfSeveral() || certificates().isValid(name(), now.plus(RENEWAL_MARGIN))) {
       return false;
     }
-    var scratch = Files.createTempDirectory("usher-certs");
-    try {
-      CertificateAuthority.create(scratch, CertificateAuthority.LIFETIME);
-      CertificateAuthority.open(scratch)
-          .issueForNode(NODE, List.of(), CertificateAuthority.LIFETIME, false);
-      for (var name : List.of("ca.crt", NODE + ".crt", NODE + ".key")) {
-        write(
-            certificates().resolve(name),
-            read(scratch.resolve(name)),
-            name.endsWith(".key") ? Machine.SECRET : Machine.PUBLIC);
-      }
-      return true;
-    } finally {
-      Directories.delete(scratch);
-    }
-  }
-
-  private boolean hasCertificatesUntil(Instant time) {
-    try {
-      return Files.exists(certificates().resolve(NODE + ".key"))
-          && CertificateSummary.list(certificates(), time).stream()
-              .anyMatch(each -> each.file().endsWith(NODE + ".crt") && each.problem().isEmpty());
-    } catch (TlsException damaged) {
-      return false;
-    }
+    certificates().replace(name(), machines().host(name()));
+    return true;
   }
 
   private static String read(Path file) throws IOException {

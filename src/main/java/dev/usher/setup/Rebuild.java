@@ -10,7 +10,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A lost machine's files and data, fetched from its continuous copy into a scratch directory. */
+/**
+ * A lost house's files and data, fetched from its continuous copy into a scratch directory. However
+ * many machines it had, it comes back as one.
+ */
 final class Rebuild implements AutoCloseable {
   private final Machine machine;
   private final RecoverySheet sheet;
@@ -19,11 +22,9 @@ final class Rebuild implements AutoCloseable {
   Rebuild(Machine machine, RecoverySheet sheet) throws IOException {
     if (machine.hasData()) {
       throw CliException.usage(
-          """
-          this machine has data. To finish an interrupted rebuild, run `usher setup`. To replace the data:
-            systemctl stop usher
-            mv -T --backup=numbered /var/lib/usher/data /var/lib/usher/data.old\
-          """);
+          "this machine has data. To finish an interrupted rebuild, run `usher setup`. To replace"
+              + " the data:\n"
+              + Machine.MOVE_DATA_AWAY);
     }
     this.machine = machine;
     this.sheet = sheet;
@@ -45,10 +46,10 @@ final class Rebuild implements AutoCloseable {
     if (output.code() != ExitCode.OK && output.code() != ExitCode.REFUSED) {
       throw new CliException(output.code(), "the copy was not fetched. Nothing was changed.");
     }
-    var config = fetchedFiles().resolve("node.conf");
-    if (!Files.exists(config) || !NodeFiles.isOfSetup(Files.readString(config))) {
+    if (!Files.exists(fetchedFiles().resolve("node.conf"))) {
       throw CliException.usage(
-          "this copy comes from nodes that were set up by hand. Follow docs/operating/restore.md");
+          "this copy has no /etc/usher/node.conf, since usher.backup.files did not name it. Follow"
+              + " docs/operating/restore.md");
     }
     return output.text().replaceFirst("^Saved \\S+ ", "");
   }
@@ -72,7 +73,7 @@ final class Rebuild implements AutoCloseable {
         }
       }
     }
-    var files = NodeFiles.open(machine);
+    var files = NodeFiles.restored(machine);
     files.setSheet(sheet);
     return files;
   }

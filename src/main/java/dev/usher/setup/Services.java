@@ -4,6 +4,10 @@ import dev.usher.backup.copy.RecoverySheet;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.environment.Environment;
+import dev.usher.node.settings.NodeSettings;
+import dev.usher.node.settings.PortSettings;
+import dev.usher.text.TextFiles;
+import dev.usher.tls.TlsCredentials;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -11,7 +15,10 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -19,6 +26,7 @@ import java.util.stream.Stream;
  * repeated.
  */
 record Services(Machine machine) {
+  private static final String SETUP_PROXY = "/usr/lib/usher/bin/setup-proxy";
   private static final Duration START_TIME = Duration.ofMinutes(10);
   private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
@@ -73,23 +81,43 @@ record Services(Machine machine) {
     return false;
   }
 
-  boolean lacksPrograms() {
-    return !Stream.of("/usr/sbin/nginx", "/usr/bin/certbot", "/usr/bin/openssl")
-        .allMatch(program -> Files.exists(machine.path(program)));
+  /** Installs the programs that are missing. */
+  void installPrograms(Consumer<String> progress) throws IOException {
+    var missing = new ArrayList<String>();
+    var programs = new ArrayList<>(List.of("sbin/nginx", "bin/certbot", "bin/openssl"));
+    if (hasFloatingAddress()) {
+      programs.add("sbin/keepalived");
+    }
+    for (var program : programs) {
+      if (!Files.exists(machine.path("/usr/" + program))) {
+        missing.add(program.substring(program.indexOf('/') + 1));
+      }
+    }
+    if (missing.isEmpty()) {
+      return;
+    }
+    progress.accept("Installing " + String.join(", ", missing));
+    Machine.run("apt-get", "update");
+    missing.addAll(
+        0,
+        List.of(
+            "apt-get",
+            "-o",
+            "DPkg::Lock::Timeout=300",
+            "install",
+            "--yes",
+            "--no-install-recommends"));
+    Machine.run(missing.toArray(String[]::new));
   }
 
-  void installPrograms() throws IOException {
-    Machine.run("apt-get", "update");
-    Machine.run(
-        "apt-get",
-        "-o",
-        "DPkg::Lock::Timeout=300",
-        "install",
-        "--yes",
-        "--no-install-recommends",
-        "nginx",
-        "certbot",
-        "openssl");
+  private boolean hasFloatingAddress() throws IOException {
+    return TextFiles.decode(Files.readAllBytes(machine.path("/etc/default/usher")))
+        .lines()
+        .anyMatch(line -> line.matches("USHER_FLOATING_ADDRESS=\"?\\w.*"));
+  }
+
+  void disableNode() throws IOException {
+    Machine.run("systemctl", "disable", "--now", "usher");
   }
 
   void stopNode() throws IOException {
@@ -103,38 +131,70 @@ record Services(Machine machine) {
     // The node must not write into the mount point of a share that is not mounted.
     var onOwnDisk = files.targetOnOwnDisk();
     boolean isMountPoint = onOwnDisk.isPresent() && Machine.list(onOwnDisk.get()).isEmpty();
-    // The target of a closed machine may belong to a node that still sells, and must keep its
-    // owner.
-    if (directory.isPresent() && restart && !isMountPoint && !files.isClosed()) {
+    // The target keeps its owner if other nodes may write there, as beside a closed machine.
+    if (directory.isPresent()
+        && restart
+        && !isMountPoint
+        && !files.isClosed()
+        && !files.isOneOfSeveral()) {
       Machine.run("chown", "usher:", directory.get().target());
       // Root may have brought a copy here. A share's own folders may refuse, which does no harm.
       Machine.attempt("chown", "-R", "--from=root", "usher:", directory.get().target());
     }
+    start(files, restart, "/ready");
+    // In a house with several machines, the hourly backups stay with the one that makes them.
+    if (files.hasCopy() || !files.isOneOfSeveral()) {
+      Machine.run(
+          "systemctl", files.hasCopy() ? "disable" : "enable", "--now", "usher-backup.timer");
+    }
+  }
+
+  /** Starts a node that is no member yet, and waits until its ports are open. */
+  void startWaitingNode(NodeFiles files) throws IOException {
+    start(files, true, "/live");
+  }
+
+  private void start(NodeFiles files, boolean restart, String check) throws IOException {
+    NodeSettings settings;
+    try {
+      settings = NodeSettings.load(files.config());
+    } catch (NodeSettings.ConfigurationException e) {
+      throw doesNotStart(String.valueOf(e.getMessage()));
+    }
     Machine.run("systemctl", "daemon-reload");
     Machine.run("systemctl", "enable", "usher");
     Machine.run("systemctl", restart ? "restart" : "start", "usher");
-    awaitNode();
-    Machine.run("systemctl", files.hasCopy() ? "disable" : "enable", "--now", "usher-backup.timer");
+    var ports = settings.ports();
+    if (ports.operations() == PortSettings.PortTls.OFF) {
+      await(HttpClient.newBuilder(), "http://" + ports.listen().operations() + check);
+      return;
+    }
+    try (var own = TlsCredentials.load(ports.nodeFiles().orElseThrow())) {
+      await(
+          HttpClient.newBuilder().sslContext(own.sslContext()),
+          "https://" + settings.own().operations() + check);
+    }
   }
 
-  private void awaitNode() throws IOException {
+  private static CliException doesNotStart(String cause) {
+    return new CliException(
+        ExitCode.FAILED,
+        "the node does not start. Correct this, and run `usher setup` again:\n" + cause);
+  }
+
+  private static void await(HttpClient.Builder builder, String url) throws IOException {
     var environment = Environment.system();
     long endMs = environment.monotonicMillis() + START_TIME.toMillis();
-    var request =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:7301/ready"))
-            .timeout(Duration.ofSeconds(5))
-            .build();
-    try (var client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+    var request = HttpRequest.newBuilder(URI.create(url)).timeout(Duration.ofSeconds(5)).build();
+    try (var client = builder.version(HttpClient.Version.HTTP_1_1).build()) {
       while (!client
           .sendAsync(request, HttpResponse.BodyHandlers.discarding())
           .handle((response, failure) -> failure == null && response.statusCode() == 200)
           .join()) {
         if (environment.monotonicMillis() > endMs
             || Machine.attempt("systemctl", "is-active", "usher").code() != 0) {
-          throw new CliException(
-              ExitCode.FAILED,
-              "the node does not start. Correct this, and run `usher setup` again:\n"
-                  + Machine.attempt("journalctl", "-u", "usher", "-n", "15", "-o", "cat").text());
+          throw doesNotStart(
+              Machine.attempt("journalctl", "-u", "usher", "-n", "15", "-o", "cat").text());
         }
         environment.sleep(POLL_INTERVAL);
       }
@@ -147,27 +207,40 @@ record Services(Machine machine) {
    */
   Optional<String> startProxy(NodeFiles files) throws IOException {
     Machine.run("systemctl", "enable", "--now", "nginx");
+    var email = files.get("doctor.email");
     var output =
         Machine.attempt(
-            "/usr/lib/usher/bin/setup-proxy",
+            SETUP_PROXY,
             files.domain(),
             "--non-interactive",
             "--agree-tos",
             "--no-eff-email",
-            "--email",
-            files.get("doctor.email"));
+            email.isEmpty() ? "--register-unsafely-without-email" : "--email=" + email);
     if (output.code() == 0) {
+      updateFloatingAddress();
       return Optional.empty();
     }
     if (files.isClosed()) {
       return Optional.of(
-          "HTTPS was not set up, which a drill does not need. Once %s leads to this machine, run `usher setup`.\n%s"
-              .formatted(files.domain(), output.text()));
+          "HTTPS was not set up, which a drill does not need. Once %s leads to this machine, run `usher setup`."
+              .formatted(files.domain()));
     }
     throw new CliException(
         ExitCode.FAILED,
         "the node runs, but HTTPS was not set up. Check the DNS record and that ports 80 and 443"
             + " are open, and run `usher setup` again.\n"
             + output.text());
+  }
+
+  /** Makes nginx and the floating address follow the list of machines. */
+  void updateProxy(NodeFiles files) throws IOException {
+    Machine.run(SETUP_PROXY, files.domain(), "--no-certificate");
+    updateFloatingAddress();
+  }
+
+  private void updateFloatingAddress() throws IOException {
+    if (hasFloatingAddress() && Files.exists(machine.path("/usr/sbin/keepalived"))) {
+      Machine.run("/usr/lib/usher/bin/setup-keepalived");
+    }
   }
 }

@@ -3,7 +3,6 @@ package dev.usher.setup;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import com.sun.management.OperatingSystemMXBean;
 import com.typesafe.config.ConfigException;
 import dev.usher.backup.copy.RecoverySheet;
 import dev.usher.cli.UsherCli;
@@ -16,11 +15,9 @@ import dev.usher.payment.stripe.StripeAccount;
 import dev.usher.text.TextFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.lang.management.ManagementFactory;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -38,7 +35,7 @@ import picocli.CommandLine.Spec;
 
 @Command(
     name = "setup",
-    header = "Set this machine up as a shop with HTTPS, or rebuild a lost one.",
+    header = "Set this machine up as a shop with HTTPS, join it to one, or rebuild a lost one.",
     description = {
       "",
       "Needs root, the Debian package and a DNS record. Asks for what no flag gives, and tries each"
@@ -48,11 +45,28 @@ import picocli.CommandLine.Spec;
       "In a script, a bucket's credentials come from $AWS_ACCESS_KEY_ID, $AWS_SECRET_ACCESS_KEY and"
           + " $AWS_REGION."
     },
-    footer = {"", "Examples:", "  usher setup", "  usher setup --restore sheet.txt"})
+    footer = {
+      "",
+      "Examples:",
+      "  usher setup",
+      "  usher setup --join invitation.json",
+      "  usher setup --restore sheet.txt"
+    })
 public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperators {
   private static final Set<String> RESTORE_OPTIONS = Set.of("--restore", "--until", "--history");
 
-  /** The options that are valid with and without {@code --restore}. */
+  private static final Set<String> JOIN_OPTIONS = Set.of("--join", "--password-file");
+
+  /** The answers that all machines of a house must change at once. */
+  private static final Set<String> HOUSE_OPTIONS =
+      Set.of(
+          "--domain",
+          "--stripe-key-file",
+          "--stripe-publishable-key",
+          "--provider-url",
+          "--backup");
+
+  /** The options that are valid with and without {@code --restore} or {@code --join}. */
   private static final Set<String> SHARED_OPTIONS =
       Set.of("--agree-tos", "--replace-nginx", "--output");
 
@@ -134,11 +148,27 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
   Optional<Boolean> replacesNginx = Optional.empty();
 
   @Option(
+      names = "--join",
+      paramLabel = "FILE",
+      description =
+          "Take the invitation that `usher invite` has written. A new machine becomes a voter of"
+              + " that house, and a member gets to know the new ones.")
+  Optional<Path> join = Optional.empty();
+
+  @Option(
+      names = "--password-file",
+      paramLabel = "FILE",
+      description =
+          "With --join: file with an operator's password, or - for standard input (default:"
+              + " prompt). The operator is the one who has invited, or that of --email.")
+  Optional<String> passwordFile = Optional.empty();
+
+  @Option(
       names = "--restore",
       paramLabel = "SHEET",
       description =
-          "Rebuild a lost machine from its recovery sheet. It sells nothing until `usher cluster"
-              + " open`.")
+          "Rebuild a lost house from its recovery sheet, as one machine. It sells nothing until"
+              + " `usher cluster open`.")
   Optional<Path> restore = Optional.empty();
 
   @Option(
@@ -180,6 +210,11 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
       checkOptions();
       if (restore.isPresent()) {
         rebuild(restore.get());
+      } else if (join.isPresent()) {
+        var text =
+            new Joining(machine, cli, join.get())
+                .run(new Prompter(cli.terminal(), answers(), false), email, passwordFile);
+        print(NodeFiles.open(machine), text);
       } else {
         setUp();
       }
@@ -193,10 +228,25 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
     return spec.commandLine().getParseResult().matchedOptions();
   }
 
-  /** Refuses a setting together with {@code --restore}, and a restore's option without it. */
+  /**
+   * Refuses a setting together with {@code --restore} or {@code --join}, and their options without
+   * them.
+   */
   private void checkOptions() {
     for (var option : givenOptions()) {
       var name = option.longestName();
+      if (join.isPresent()) {
+        if (!JOIN_OPTIONS.contains(name)
+            && !SHARED_OPTIONS.contains(name)
+            && !name.equals("--email")) {
+          throw CliException.usage(
+              "--join takes the settings from the invitation; leave out " + name);
+        }
+        continue;
+      }
+      if (JOIN_OPTIONS.contains(name)) {
+        throw CliException.usage(name + " needs --join");
+      }
       boolean isOfRestore = RESTORE_OPTIONS.contains(name);
       if (isOfRestore != restore.isPresent() && !SHARED_OPTIONS.contains(name)) {
         throw CliException.usage(
@@ -242,7 +292,11 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
   private void setUp() throws IOException {
     var answers = answers();
     var files = NodeFiles.open(machine);
-    boolean asksAgain = files.isNew() || givenOptions().isEmpty();
+    boolean isOneOfSeveral = files.isOneOfSeveral();
+    if (isOneOfSeveral) {
+      requireOwnAnswersOnly();
+    }
+    boolean asksAgain = files.isNew() || (givenOptions().isEmpty() && !isOneOfSeveral);
     // Without --backup, these variables may be another program's, and must not replace the copy's.
     if (backup.isPresent()) {
       for (var name : List.of("AWS_REGION", "AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY")) {
@@ -253,13 +307,16 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
     var prompter = new Prompter(cli.terminal(), answers, asksAgain);
     var sheetBefore = files.sheet();
     boolean hasCopied = !files.isNew() && files.hasCopy() && machine.hasData();
-    boolean isFirst = files.isNew() || !services.hasCertificate();
+    boolean isFirst = files.isNew() || (!services.hasCertificate() && files.hasFirstPassword());
     services.askForConsent(prompter);
     new Interview(machine, files, prompter).run(providerUrl);
 
-    installPrograms();
-    addWebhook(files).ifPresent(cli.terminal().err()::println);
-    start(files, save(files), sheetBefore.filter(sheet -> hasCopied));
+    services.installPrograms(this::progress);
+    // A new endpoint would have a secret that the other machines lack.
+    if (!isOneOfSeveral) {
+      addWebhook(files).ifPresent(cli.terminal().err()::println);
+    }
+    start(files, files.save(), sheetBefore.filter(sheet -> hasCopied));
     if (files.isClosed()) {
       runChecks(files, List.of("doctor"));
       print(files, "This machine is set up, and closed. It has changed nothing outside.");
@@ -267,6 +324,20 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
     }
     runChecks(files, List.of("payment", "check"), List.of("doctor"));
     printResult(files, isFirst, isFirst || !files.sheet().equals(sheetBefore));
+  }
+
+  private void requireOwnAnswersOnly() throws IOException {
+    if (!machine.hasData()) {
+      throw CliException.usage(
+          "this machine is one of several, and has no data. Run: usher setup --join FILE");
+    }
+    for (var option : givenOptions()) {
+      if (HOUSE_OPTIONS.contains(option.longestName())) {
+        throw CliException.usage(
+            "this machine is one of several, which all need the same %s. See \"Change an answer\" in docs/operating/three-machines.md"
+                .formatted(option.longestName()));
+      }
+    }
   }
 
   private void rebuild(Path sheetFile) throws IOException {
@@ -278,11 +349,11 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
       services.askForConsent(new Prompter(cli.terminal(), answers(), false));
       progress("Fetching the copy");
       cli.terminal().err().println("  " + rebuild.fetch(sheetFile, options));
-      installPrograms();
+      services.installPrograms(this::progress);
       progress("Restoring it");
       services.stopNode();
       files = rebuild.restoreFiles();
-      save(files);
+      files.save();
       rebuild.restoreData(files);
     }
     start(files, true, Optional.empty());
@@ -293,13 +364,6 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
         "https://%s is back, and closed. A drill ends here. If the old machine is lost or stopped, run:\n%s"
             .formatted(
                 files.domain(), Rebuild.openingCommands(machine, files.sheet().orElseThrow())));
-  }
-
-  private void installPrograms() throws IOException {
-    if (services.lacksPrograms()) {
-      progress("Installing nginx and certbot");
-      services.installPrograms();
-    }
   }
 
   /**
@@ -337,11 +401,6 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
     return problem;
   }
 
-  private static boolean save(NodeFiles files) throws IOException {
-    var system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-    return files.save(system.getTotalMemorySize(), Instant.now());
-  }
-
   /**
    * @param copiedTo the recovery sheet that the node used before this run; empty if it had no copy
    */
@@ -372,12 +431,14 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
   @SafeVarargs
   private void runChecks(NodeFiles files, List<String>... commands) throws IOException {
     var email = files.get("auth.operator-email");
-    var password = files.secretFile(NodeFiles.OPERATOR_PASSWORD).toString();
+    var password = files.get("auth.operator-password-file");
     if (Machine.attempt("usher", "cluster", "status").code() != ExitCode.OK
-        && Machine.attempt("usher", "login", "--email", email, "--password-file", password).code()
-            != ExitCode.OK) {
+        && (!files.hasFirstPassword()
+            || Machine.attempt("usher", "login", "--email", email, "--password-file", password)
+                    .code()
+                != ExitCode.OK)) {
       progress(
-          "The first password is no longer enough. Run `usher login`, then `usher doctor`. Without"
+          "This machine has no valid login. Run `usher login`, then `usher doctor`. Without"
               + " a password, run `usher recover-operator` first");
       return;
     }

@@ -48,10 +48,13 @@ public final class CertificateAuthority {
   /** Usual lifetime of the certificates that it issues. */
   public static final Duration CERTIFICATE_LIFETIME = Duration.ofDays(5 * 365);
 
+  /** The usual name of an authority. */
+  public static final String NAME = "Usher CA";
+
   private static final String CA = "ca";
 
   /** Tolerates clocks that are behind. */
-  private static final Duration BACKDATED = Duration.ofHours(1);
+  static final Duration BACKDATED = Duration.ofHours(1);
 
   private static final int SERIAL_BITS = 127;
   private static final Pattern DNS_NAME =
@@ -78,6 +81,11 @@ public final class CertificateAuthority {
    * @throws TlsException if the directory already has one, or cannot be written
    */
   public static Issued create(Path directory, Duration lifetime) {
+    return create(directory, NAME, lifetime);
+  }
+
+  /** As {@link #create(Path, Duration)}, with another name. */
+  public static Issued create(Path directory, String commonName, Duration lifetime) {
     try {
       Files.createDirectories(
           directory,
@@ -86,7 +94,7 @@ public final class CertificateAuthority {
       throw new TlsException("cannot create " + directory + " (" + e + ")", e);
     }
     KeyPair keys = newKeys();
-    X500Principal name = new X500Principal("CN=Usher CA,O=Usher");
+    X500Principal name = subject(commonName);
     var builder = builder(name, name, keys, Instant.now().plus(lifetime));
     try {
       builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(0));
@@ -183,7 +191,7 @@ public final class CertificateAuthority {
     var builder =
         builder(
             certificate.getSubjectX500Principal(),
-            new X500Principal("CN=" + name + ",O=Usher"),
+            subject(name),
             keys,
             expiry.isAfter(authorityExpiry) ? authorityExpiry : expiry);
     try {
@@ -205,6 +213,10 @@ public final class CertificateAuthority {
       throw new TlsException("cannot create a certificate", e);
     }
     return write(directory, file, sign(builder, key), keys.getPrivate(), overwrite);
+  }
+
+  static X500Principal subject(String name) {
+    return new X500Principal("CN=" + name + ",O=Usher");
   }
 
   private static GeneralName hostName(String host) {

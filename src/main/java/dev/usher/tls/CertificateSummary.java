@@ -69,7 +69,7 @@ public record CertificateSummary(
     return keyFits ? "" : key.getFileName() + " is the key of another certificate";
   }
 
-  private static boolean isIssuedBy(X509Certificate certificate, X509Certificate authority) {
+  static boolean isIssuedBy(X509Certificate certificate, X509Certificate authority) {
     try {
       certificate.verify(authority.getPublicKey());
       return true;

@@ -106,17 +106,24 @@ final class PemFiles {
     }
   }
 
-  private static void write(Path file, Object content, String mode) {
+  /** A certificate or a key in PEM format. */
+  static String text(Object content) {
     var text = new StringWriter();
+    try (var pem = new JcaPEMWriter(text)) {
+      pem.writeObject(content);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    return text.toString();
+  }
+
+  private static void write(Path file, Object content, String mode) {
     var attributes = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode));
     try {
-      try (var pem = new JcaPEMWriter(text)) {
-        pem.writeObject(content);
-      }
       // Created with its mode, then renamed, so that others can never read a key.
       Path parent = file.toAbsolutePath().getParent();
       Path temporary = Files.createTempFile(parent, "." + file.getFileName(), ".new", attributes);
-      Files.writeString(temporary, text.toString());
+      Files.writeString(temporary, text(content));
       Files.setPosixFilePermissions(temporary, attributes.value());
       Files.move(
           temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);

@@ -16,7 +16,6 @@ import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.local.FreePorts;
 import dev.usher.cli.term.TestTerminal;
-import dev.usher.environment.Directories;
 import dev.usher.environment.Environment;
 import dev.usher.mail.TestMailServer;
 import dev.usher.node.settings.NodeSettings;
@@ -405,17 +404,10 @@ class InterviewTest {
   }
 
   @Test
-  void aNodeThatWasSetUpByHandOrHasGrownIsLeftAlone() throws IOException {
+  void aNodeThatWasSetUpByHandIsLeftAlone() throws IOException {
     startNode();
-    assertThatThrownBy(this::setUp).hasMessageContaining("by hand");
 
-    Directories.delete(machine.dataDir());
-    setUp();
-    Files.writeString(
-        machine.path("/etc/usher/node.conf"),
-        "usher.cluster.nodes += { id = node-2 }\n",
-        StandardOpenOption.APPEND);
-    assertThatThrownBy(this::setUp).hasMessageContaining("one of several");
+    assertThatThrownBy(this::setUp).hasMessageContaining("by hand");
   }
 
   @Test

@@ -55,6 +55,11 @@ public record Terminal(
         output && !plain);
   }
 
+  /** For a command that runs as a step of another, whose result must stand alone. */
+  public Terminal withOutputOnErr() {
+    return new Terminal(err, err, in, inputInteractive, outputInteractive, false);
+  }
+
   private static PrintStream utf8(FileDescriptor descriptor) {
     return new PrintStream(new FileOutputStream(descriptor), true, StandardCharsets.UTF_8);
   }
