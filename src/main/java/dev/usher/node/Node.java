@@ -347,7 +347,7 @@ public final class Node {
     return new Surroundings(
         environment,
         provider,
-        settings.mail().transport(settings.own().client().host()),
+        settings.mail().transport(),
         webhooks,
         new PasswordHasher(hashing, MAX_PENDING_PASSWORDS, environment.random()),
         host.map(Surroundings::languages).orElseGet(() -> new Languages(settings.chatZone())),

@@ -221,8 +221,7 @@ final class Interview {
             .withValue(
                 "mail.smtp.password-file",
                 ConfigValueFactory.fromAnyRef(password.isEmpty() ? "" : file.toString()));
-    try (var connection =
-        MailSettings.read(settings).transport(files.domain()).orElseThrow().open()) {
+    try (var connection = MailSettings.read(settings).transport().orElseThrow().open()) {
       var delivery = connection.send(mail);
       if (delivery.verdict() != MailTransport.Verdict.ACCEPTED) {
         throw new IOException("the relay refuses a mail to " + to + ": " + delivery.status());

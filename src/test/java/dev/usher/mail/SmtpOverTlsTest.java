@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.usher.mail.transport.MailTransport.Delivery;
+import dev.usher.mail.transport.MailTransport.RelayException;
 import dev.usher.mail.transport.SmtpRelay;
 import dev.usher.mail.transport.SmtpRelay.Tls;
 import dev.usher.tls.CertificateAuthority;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** GreenMail has no STARTTLS, so a proxy in front of it does the handshake. */
@@ -61,10 +63,60 @@ class SmtpOverTlsTest {
     assertThat(server.messages()).isEmpty();
   }
 
+  /** The relay gives its answers in turn, and then closes the connection. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          shop.example  | 554 5.7.1 listed | refused the connection (554 5.7.1 listed)
+          shop.example  | 220 relay, 421 4.7.0 later | refused the greeting EHLO shop.example (421 4.7.0 later)
+          192.0.2.7     | 220 relay, 502 what, 550 who | refused the greeting EHLO [192.0.2.7] (502 what; 550 who)
+          [2001:db8::7] | 220 relay, 550 who, 250 relay | refused the greeting EHLO [IPv6:2001:db8::7] (550 who)
+          shop.example  | 220 relay, OFFER, 454 4.7.0 no key | refused the connection (454 4.7.0 no key)
+          shop.example  | 220 relay, OFFER, 220 go ahead, 550 who | refused the greeting EHLO shop.example (550 who)
+          shop.example  | 220 relay, OFFER, 220 go ahead, OFFER, 535 5.7.8 locked | password-file (535 5.7.8 locked)
+          shop.example  | 554-ask\u001b[2J\\r\\n554 a@example.org | (554-ask [2J 554 (address))
+          """)
+  void aRefusalBeforeTheFirstMailHasTheRelaysAnswer(String ownHost, String answers, String reason) {
+    var script = answers.replace("OFFER", "250-relay\r\n250-STARTTLS\r\n250 AUTH PLAIN");
+    Thread.ofPlatform().daemon().start(() -> play(script.translateEscapes().split(", ", -1)));
+    var relay = relay(Tls.STARTTLS, ownHost, Optional.of(credentials.sslContext()));
+
+    assertThatThrownBy(relay::open).isInstanceOf(RelayException.class).hasMessageEndingWith(reason);
+  }
+
+  private void play(String[] answers) {
+    try (var plain = listener.accept()) {
+      var client = plain;
+      for (int i = 0; i < answers.length; i++) {
+        answer(
+            i == 0 ? InputStream.nullInputStream() : client.getInputStream(), client, answers[i]);
+        if (answers[i].equals("220 go ahead")) {
+          client = secure(plain);
+        }
+      }
+    } catch (IOException closed) {
+      // The client sees the same failure.
+    }
+  }
+
+  private SmtpRelay relay(Tls tls, String ownHost, Optional<SSLContext> trust) {
+    var at = new SmtpRelay.Server(HOST, listener.getLocalPort(), tls, "usher", HOUR.dividedBy(60));
+    return new SmtpRelay(at, () -> "right", ownHost, trust);
+  }
+
+  private Socket secure(Socket client) throws IOException {
+    var factory = credentials.sslContext().getSocketFactory();
+    var secure = (SSLSocket) factory.createSocket(client, HOST, client.getPort(), true);
+    secure.setUseClientMode(false);
+    secure.startHandshake();
+    return secure;
+  }
+
   private Delivery send(Tls tls, Optional<SSLContext> trust) {
     Thread.ofPlatform().daemon().start(() -> serve(tls));
-    var at = new SmtpRelay.Server(HOST, listener.getLocalPort(), tls, "usher", HOUR.dividedBy(60));
-    var relay = new SmtpRelay(at, () -> "right", HOST, trust);
+    var relay = relay(tls, HOST, trust);
     try (var mails = new AccountMails(Optional.of(relay), () -> TestInbox.HOUSE)) {
       var to = new AccountMails.Addressee(TO, "");
       return mails.resetPassword(to, "/reset#token", HOUR).toCompletableFuture().join();
@@ -80,10 +132,7 @@ class SmtpOverTlsTest {
           answer(client.getInputStream(), client, "250-relay\r\n250 STARTTLS");
           answer(client.getInputStream(), client, "220 go ahead");
         }
-        var factory = credentials.sslContext().getSocketFactory();
-        var secure = (SSLSocket) factory.createSocket(client, HOST, client.getPort(), true);
-        secure.setUseClientMode(false);
-        secure.startHandshake();
+        var secure = secure(client);
         Thread.ofPlatform().daemon().start(() -> copy(upstream, secure));
         copy(secure, upstream);
       } catch (IOException closed) {

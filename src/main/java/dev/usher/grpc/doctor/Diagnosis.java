@@ -98,8 +98,8 @@ public enum Diagnosis {
   MAIL_STOPPED(
       STATUS_FAILED,
       "Mail to buyers has stopped on %s.",
-      "Check the relay's quota, and that it sends to any address (docs/runbook.md). The mail waits"
-          + " meanwhile."),
+      "Mend the cause that is named. Otherwise check the relay's quota, and that it sends to any"
+          + " address (docs/runbook.md). The mail waits meanwhile."),
   MAIL_REFUSED(
       STATUS_WARNING,
       "The relay has refused a buyer's mail, and accepted none in the half hour since. Its answer"

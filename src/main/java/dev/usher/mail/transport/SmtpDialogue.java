@@ -9,6 +9,8 @@ import jakarta.mail.internet.InternetAddress;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import org.eclipse.angus.mail.smtp.SMTPAddressFailedException;
 import org.eclipse.angus.mail.smtp.SMTPSendFailedException;
 import org.eclipse.angus.mail.smtp.SMTPTransport;
@@ -20,14 +22,24 @@ final class SmtpDialogue extends SMTPTransport {
 
   private static final String SMTPUTF8 = "SMTPUTF8";
 
+  /** The reply codes from this one on are refusals (RFC 5321, 4.2.1). */
+  private static final int FIRST_REFUSAL = 400;
+
   private enum Step {
+    OPENING,
     SENDER,
     RECIPIENT_AND_CONTENT,
     LAST_ANSWER
   }
 
   private final Duration readTimeout;
-  private Step step = Step.SENDER;
+
+  /** At most one for each command of the opening. */
+  private final Set<String> openingRefusals = new LinkedHashSet<>();
+
+  private Step step = Step.OPENING;
+  private boolean isGreetingRefused;
+  private boolean hasStartedTls;
   private Duration patience = Duration.ZERO;
 
   /** True at first, since the library logs each connection to a relay without it. */
@@ -40,6 +52,18 @@ final class SmtpDialogue extends SMTPTransport {
   SmtpDialogue(Session session, Duration readTimeout) {
     super(session, null);
     this.readTimeout = readTimeout;
+  }
+
+  /**
+   * Returns the relay's refusals from before the first mail; empty if it made none. The library
+   * drops some of them, and reports only what follows, such as the end of the connection.
+   */
+  String openingRefusals() {
+    return String.join("; ", openingRefusals);
+  }
+
+  boolean isGreetingRefused() {
+    return isGreetingRefused;
   }
 
   /**
@@ -73,10 +97,12 @@ final class SmtpDialogue extends SMTPTransport {
   private Delivery delivery(MessagingException failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       var answer = String.valueOf(cause.getMessage());
-      if (cause instanceof SMTPAddressFailedException refusal && refusal.getReturnCode() >= 400) {
+      if (cause instanceof SMTPAddressFailedException refusal
+          && refusal.getReturnCode() >= FIRST_REFUSAL) {
         return SmtpRefusals.read(refusal.getReturnCode(), answer, true);
       }
-      if (cause instanceof SMTPSendFailedException refusal && refusal.getReturnCode() >= 400) {
+      if (cause instanceof SMTPSendFailedException refusal
+          && refusal.getReturnCode() >= FIRST_REFUSAL) {
         return SmtpRefusals.read(refusal.getReturnCode(), answer, false);
       }
     }
@@ -89,6 +115,23 @@ final class SmtpDialogue extends SMTPTransport {
   @Override
   public boolean supportsExtension(String name) {
     return name.equals(SMTPUTF8) ? declaresUtf8 : super.supportsExtension(name);
+  }
+
+  @Override
+  protected void startTLS() throws MessagingException {
+    super.startTLS();
+    hasStartedTls = true;
+  }
+
+  /** The library would ignore a refusal after STARTTLS, and go on without a login. */
+  @Override
+  protected boolean ehlo(String domain) throws MessagingException {
+    boolean isAccepted = super.ehlo(domain);
+    isGreetingRefused = !isAccepted && !openingRefusals.isEmpty();
+    if (!isAccepted && hasStartedTls) {
+      throw new MessagingException(getLastServerResponse());
+    }
+    return isAccepted;
   }
 
   @Override
@@ -111,7 +154,11 @@ final class SmtpDialogue extends SMTPTransport {
     patience = Duration.ZERO;
     while (true) {
       try {
-        return super.readServerResponse();
+        int code = super.readServerResponse();
+        if (step == Step.OPENING && code >= FIRST_REFUSAL) {
+          openingRefusals.add(getLastServerResponse().strip());
+        }
+        return code;
       } catch (MessagingException e) {
         left = left.minus(readTimeout);
         if (!(e.getCause() instanceof SocketTimeoutException) || !left.isPositive()) {

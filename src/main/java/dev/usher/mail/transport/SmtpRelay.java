@@ -1,5 +1,7 @@
 package dev.usher.mail.transport;
 
+import com.google.common.base.Ascii;
+import com.google.common.base.Throwables;
 import jakarta.mail.AuthenticationFailedException;
 import jakarta.mail.MessagingException;
 import jakarta.mail.Session;
@@ -28,6 +30,8 @@ public final class SmtpRelay implements MailTransport {
     /** A password, or a token if these are {@link OAuthTokens}. */
     String secret() throws RelayException;
   }
+
+  private static final int MAX_CAUSE_LENGTH = 200;
 
   private final Server server;
   private final Credentials credentials;
@@ -102,28 +106,36 @@ public final class SmtpRelay implements MailTransport {
 
   private Connection connect() throws MessagingException, RelayException {
     var transport = new SmtpDialogue(session, server.timeout());
-    if (server.user().isEmpty()) {
-      transport.connect(server.host(), server.port(), null, null);
-    } else {
-      transport.connect(server.host(), server.port(), server.user(), credentials.secret());
+    try {
+      if (server.user().isEmpty()) {
+        transport.connect(server.host(), server.port(), null, null);
+      } else {
+        transport.connect(server.host(), server.port(), server.user(), credentials.secret());
+      }
+    } catch (MessagingException e) {
+      if (e instanceof AuthenticationFailedException || transport.openingRefusals().isEmpty()) {
+        throw e;
+      }
+      throw failure(
+          transport.isGreetingRefused()
+              ? "refused the greeting EHLO " + transport.getLocalHost()
+              : "refused the connection",
+          transport.openingRefusals());
     }
     return new SmtpConnection(transport);
   }
 
   private RelayException failure(String what, Throwable failure) {
-    var cause = failure;
-    while (cause.getCause() != null) {
-      cause = cause.getCause();
-    }
-    var text = SmtpRefusals.withoutAddresses(String.valueOf(cause.getMessage()));
-    text = text.replaceAll("\\p{Cc}+", " ").strip();
+    return failure(what, String.valueOf(Throwables.getRootCause(failure).getMessage()));
+  }
+
+  /** The cause may be the relay's text, so it becomes one short line that is safe in a terminal. */
+  private RelayException failure(String what, String cause) {
+    var text = SmtpRefusals.withoutAddresses(cause).replaceAll("[\\p{C}\\p{Z}]+", " ").strip();
     return new RelayException(
         "the mail server %s:%d %s (%s)"
             .formatted(
-                server.host(),
-                server.port(),
-                what,
-                text.substring(0, Math.min(200, text.length()))));
+                server.host(), server.port(), what, Ascii.truncate(text, MAX_CAUSE_LENGTH, "…")));
   }
 
   private final class SmtpConnection implements Connection {

@@ -16,16 +16,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * {@code usher.mail}. Mail is off unless there is a relay or a directory.
  *
+ * @param greeting the host with which this node greets the relay
  * @param from the sender while the house's settings name none
  * @param maxPerMinute of the whole cluster; 0 for no limit
  * @param fontFiles for the characters that the PDFs' own font lacks
  */
 public record MailSettings(
     Optional<SmtpRelay.Server> relay,
+    String greeting,
     Optional<Path> passwordFile,
     Optional<OAuthTokens.Client> oauth,
     int maxPerMinute,
@@ -63,14 +66,34 @@ public record MailSettings(
           "usher.mail.from must be an address that the relay sends for, without a name, such as"
               + " \"tickets@example.org\"");
     }
+    var sender = from.orElse("tickets@usher.local");
     return new MailSettings(
         relay,
+        greeting(usher, sender),
         passwordFile,
         oauth,
         maxPerMinute,
         optional(usher, "mail.directory").filter(name -> relay.isEmpty()).map(Path::of),
-        from.orElse("tickets@usher.local"),
+        sender,
         usher.getStringList("mail.fonts").stream().map(name -> file(name, "mail.fonts")).toList());
+  }
+
+  /**
+   * Returns the shop's host, or else the node's. Relays refuse a client that calls itself by a
+   * loopback address (RFC 5321, 4.1.4), so the sender's domain comes last.
+   */
+  private static String greeting(Config usher, String sender) {
+    var shop = NodeSettings.publicUrl(usher).map(url -> URI.create(url).getHost());
+    var node =
+        usher.getConfigList("cluster.nodes").stream()
+            .filter(each -> each.getString("id").equals(usher.getString("node.id")))
+            .map(each -> PortSettings.Ports.read(each).client().host());
+    var address = EmailAddresses.forSmtp(sender).orElseThrow();
+    return Stream.concat(shop.stream(), node)
+        .map(host -> host.replaceFirst("\\.$", ""))
+        .filter(host -> !isLoopback(host))
+        .findFirst()
+        .orElse(address.substring(address.indexOf('@') + 1));
   }
 
   private static SmtpRelay.Server relay(Config usher, String host) {
@@ -186,10 +209,10 @@ public record MailSettings(
    *
    * @throws ConfigurationException if the password file is empty, or readable by everybody
    */
-  public Optional<MailTransport> transport(String ownHost) {
+  public Optional<MailTransport> transport() {
     passwordFile.ifPresent(NodeSettings::secret);
     return relay
-        .<MailTransport>map(server -> new SmtpRelay(server, credentials(server), ownHost))
+        .<MailTransport>map(server -> new SmtpRelay(server, credentials(server), greeting))
         .or(() -> directory.map(MailDirectory::new));
   }
 

@@ -170,13 +170,7 @@ public record NodeSettings(
             usher.getStringList("web.allowed-origins").stream()
                 .map(text -> origin(text, "web.allowed-origins"))
                 .collect(Collectors.toSet()),
-            Optional.of(usher.getString("web.public-url"))
-                .filter(text -> !text.isEmpty())
-                .map(
-                    text ->
-                        origin(
-                            text.toLowerCase(Locale.ROOT).replaceFirst("(:443)?/?$", ""),
-                            "web.public-url")),
+            publicUrl(usher),
             Optional.of(usher.getString("web.dir"))
                 .filter(text -> !text.isEmpty())
                 .map(NodeSettings::webDirectory)),
@@ -186,6 +180,13 @@ public record NodeSettings(
             .map(text -> httpUri(text, "tracing.endpoint")),
         zone(usher.getString("chat.zone")),
         usher.getBoolean("rehearsal.enabled"));
+  }
+
+  static Optional<String> publicUrl(Config usher) {
+    return Optional.of(usher.getString("web.public-url"))
+        .filter(text -> !text.isEmpty())
+        .map(text -> text.toLowerCase(Locale.ROOT).replaceFirst("(:443)?/?$", ""))
+        .map(text -> origin(text, "web.public-url"));
   }
 
   private static Member member(Config node) {

@@ -14,8 +14,12 @@ class MailSettingsTest {
   private static final String RELAY = "smtp.host = smtp.example.org, from = \"t@example.org\"\n";
 
   private static MailSettings read(String lines) {
+    return read(lines, "cluster.nodes = []");
+  }
+
+  private static MailSettings read(String mailLines, String otherLines) {
     return MailSettings.read(
-        ConfigFactory.parseString("usher.mail {\n" + lines + "\n}")
+        ConfigFactory.parseString("usher {\nmail {\n" + mailLines + "\n}\n" + otherLines + "\n}")
             .withFallback(ConfigFactory.parseResources("usher.conf"))
             .resolve()
             .getConfig("usher"));
@@ -23,7 +27,7 @@ class MailSettingsTest {
 
   @Test
   void mailIsOffByDefaultAndARelayWinsOverADirectory() {
-    assertThat(read("").transport("node")).isEmpty();
+    assertThat(read("").transport()).isEmpty();
     assertThat(read("directory = out").destination()).endsWith("/out");
     assertThat(read(RELAY + "directory = out").destination())
         .isEqualTo("smtp://smtp.example.org:587");
@@ -40,6 +44,31 @@ class MailSettingsTest {
   })
   void onlyARelayOnThisMachineGetsMailWithoutTls(String line, SmtpRelay.Tls tls) {
     assertThat(read(RELAY + line).relay().orElseThrow().tls()).isEqualTo(tls);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "https://Tickets.example.org:8443/, 10.0.0.5, tickets.example.org",
+    "https://tickets.example.org., 127.0.0.1, tickets.example.org",
+    "https://192.0.2.7, 127.0.0.1, 192.0.2.7",
+    "'https://[2001:db8::7]:8443', 127.0.0.1, [2001:db8::7]",
+    "'', node-2.example.net, node-2.example.net",
+    "'http://[::1]', 10.0.0.5, 10.0.0.5",
+    "https://localhost, ::1, xn--bhne-0ra.example",
+    "'', 127.0.0.1, xn--bhne-0ra.example"
+  })
+  void theGreetingIsTheShopsHostOrElseTheNodesButNeverLoopback(
+      String publicUrl, String host, String greeting) {
+    var others =
+        """
+        web.public-url = "%s"
+        node.id = b
+        ports { client-port = 1, peer-port = 2, operations-port = 3, cluster-port = 4 }
+        cluster.nodes = [${usher.ports} { id = a, host = other }, ${usher.ports} { id = b, host = "%s" }]
+        """
+            .formatted(publicUrl, host);
+
+    assertThat(read(RELAY + "from = \"t@bühne.example\"", others).greeting()).isEqualTo(greeting);
   }
 
   @ParameterizedTest
