@@ -88,7 +88,7 @@ public record CopyReader(
   public List<CopyHead> heads(String history) throws IOException {
     var heads = new ArrayList<CopyHead>();
     for (var each : store.lineage(history)) {
-      bases(store.generationsOf(each), new HashSet<>())
+      bases(store.foldersOf(each), new HashSet<>())
           .forEach(base -> heads.add(base.head().toBuilder().clearFiles().build()));
     }
     return heads;
@@ -97,7 +97,7 @@ public record CopyReader(
   private <T> T replay(String history, long untilMs, Result<T> result) throws IOException {
     var damage = new LinkedHashSet<String>();
     for (var each : store.lineage(history)) {
-      var generations = store.generationsOf(each);
+      var generations = store.foldersOf(each);
       var bases =
           bases(generations, damage).stream()
               .filter(base -> base.head().getTimeMillis() <= untilMs)
@@ -201,7 +201,7 @@ public record CopyReader(
   /** The generation from which {@link #fetch} would start. Fails if any head is damaged. */
   public Generation newest(String history) throws IOException {
     var damage = new LinkedHashSet<String>();
-    var bases = bases(store.generationsOf(history), damage);
+    var bases = bases(store.foldersOf(history), damage);
     if (bases.isEmpty() || !damage.isEmpty()) {
       throw noBase(damage, "");
     }

@@ -15,7 +15,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.SecureRandom;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -56,6 +55,7 @@ public final class CopyStore {
   private static final int HEADER_BYTES = 1 + NONCE_BYTES;
   private static final int TAG_BYTES = 16;
   private static final Pattern HISTORY = Pattern.compile("[0-9a-f-]{36}");
+  private static final Pattern NUMBER = Pattern.compile("\\d{1,9}");
   private static final String SUCCESSION = ".replaces";
   private static final String MOVE = ".moved";
 
@@ -242,27 +242,46 @@ public final class CopyStore {
   /** Returns the generations of all histories and nodes, oldest first. It works without the key. */
   public List<Generation> generations() throws IOException {
     var found = new ArrayList<Generation>();
+    for (var each : folders()) {
+      if (exists(each)) {
+        found.add(each);
+      }
+    }
+    return found;
+  }
+
+  /**
+   * Whether the target has the generation. A {@linkplain ObjectStore#list listed} folder does not
+   * show that. The first log object is written first and deleted last, so the head is looked up
+   * only for a generation that is damaged or gone.
+   */
+  private boolean exists(Generation generation) throws IOException {
+    return objects.get(generation.log(1)).isPresent() || objects.get(generation.head()).isPresent();
+  }
+
+  private List<Generation> folders() throws IOException {
+    var found = new ArrayList<Generation>();
     for (var history : objects.list("")) {
-      found.addAll(generationsOf(history));
+      found.addAll(foldersOf(history));
     }
     found.sort(Comparator.comparing(Generation::id));
     return found;
   }
 
-  /** Returns the generations of all nodes of a history, oldest first. */
-  List<Generation> generationsOf(String history) throws IOException {
+  /** Returns the generations' folders of all nodes of a history, oldest first. Any may be empty. */
+  List<Generation> foldersOf(String history) throws IOException {
     var found = new ArrayList<Generation>();
     if (HISTORY.matcher(history).matches()) {
       for (var node : objects.list(history + "/")) {
-        found.addAll(generationsOf(history, node));
+        found.addAll(foldersOf(history, node));
       }
     }
     found.sort(Comparator.comparing(Generation::id));
     return found;
   }
 
-  /** Returns the generations of one node, oldest first. */
-  List<Generation> generationsOf(String history, String node) throws IOException {
+  /** Returns the generations' folders of one node, oldest first. Any may be empty. */
+  List<Generation> foldersOf(String history, String node) throws IOException {
     var folder = history + "/" + node + "/";
     return objects.list(folder).stream()
         .sorted()
@@ -273,14 +292,19 @@ public final class CopyStore {
   /**
    * Returns the newest generations of each node, newest first. A generation that a wrong clock has
    * dated in the future is returned too, and does not count towards its node's limit.
+   *
+   * @param folders oldest first
+   * @param known generations that the caller has read, which are not looked up again
    */
-  static List<Generation> newestOfEachNode(List<Generation> oldestFirst, Instant now) {
+  List<Generation> newestOfEachNode(List<Generation> folders, Set<Generation> known, Instant now)
+      throws IOException {
     var counts = new HashMap<String, Integer>();
     var newest = new ArrayList<Generation>();
-    for (var each : oldestFirst.reversed()) {
-      if (each.began().isAfter(now)
-          || counts.merge(each.node(), 1, Integer::sum) <= COMPARED_PER_NODE) {
+    for (var each : folders.reversed()) {
+      if (counts.getOrDefault(each.node(), 0) < COMPARED_PER_NODE
+          && (known.contains(each) || exists(each))) {
         newest.add(each);
+        counts.merge(each.node(), each.began().isAfter(now) ? 0 : 1, Integer::sum);
       }
     }
     return newest;
@@ -298,7 +322,7 @@ public final class CopyStore {
       entries.addAll(moveOf(history).getEntriesList());
       var seen = new HashSet<String>();
       int searched = 0;
-      for (var generation : newestOfEachNode(generationsOf(history), now)) {
+      for (var generation : newestOfEachNode(foldersOf(history), Set.of(), now)) {
         for (int number = lastLogNumber(generation); number > 0; number--) {
           var last = lastEntriesIn(generation, number);
           entries.addAll(last.values());
@@ -408,7 +432,7 @@ public final class CopyStore {
   /** Returns every other history that has written anything with this key. */
   List<String> otherHistories(String own) throws IOException {
     var others = new TreeSet<>(successions().keySet());
-    for (var each : generations()) {
+    for (var each : folders()) {
       if (!others.contains(each.history()) && hasOurKey(each)) {
         others.add(each.history());
       }
@@ -472,13 +496,20 @@ public final class CopyStore {
    * and each restore begins a new one.
    */
   public List<String> histories() throws IOException {
-    return generations().stream().map(Generation::history).distinct().toList();
+    var folders = folders();
+    var found = new HashSet<String>();
+    for (var each : folders.reversed()) {
+      if (!found.contains(each.history()) && exists(each)) {
+        found.add(each.history());
+      }
+    }
+    return folders.stream().map(Generation::history).distinct().filter(found::contains).toList();
   }
 
   /** Returns the number of the generation's last log object; 0 if it has none. */
   int lastLogNumber(Generation generation) throws IOException {
     return objects.list(generation + "/log/").stream()
-        .filter(name -> name.matches("\\d{1,9}"))
+        .filter(NUMBER.asMatchPredicate())
         .mapToInt(Integer::parseInt)
         .max()
         .orElse(0);
@@ -506,33 +537,69 @@ public final class CopyStore {
    * data. Those with another key stay.
    */
   void prune(Instant time, Generation current) throws IOException {
-    var byDay = new TreeMap<Instant, List<Generation>>();
-    for (var each : generations()) {
+    var ours = new ArrayList<Generation>();
+    for (var each : folders()) {
       if (each.history().equals(current.history()) || hasOurKey(each)) {
-        byDay
-            .computeIfAbsent(each.began().truncatedTo(ChronoUnit.DAYS), any -> new ArrayList<>())
-            .add(each);
+        ours.add(each);
       }
     }
-    int days = Math.clamp(byDay.size() - MIN_KEPT_DAYS, 0, MAX_PRUNED_DAYS);
-    for (var each : byDay.values().stream().limit(days).flatMap(List::stream).toList()) {
-      if (each.began().isBefore(time) && !each.equals(current)) {
-        deleteBase(each);
-        // The first log object is deleted last. If pruning is interrupted, it still shows which key
-        // the rest belongs to.
-        for (var name :
-            objects.list(each + "/log/").stream().sorted(Comparator.reverseOrder()).toList()) {
-          objects.delete(each + "/log/" + name);
-        }
+    var firstKept = firstKeptDay(ours);
+    var prunedDays = new HashSet<Instant>();
+    for (var each : ours) {
+      if (each.day().isBefore(firstKept)
+          && (prunedDays.size() < MAX_PRUNED_DAYS || prunedDays.contains(each.day()))
+          && each.began().isBefore(time)
+          && !each.equals(current)
+          && delete(each)) {
+        prunedDays.add(each.day());
       }
     }
   }
 
-  void deleteBase(Generation generation) throws IOException {
-    objects.delete(generation.head());
-    for (var name : objects.list(generation + "/base/")) {
-      objects.delete(generation + "/base/" + name);
+  /**
+   * Returns the day from which pruning keeps everything.
+   *
+   * @param folders oldest first
+   */
+  private Instant firstKeptDay(List<Generation> folders) throws IOException {
+    var days = new HashSet<Instant>();
+    for (var each : folders.reversed()) {
+      if (!days.contains(each.day()) && exists(each)) {
+        days.add(each.day());
+        if (days.size() == MIN_KEPT_DAYS) {
+          return each.day();
+        }
+      }
     }
+    return Instant.MIN;
+  }
+
+  /** Returns whether the generation had an object. */
+  private boolean delete(Generation generation) throws IOException {
+    boolean hadBase = deleteBase(generation);
+    return deleteAll(generation + "/log/") || hadBase;
+  }
+
+  /** Returns whether the base had an object. */
+  boolean deleteBase(Generation generation) throws IOException {
+    // In a bucket with versions, deleting a missing object would leave a new delete marker.
+    boolean hasHead = objects.get(generation.head()).isPresent();
+    if (hasHead) {
+      objects.delete(generation.head());
+    }
+    return deleteAll(generation + "/base/") || hasHead;
+  }
+
+  /**
+   * Empties a folder, and returns whether it had a numbered object. Object 1 is deleted last: if
+   * pruning is interrupted, the first log object still shows which key the rest belongs to.
+   */
+  private boolean deleteAll(String folder) throws IOException {
+    var names = objects.list(folder).stream().sorted(Comparator.reverseOrder()).toList();
+    for (var name : names) {
+      objects.delete(folder + name);
+    }
+    return names.stream().anyMatch(NUMBER.asMatchPredicate());
   }
 
   private boolean hasOurKey(Generation generation) throws IOException {

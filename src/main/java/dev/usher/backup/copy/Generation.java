@@ -4,6 +4,7 @@ import dev.usher.environment.Environment;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Optional;
@@ -39,6 +40,11 @@ public record Generation(String history, String node, String id) {
   /** Returns when the generation began, by the clock of its node. */
   public Instant began() {
     return TIME.parse(id.substring(0, id.indexOf('-')), Instant::from);
+  }
+
+  /** Returns the start of the day, in UTC, on which the generation began. */
+  Instant day() {
+    return began().truncatedTo(ChronoUnit.DAYS);
   }
 
   String head() {

@@ -21,7 +21,9 @@ public interface ObjectStore {
   Optional<byte[]> get(String name) throws IOException;
 
   /**
-   * The next segment of the names below a folder, each once and in no order.
+   * The next segment of the names below a folder, each once and in no order. A listed folder may
+   * have no object: a directory can be empty, and MinIO lists a folder for as long as it keeps a
+   * version of a deleted object.
    *
    * @param folder empty, or ends with a slash
    */

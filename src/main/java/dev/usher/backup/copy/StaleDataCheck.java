@@ -229,14 +229,14 @@ final class StaleDataCheck implements AutoCloseable {
     var entries = new ArrayList<CopyEntry>();
     // Once this node copies, only a twin with its name can get ahead of it. Its peers watch for
     // their own twins.
-    var generations =
+    var folders =
         lastSent.isPresent()
-            ? store.generationsOf(history, original.node().value())
-            : store.generationsOf(history);
+            ? store.foldersOf(history, original.node().value())
+            : store.foldersOf(history);
     if (lastSent.isEmpty()) {
       entries.addAll(store.moveOf(history).getEntriesList());
     }
-    var watched = CopyStore.newestOfEachNode(generations, environment.instant());
+    var watched = store.newestOfEachNode(folders, tails.keySet(), environment.instant());
     tails.keySet().retainAll(Set.copyOf(watched));
     for (var generation : watched) {
       entries.addAll(readTail(generation).entries().values());

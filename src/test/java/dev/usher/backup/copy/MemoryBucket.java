@@ -6,19 +6,28 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
-/** The target of a simulation. Tests change its objects directly. */
-public record MemoryBucket(NavigableMap<String, byte[]> objects) implements ObjectStore {
+/**
+ * The target of a simulation. Tests change its objects directly. It still lists a folder whose
+ * objects are deleted, as MinIO does in a bucket with versions.
+ *
+ * @param folders all that have had an object, each with its final slash
+ */
+public record MemoryBucket(NavigableMap<String, byte[]> objects, NavigableSet<String> folders)
+    implements ObjectStore {
   public static final String KEY = "07".repeat(32);
 
   public MemoryBucket() {
-    this(new TreeMap<>());
+    this(new TreeMap<>(), new TreeSet<>());
   }
 
   public MemoryBucket copy() {
-    return new MemoryBucket(new TreeMap<>(objects));
+    return new MemoryBucket(new TreeMap<>(objects), new TreeSet<>(folders));
   }
 
   public CopyStore store() {
@@ -32,6 +41,7 @@ public record MemoryBucket(NavigableMap<String, byte[]> objects) implements Obje
   @Override
   public void put(String name, byte[] content) {
     objects.put(name, content);
+    folders.add(name.substring(0, name.lastIndexOf('/') + 1));
   }
 
   @Override
@@ -41,7 +51,10 @@ public record MemoryBucket(NavigableMap<String, byte[]> objects) implements Obje
 
   @Override
   public List<String> list(String folder) {
-    return objects.subMap(folder, folder + Character.MAX_VALUE).keySet().stream()
+    var last = folder + Character.MAX_VALUE;
+    return Stream.concat(
+            objects.subMap(folder, last).keySet().stream(),
+            folders.subSet(folder, false, last, false).stream())
         .map(
             name -> {
               int end = name.indexOf('/', folder.length());
