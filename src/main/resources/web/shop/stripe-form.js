@@ -4,27 +4,12 @@ import { html, useEffect, useRef, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
 import { language, nanos, w } from '../shared/words.js';
 
+/** @import { PaymentMethodResult, Stripe, StripeConstructor, StripeElementLocale } from '@stripe/stripe-js' */
 /** @import { Money } from '../shared/words.js' */
 /** @import { CardEntry } from './payment-form.js' */
 /** @import { Method } from './purchase.js' */
 
-/**
- * The part of Stripe.js that is used here (docs.stripe.com/js).
- *
- * @typedef {{ error?: { message?: string, type?: string, code?: string } }} Result
- * @typedef {Result & { paymentMethods?: Record<string, { available: boolean }>,
- *   billingDetails?: { email?: string }, paymentFailed(why: { reason: 'fail' }): void }} ElementEvent
- * @typedef {object} StripeElement
- * @property {(place: HTMLElement) => void} mount
- * @property {() => void} destroy
- * @property {(name: string, listener: (event: ElementEvent) => void) => void} on
- * @typedef {{ create(type: string, options: object): StripeElement, submit(): Promise<Result> }} Elements
- * @typedef {object} Stripe
- * @property {(options?: object) => Elements} elements
- * @property {(source: object) => Promise<Result & { paymentMethod?: { id: string } }>} createPaymentMethod
- */
-
-/** Of the same release as the API version of the nodes. */
+/** The script's release is that of the nodes' API version, and of the types in `@stripe/stripe-js`. */
 const SCRIPT = 'https://js.stripe.com/dahlia/stripe.js';
 const MAX_ATTEMPTS = 6;
 
@@ -46,18 +31,19 @@ async function loadStripe(publishableKey) {
     document.head.append(element);
   });
   await script;
-  return Reflect.get(globalThis, 'Stripe')(publishableKey, { locale: language.value });
+  /** @type {StripeConstructor} */
+  const create = Reflect.get(globalThis, 'Stripe');
+  return create(publishableKey, { locale: /** @type {StripeElementLocale} */ (language.value) });
 }
 
 /**
  * No node paces this request, so in a rush it can exceed Stripe's rate. Then it is repeated.
  *
- * @param {Stripe} stripe
- * @param {object} source
+ * @param {() => Promise<PaymentMethodResult>} request
  */
-async function createPaymentMethod(stripe, source) {
+async function paymentMethodFrom(request) {
   for (let attempt = 1; ; attempt++) {
-    const { paymentMethod, error } = await stripe.createPaymentMethod(source);
+    const { paymentMethod, error } = await request();
     if (paymentMethod) return paymentMethod.id;
     const isLimited = error?.code === 'rate_limit' || error?.type === 'rate_limit_error';
     if (!isLimited || attempt === MAX_ATTEMPTS) throw new Error(error?.message);
@@ -74,11 +60,12 @@ export function StripeCard({ publishableKey, onEntry }) {
   useEffect(() => {
     if (!stripe || !place.current) return undefined;
     const { color, fontFamily } = getComputedStyle(place.current);
-    /** @type {StripeElement} */
     const card = stripe.elements().create('card', { style: { base: { color, fontFamily, fontSize: '17px' } } });
     /** @param {string} [email] for Stripe's fraud checks */
     const submit = (email) =>
-      createPaymentMethod(stripe, { type: 'card', card, billing_details: { email } }).finally(() => setProblem(''));
+      paymentMethodFrom(() => stripe.createPaymentMethod({ type: 'card', card, billing_details: { email } })).finally(
+        () => setProblem(''),
+      );
     card.on('change', (change) => setProblem(change.error?.message ?? ''));
     card.on('loaderror', () => setProblem(w.noCardForm));
     card.on('ready', () => onEntry({ submit }));
@@ -118,7 +105,6 @@ export function StripeWallets(props) {
   const { value: stripe } = useLoaded(() => loadStripe(publishableKey), [publishableKey]);
   useEffect(() => {
     if (!stripe || !place.current) return undefined;
-    /** @type {Elements} */
     const elements = stripe.elements({
       mode: 'payment',
       amount,
@@ -133,14 +119,15 @@ export function StripeWallets(props) {
       emailRequired: needsEmail,
     });
     wallets.on('availablepaymentmethodschange', ({ paymentMethods }) =>
-      setOffered(Object.values(paymentMethods ?? {}).some(({ available }) => available)),
+      setOffered(Object.values(paymentMethods ?? {}).some((method) => method?.available)),
     );
     wallets.on('confirm', async (event) => {
       try {
         const { error } = await elements.submit();
         if (error) throw new Error(error.message);
-        const params = { billing_details: { email: await latest.current.onEmail(event.billingDetails?.email) } };
-        latest.current.onPay({ providerPaymentMethod: await createPaymentMethod(stripe, { elements, params }) });
+        const email = await latest.current.onEmail(event.billingDetails?.email);
+        const request = () => stripe.createPaymentMethod({ elements, params: { billing_details: { email } } });
+        latest.current.onPay({ providerPaymentMethod: await paymentMethodFrom(request) });
         setProblem('');
       } catch (error) {
         event.paymentFailed({ reason: 'fail' });
