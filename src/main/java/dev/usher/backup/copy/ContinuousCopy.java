@@ -39,6 +39,9 @@ import org.slf4j.LoggerFactory;
 public final class ContinuousCopy implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(ContinuousCopy.class);
 
+  /** The file of the {@link LastCopy} in the data directory. */
+  public static final String LAST_COPY_FILE = "last-copy";
+
   private static final Duration GENERATION_TIME = Duration.ofDays(1);
   private static final Duration RETENTION = Duration.ofDays(30);
   private static final Duration MAX_ENTRY_WAIT = Duration.ofMinutes(1);
@@ -84,6 +87,7 @@ public final class ContinuousCopy implements AutoCloseable {
    * @param queue receives the applied entries of each group
    * @param files the files and directories that each base includes
    * @param dataDir keeps what the node has to remember about the target
+   * @param targetId see {@link RecoverySheet#targetId}
    */
   public record Original(
       String cluster,
@@ -95,7 +99,8 @@ public final class ContinuousCopy implements AutoCloseable {
       EntryQueue queue,
       List<Path> files,
       SalesClosure closure,
-      ObjectStore dataDir) {
+      ObjectStore dataDir,
+      Supplier<String> targetId) {
     List<Replica<?>> groups() {
       return Stream.<Replica<?>>concat(seats.stream(), Stream.of(system)).toList();
     }
@@ -251,9 +256,9 @@ public final class ContinuousCopy implements AutoCloseable {
         .filter(last -> last.generation().equals(current) && queue.isCurrent(last.generation()));
   }
 
-  private void beginAgain() {
+  private void beginAgain(Generation lost) {
     log.warn(
-        "copy={} base=lost; the target was emptied, set back, swapped or is not mounted", current);
+        "copy={} base=lost; the target was emptied, set back, swapped or is not mounted", lost);
     lossReportEndMs = environment.monotonicMillis() + LOSS_REPORT_TIME.toMillis();
     queue.drop();
   }

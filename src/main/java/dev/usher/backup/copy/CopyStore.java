@@ -492,6 +492,16 @@ public final class CopyStore {
   }
 
   /**
+   * Whether the target lacks the head or this log object of a generation that had both. That is no
+   * loss if another node may have pruned the generation meanwhile.
+   */
+  boolean hasLost(Generation generation, int logNumber) throws IOException {
+    return (objects.get(generation.head()).isEmpty()
+            || objects.get(generation.log(logNumber)).isEmpty())
+        && !generation.day().isBefore(firstKeptDay(folders()));
+  }
+
+  /**
    * Returns the histories at the target, oldest first. Each cluster that has written here has one,
    * and each restore begins a new one.
    */

@@ -2,6 +2,7 @@ package dev.usher.backup.copy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.hash.Hashing;
 import dev.usher.environment.Environment;
 import dev.usher.text.Characters;
 import dev.usher.text.TextFiles;
@@ -148,6 +149,14 @@ public record RecoverySheet(
     } catch (IOException missing) {
       return false;
     }
+  }
+
+  /**
+   * Returns a digest that differs between two places for a copy. It changes with the target and the
+   * key, and when a share is mounted on the target's directory. Blocks while a share hangs.
+   */
+  public String targetId(Path data) {
+    return Hashing.sha256().hashString(key + isOnDiskOf(data) + target, UTF_8).toString();
   }
 
   /** The version and the commit of this program. Only a package knows its commit. */

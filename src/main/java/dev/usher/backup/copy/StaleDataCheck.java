@@ -65,7 +65,8 @@ final class StaleDataCheck implements AutoCloseable {
   private final BackgroundLoop loop;
   private final Map<Generation, Tail> tails = new HashMap<>();
   private final Supplier<Optional<Shipped>> sent;
-  private final Runnable onLoss;
+  private final Consumer<Generation> onLoss;
+  private final LastCopy lastCopy;
 
   /** The last sent object that the target has been seen to keep. */
   private Optional<Shipped> confirmed = Optional.empty();
@@ -81,16 +82,17 @@ final class StaleDataCheck implements AutoCloseable {
 
   /**
    * @param sent returns the last stored object of the current generation, if that has its base
-   * @param onLoss runs if the target has lost a part of that generation
+   * @param onLoss gets that generation, or the one before it, if the target has lost a part of it
    */
   StaleDataCheck(
       ContinuousCopy.Original original,
       CopyStore store,
       Supplier<Optional<Shipped>> sent,
-      Runnable onLoss,
+      Consumer<Generation> onLoss,
       Environment environment) {
     this.sent = sent;
     this.onLoss = onLoss;
+    this.lastCopy = new LastCopy(original, store);
     this.original = original;
     this.closure = original.closure();
     this.past = original.queue().past();
@@ -151,8 +153,12 @@ final class StaleDataCheck implements AutoCloseable {
   private Duration step() {
     long nowMs = environment.monotonicMillis();
     boolean isSuccessionDue = note().getSuccessionDue() && !closure.awaitsOpening();
+    // A new base is confirmed at once, so that a node which stops soon remembers it.
+    var generation = sent.get().map(Shipped::generation);
+    boolean isBaseNew =
+        generation.isPresent() && !generation.equals(confirmed.map(Shipped::generation));
     if (!closure.state().isFinal()
-        && (nowMs >= nextRoundMs || (isSuccessionDue && failure.isEmpty()))) {
+        && (nowMs >= nextRoundMs || ((isSuccessionDue || isBaseNew) && failure.isEmpty()))) {
       saveTermStarts();
       try {
         round();
@@ -202,8 +208,13 @@ final class StaleDataCheck implements AutoCloseable {
       fail(FOREIGN);
       return;
     }
-    if (standing == Standing.BEHIND) {
-      onLoss.run();
+    var current = lastSent.map(Shipped::generation);
+    var lost = standing == Standing.BEHIND ? current : lastCopy.findLoss(current);
+    if (lost.isPresent()) {
+      onLoss.accept(lost.get());
+      lastCopy.forget();
+    } else {
+      lastSent.ifPresent(lastCopy::remember);
     }
     confirmed = lastSent;
     if (isUnchecked) {

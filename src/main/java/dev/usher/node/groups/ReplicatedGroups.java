@@ -113,7 +113,9 @@ public final class ReplicatedGroups implements NodeGroups {
       closure.whenOpen(this::recordOpening);
     }
     if (copy.isEmpty()) {
-      var unused = settings.dataDir().resolve(RestoreMarker.UNCHECKED_FILE).toFile().delete();
+      for (var name : List.of(RestoreMarker.UNCHECKED_FILE, ContinuousCopy.LAST_COPY_FILE)) {
+        var unused = settings.dataDir().resolve(name).toFile().delete();
+      }
     }
   }
 
@@ -172,7 +174,8 @@ public final class ReplicatedGroups implements NodeGroups {
             queue,
             target.files(),
             closure,
-            ObjectStore.in(settings.dataDir())),
+            ObjectStore.in(settings.dataDir()),
+            () -> target.sheet().targetId(settings.dataDir())),
         new CopyStore(target.sheet()),
         new CheckProcess(target.sheetFile(), settings.dataDir().resolve("copy-check")),
         Environment.system());

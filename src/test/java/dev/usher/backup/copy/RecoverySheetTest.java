@@ -29,6 +29,20 @@ class RecoverySheetTest {
   }
 
   @Test
+  void theTargetsIdChangesWithItsAddressKeyAndDiskButNotWithItsCredentials(@TempDir Path data) {
+    var directory = SHEET.withTarget(data.toString(), "", "", "");
+    var id = SHEET.targetId(data);
+
+    assertThat(SHEET.withTarget(SHEET.target(), "eu-2", "AKIA2", "new").targetId(data))
+        .isEqualTo(id);
+    assertThat(directory.targetId(data))
+        .isNotEqualTo(id)
+        .isNotEqualTo(directory.targetId(data.resolve("elsewhere")));
+    assertThat(RecoverySheet.create(SHEET.target(), "", "AKIA1", "a").targetId(data))
+        .isNotEqualTo(id);
+  }
+
+  @Test
   void itIsReadAsSomebodyTypesIt() {
     var typed =
         SHEET

@@ -81,6 +81,7 @@ class ContinuousCopyTest {
   private Replica<AccountDirectoryView> system;
   private ContinuousCopy copy;
   private String history = HISTORY;
+  private String targetId = "first";
   private int changes;
   private int fetches;
 
@@ -129,7 +130,8 @@ class ContinuousCopyTest {
                 queue,
                 List.of(scratch.resolve("node.conf")),
                 closure,
-                dataDir),
+                dataDir,
+                () -> targetId),
             run,
             Map.of());
     copy.start();
@@ -714,6 +716,92 @@ class ContinuousCopyTest {
           assertThat(copy.problem().orElseThrow())
               .contains("has lost this node's copy", "has been stored");
           pass(Duration.ofHours(1));
+          assertThat(copy.problem()).isEmpty();
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"emptied, 0", "emptied, 40", "swapped, 0", "set back, 0"})
+  void aLossWhileTheNodeIsOffGetsANewBaseAndIsMailedOnce(String how, int daysOff) {
+    play(
+        () -> {
+          var earlier = Set.copyOf(target.bucket.objects().keySet());
+          changeAndWait();
+          pass(Duration.ofMinutes(how.equals("set back") ? 1 : 0));
+          crash();
+          switch (how) {
+            case "emptied" -> target.bucket.objects().clear();
+            case "swapped" -> target = new SimulatedTarget(scratch);
+            default -> target.bucket.objects().keySet().retainAll(earlier);
+          }
+          loop.skip(Duration.ofDays(daysOff));
+
+          bootAndExpect(OPEN);
+          var doctor = new SimulatedDoctor(loop, scratch);
+          doctor.start(run, system, List.of(seats), Optional.of(copy));
+          node.sleep(Duration.ofMinutes(4));
+
+          assertThat(restore(Long.MAX_VALUE).venues()).isOne();
+          assertThat(doctor.mails()).containsExactly("Fault: Backup");
+          assertThat(doctor.relay.accepted().getFirst().text())
+              .contains("has lost this node's copy", "has been stored");
+          bootAndExpect(OPEN);
+          assertThat(copy.problem()).isEmpty();
+        });
+  }
+
+  @Test
+  void aTargetThatIsEmptiedBetweenTwoGenerationsIsReported() {
+    play(
+        () -> {
+          target.hang(true);
+          pass(Duration.ofMinutes(1));
+          var large = Proposal.idempotent(Bytes.wrap(new byte[Proposal.MAX_COMMAND_BYTES]));
+          for (int overflowing = 0; overflowing < 17; overflowing++) {
+            Waiting.await(system.propose(large, Duration.ofSeconds(5)));
+          }
+          target.bucket.objects().clear();
+          target.hang(false);
+          node.sleep(Duration.ofMinutes(2));
+
+          assertThat(copy.problem().orElseThrow())
+              .contains("has lost this node's copy", "has been stored");
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"new target", "restore", "clone", "pruned by a peer", "damaged note"})
+  void aCopyThatNobodyExpectsAtTheTargetIsNoLoss(String why) {
+    play(
+        () -> {
+          changeAndWait();
+          crash();
+          var files = dataDir;
+          target.bucket.objects().clear();
+          switch (why) {
+            case "new target" -> targetId = "second";
+            case "restore" -> restoreInPlace(false);
+            case "clone" -> {
+              restoreInPlace(true);
+              dataDir = files;
+              bootAndExpect(RESTORED);
+              assertThat(copy.problem()).isEmpty();
+              open();
+            }
+            case "pruned by a peer" -> {
+              for (int day = 0; day < 7; day++) {
+                loop.skip(Duration.ofDays(5));
+                target.bucket.put(
+                    Generation.create(HISTORY, "node-2", node) + "/log/1", new byte[1]);
+              }
+            }
+            default -> dataDir.put(ContinuousCopy.LAST_COPY_FILE, new byte[] {-1, ' '});
+          }
+          if (!why.equals("clone")) {
+            bootAndExpect(OPEN);
+          }
+
+          assertThat(copy.checked()).isPresent();
           assertThat(copy.problem()).isEmpty();
         });
   }

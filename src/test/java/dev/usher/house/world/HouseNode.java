@@ -90,7 +90,8 @@ public final class HouseNode implements NodeGroups, ActorPlacement {
             queue,
             List.of(),
             closure,
-            cluster.dataDir(id()));
+            cluster.dataDir(id()),
+            () -> "target");
     return target.copyOf(original, process, cluster.lastIndexes());
   }
 
