@@ -14,36 +14,42 @@ require_refusal() {
   require_output "$1" "the refusal of \"${*:3}\" does not say \"$1\""
 }
 
-# recipe MACHINE PAGE HEADING [NUMBER]: runs that block of commands from the manual, by default the heading's first.
-recipe() {
-  local commands
-  commands=$(awk -v RS= -v heading="## $3" -v number="${4:-1}" \
-    '/^## / { inside = $0 == heading } inside && /^    / && ++seen == number' "$manual/$2.md")
-  [ -n "$commands" ] || fail "$2.md has no recipe \"$3\""
-  must "$1" sh -ec "$commands"
+# commands_of PAGE HEADING [NUMBER]: prints that block of commands from the manual, by default the heading's first.
+commands_of() {
+  awk -v RS= -v heading="## $2" -v number="${3:-1}" '
+    /^## / { inside = $0 == heading }
+    inside && /^    / && ++seen == number { print; found = 1 }
+    END { if (!found) print "echo The manual lacks this recipe.; false" }' "$manual/$1.md"
 }
 
-# Puts the newest package into root's directory.
+# recipe MACHINE PAGE HEADING [NUMBER]
+recipe() { must "$1" sh -ec "$(commands_of "${@:2}")"; }
+
+# copy_package MACHINE [FILE]: puts a package into root's directory, by default the newest.
 copy_package() {
-  rm -f "$1"/root/usher_*.deb
-  ln usher.deb "$1/root/usher_newest.deb"
+  ln -f "${2:-usher.deb}" "$1/root/usher_1.deb"
 }
 
-# Replaces the newest package with a later release of the same program.
+# Replaces usher.deb with a later release of the same program, and keeps it as previous.deb.
 release_update() {
   dpkg-deb --raw-extract usher.deb update
   sed -i '/^Version:/s/$/+1/' update/DEBIAN/control
   sed -i 's/ /+1 /' update/usr/lib/usher/release.txt
-  rm usher.deb
+  mv usher.deb previous.deb
   dpkg-deb -Znone --build update usher.deb > /dev/null
   rm -r update
 }
 
-# new_machine MACHINE ADDRESS: a fresh machine with the package installed.
+# install_package MACHINE [FILE]
+install_package() {
+  copy_package "$@"
+  must "$1" apt-get install ./usher_1.deb
+}
+
+# new_machine MACHINE ADDRESS [FILE]: a fresh machine with the package installed.
 new_machine() {
   boot "$1" "$2"
-  copy_package "$1"
-  must "$1" apt-get install ./usher_newest.deb
+  install_package "$1" "${@:3}"
 }
 
 set_up() {
@@ -60,7 +66,12 @@ log_in() {
   on "$1" usher login --email admin@example.org --password-file password --print-token
 }
 
-doctor_says() { { on "$1" usher doctor -o json || true; } | tee doctor.json | grep "\"$2\"" || { cat doctor.json && false; }; }
+# doctor_says MACHINE CODE...: prints the findings.
+doctor_says() {
+  local code
+  { on "$1" usher doctor -o json || true; } | tee findings
+  for code in "${@:2}"; do grep -q "\"$code\"" findings || return; done
+}
 
 # put_on_sale MACHINE EVENT NAME ROWS SEATS START: its seats are stalls-ROW-NUMBER.
 put_on_sale() {

@@ -21,6 +21,12 @@ book() {
     "booking": {"seats": ["events/'"$1/seats/$2"'"]}, "providerPaymentMethod": "pm_card_visa"}'
 }
 
+# create_key ROLE: prints a new API key.
+create_key() {
+  call apikey.v1.ApiKeyService/CreateApiKey '{"apiKey": {"displayName": "Check", "roles": ["'"$1"'"]}}' |
+    jq -r '.. | .secret? // empty'
+}
+
 buyers=(1 2)
 buying=()
 

@@ -46,14 +46,13 @@ require_sale() {
 
 # open_house MACHINE ADDRESS
 open_house() {
-  local code
   new_machine "$1" "$2"
   point_shop_at "$2"
   set_up "$1" || fail "no set-up: $(cat output)"
   cp "$1/etc/usher/secrets/operator-password" password
   cp "$1/etc/usher/secrets/sheet.txt" sheet.txt
   token=$(log_in "$1")
-  for code in ADDRESS_OK CERTIFICATE_OK WEBHOOK_OK MAIL_OK BACKUP_OK NODES_NO_MACHINE_ID; do await doctor_says "$1" $code; done
+  await doctor_says "$1" ADDRESS_OK CERTIFICATE_OK WEBHOOK_OK MAIL_OK BACKUP_OK NODES_NO_MACHINE_ID
   await has_mailed "Usher can send mail for $shop"
 }
 
@@ -85,7 +84,7 @@ lose_machine_in_mid_sale() {
 
 set_disk_back() {
   mv first/var/lib/usher/data at-the-loss
-  mv before-the-sale first/var/lib/usher/data
+  cp -a before-the-sale first/var/lib/usher/data
   require_closed first SALES_BEHIND
   await has_mailed "needs attention: .*Sales"
   power_off first
@@ -106,8 +105,7 @@ rebuild_from_sheet() {
 
 check_sales_of_lost_machine() {
   local key code seat sold paid receipts
-  key=$(call apikey.v1.ApiKeyService/CreateApiKey '{"apiKey": {"displayName": "Door", "roles": ["ROLE_GATE"]}}' |
-    jq -r '.. | .secret? // empty')
+  key=$(create_key ROLE_GATE)
   for code in $(jq -r '.tickets[].code' confirmed); do
     token=$key await scan "$code"
     [[ $answer == *OUTCOME_ADMITTED* ]] || fail "a confirmed ticket is refused: $answer"

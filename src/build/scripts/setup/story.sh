@@ -27,6 +27,7 @@ await() {
 . "$here/servers.sh"
 . "$here/administrator.sh"
 . "$here/buyers.sh"
+. "$here/floating-address.sh"
 . "$here/one-machine.sh"
 . "$here/three-machines.sh"
 

@@ -1,1 +1,227 @@
 # shellcheck shell=bash
+# The house grows from the machine clone, and lives through the recipes of three-machines.md while buyers buy.
+: "${floating:?}"
+
+# Prints each node with its standing in the groups, as the machine sees them.
+members() {
+  on "$1" usher cluster status -o json |
+    jq -r '[.groups[] | (.voters[] | "\(.):voter"), (.learners[]? | "\(.):learner") | sub(".*/"; "")] | unique | join(" ")'
+}
+
+# require_voters MACHINE NODE...: these nodes vote, and there is no other member.
+require_voters() {
+  local found wanted
+  found=$(members "$1")
+  wanted=$(printf '%s:voter ' "${@:2}")
+  [ "$found " = "$wanted" ] || fail "the members are $found, and not $wanted"
+}
+
+# hand_invitation FROM TO HEADING: copies the file. The script join there runs the heading's second recipe on a terminal,
+# and types the password.
+hand_invitation() {
+  cp "$1/root/invitation.json" password "$2/root"
+  commands_of three-machines "$3" 2 > "$2/root/recipe"
+  echo 'script --quiet --return --command "sh -e recipe" /dev/null < password' > "$2/root/join"
+}
+
+# check_invitation MACHINE NUMBER_OF_NEW_MACHINES
+check_invitation() {
+  local file=$1/root/invitation.json key
+  [ "$(stat -c %a "$file")" = 600 ] || fail "others can read the invitation"
+  require_output 'only you can read it' "the command does not say who can read the invitation"
+  if grep -qFf password "$file"; then fail "the invitation has the operator's password"; fi
+  # Every private key in the file, wherever it stands, is compared with every authority.
+  jq -r '.authorities' "$file" | openssl storeutl -certs /dev/stdin | awk '/BEGIN/ { n++ } n { print > "trusted-" n ".pem" }'
+  for key in trusted-*.pem; do openssl x509 -in "$key" -pubkey -noout | openssl sha256; done > keys-of-authorities
+  jq -r '.. | strings | select(contains("PRIVATE KEY")) | @base64' "$file" | while read -r key; do
+    base64 -d <<< "$key" | openssl pkey -pubout | openssl sha256
+  done > keys-in-invitation
+  [ "$(wc -l < keys-in-invitation)" = "$2" ] || fail "the invitation does not have one key for each new machine"
+  if grep -qFf keys-of-authorities keys-in-invitation; then fail "the invitation has an authority's key"; fi
+  rm trusted-*.pem
+}
+
+# close_port MACHINE PORT and open_port MACHINE PORT: its answers get lost, as behind a firewall.
+close_port() { ip -n "$1" rule add ipproto tcp sport "$2" blackhole; }
+open_port() { ip -n "$1" rule delete ipproto tcp sport "$2" blackhole; }
+
+refuse_invitations() {
+  local before
+  before=$(cat clone/etc/usher/node.conf clone/etc/default/usher)
+  require_refusal '10.0.0.9 does not answer' clone usher invite 10.0.0.2 10.0.0.9
+  close_port two 7201
+  require_refusal '10.0.0.2 does not answer at port 7201' clone usher invite 10.0.0.2 10.0.0.3
+  open_port two 7201
+  [ "$(cat clone/etc/usher/node.conf clone/etc/default/usher)" = "$before" ] || fail "a refused invitation has changed files"
+  require_voters clone node-1
+}
+
+invite_two() {
+  recipe clone three-machines "Grow from one machine" 1
+  check_invitation clone 2
+}
+
+refuse_joins() {
+  local machine
+  for machine in two three four; do hand_invitation clone $machine "Grow from one machine"; done
+  require_refusal 'the invitation is for 10.0.0.2 and 10.0.0.3' four sh join
+  require_voters clone node-1
+
+  require_refusal 'the house runs release' two sh join
+  require_voters clone node-1
+  install_package two
+
+  cp -a before-the-sale three/var/lib/usher/data
+  require_refusal 'this machine has data' three sh join
+  require_voters clone node-1
+  recipe three three-machines "When two or all three are lost" 3
+
+  # The node has become a learner before this shows.
+  close_port two 7401
+  require_refusal 'do not reach node-2 at port 7401' two sh join
+  require_voters clone node-1
+  open_port two 7401
+}
+
+join_two() {
+  must two sh join
+  require_output 'A third is needed' "two voters do not ask for a third"
+  require_voters clone node-1 node-2
+  must three sh join
+  must three sh join
+  require_output 'node-3, one of 3 voters' "the repeated join does not name the voters"
+  require_voters clone node-1 node-2 node-3
+}
+
+share_address() {
+  local machine
+  for machine in clone two three; do recipe $machine three-machines "One address for all"; done
+  await is_held_without none
+  point_shop_at "$floating"
+  await doctor_says three ADDRESS_OK CERTIFICATE_OK MAIL_OK NODES_OK BACKUP_OK
+}
+
+# drain MACHINE NODE
+drain() {
+  must "$1" sh -ec "$(commands_of three-machines "Restart or upgrade" 1 | sed "s/node-1/$2/")"
+  await is_not_ready "$1"
+  await is_held_without "$1"
+}
+
+# in_turn COMMAND: drains each machine, calls the command with it, and waits until the machine is back.
+in_turn() {
+  local machine
+  for machine in clone:node-1 two:node-2 three:node-3; do
+    drain "${machine%:*}" "${machine#*:}"
+    "$1" "${machine%:*}"
+    await is_ready "${machine%:*}"
+    await stands_by "${machine%:*}"
+  done
+}
+
+reboot_machine() {
+  # The end of the machine can end this command too.
+  on "$1" systemctl reboot || true
+  await_reboot "$1"
+}
+
+upgrade_machine() {
+  copy_package "$1"
+  recipe "$1" three-machines "Restart or upgrade" 2
+  [ "$(on "$1" dpkg-query --show --showformat "\${Version}" usher)" = "$(dpkg-deb --field usher.deb Version)" ] ||
+    fail "$1 was not upgraded: $(cat output)"
+}
+
+cut_power_of_first() {
+  power_off clone
+  await is_held_without clone
+}
+
+replace_first() {
+  local process
+  process=$(on three systemctl show usher --property MainPID)
+  recipe two three-machines "Replace a machine" 1
+  check_invitation two 1
+  hand_invitation two three "Replace a machine"
+  hand_invitation two four "Replace a machine"
+  must three sh join
+  must four sh join
+  require_voters four node-2 node-3 node-4
+  [ "$(on three systemctl show usher --property MainPID)" = "$process" ] || fail "a node that stays was restarted"
+  await stands_by four
+  await doctor_says four ADDRESS_OK CERTIFICATE_OK MAIL_OK NODES_OK BACKUP_OK
+}
+
+lose_all_and_rebuild() {
+  power_off two three four
+  cp sheet.txt rebuilt/root
+  recipe rebuilt three-machines "When two or all three are lost" 1
+  # The machine has no certificate yet, so it is not ready. It takes the address since no other machine can.
+  recipe rebuilt three-machines "One address for all"
+  is_not_ready rebuilt 2> /dev/null || fail "a machine without a certificate is ready"
+  log_in rebuilt > /dev/null
+  recipe rebuilt three-machines "When two or all three are lost" 2
+  require_output "Lost payments: 0" "the rebuild has lost a sale"
+  must rebuilt usher setup
+}
+
+grow_again() {
+  must rebuilt usher invite 10.0.0.2
+  hand_invitation rebuilt added "Grow from one machine"
+  must added sh join
+  require_output 'A third is needed' "two voters do not ask for a third"
+  require_voters added node-1 node-2
+  await stands_by added
+}
+
+# Prints the confirmed bookings for which no mail has arrived, and fails if there are any.
+has_mailed_all() {
+  grep -rhoP '^Message-ID: <tickets\..*\.\K\w+(?=@)' "${mailbox:?}" | sort -u > mailed
+  ! sed 's|.*/||' bought | sort | comm -23 - mailed | grep .
+}
+
+check_purchases() {
+  local key paid
+  cut -f 5 purchases | jq -r '"\(.seats[]) \(.name)"' | sort > bought
+  key=$(create_key ROLE_FINANCE)
+  on added USHER_API_KEY="$key" usher bookings lear --all -o json |
+    jq -r '.[].booking | select(.state == "STATE_CONFIRMED") | "\(.seats[]) \(.name)"' | sort > sold
+  diff bought sold > output || fail "the house's bookings are not those that it has confirmed: $(cat output)"
+  [ -z "$(cut -d ' ' -f 1 sold | uniq -d)" ] || fail "a seat is sold twice"
+  await on added usher reconcile
+  paid=$(count_payments lear)
+  [ "$paid" = "$(wc -l < sold)" ] || fail "$(wc -l < sold) bookings have $paid payments"
+  await has_mailed_all
+  say "$paid seats were sold once, paid once and mailed."
+}
+
+play_three_machines() {
+  say "three more machines"
+  new_machine two 10.0.0.2 previous.deb
+  new_machine three 10.0.0.3
+  new_machine four 10.0.0.4
+  put_on_sale clone lear Lear 100 100 '+30 days'
+  start_buying lear
+  step "invitations with mistakes" refuse_invitations
+  step "the invitation" invite_two
+  step "joins with mistakes" refuse_joins
+  step "two machines join" join_two
+  step "one address for all" share_address
+  step "the proxy with the address stops" require_handover stopped_proxy
+  step "the node with the address hangs" require_handover hung_node
+  step "the machine with the address is cut off" require_handover cut_off
+  step "reboots in turn" in_turn reboot_machine
+  release_update
+  step "upgrades in turn" in_turn upgrade_machine
+  install_package four
+  step "the address is moved to the first machine" move_address_to clone two three
+  step "the first machine loses its power" cut_power_of_first
+  step "it is replaced" replace_first
+  new_machine rebuilt 10.0.0.1
+  step "all are lost, and the house is rebuilt" lose_all_and_rebuild
+  new_machine added 10.0.0.2
+  step "the rebuilt house grows" grow_again
+  stop_buying
+  check_purchases
+  print_waits
+}

@@ -1,0 +1,78 @@
+# shellcheck shell=bash
+# Where the floating address is, and the faults that must move it.
+
+floating=10.0.0.100
+
+# Prints the running machines that hold the address.
+holders() {
+  local machine
+  for machine in $(running_machines); do
+    [ -z "$(ip -n "$machine" address show to $floating)" ] || echo "$machine"
+  done
+}
+
+is_held_by() { [ "$(holders | tee /dev/stderr)" = "$1" ]; }
+
+# Whether one machine holds the address, and it is not the given one. Sets holder.
+is_held_without() {
+  holder=$(holders)
+  echo "The address is on: $holder"
+  [ "$(wc -w <<< "$holder")" = 1 ] && [ "$holder" != "$1" ]
+}
+
+# The health check that the manual names for a load balancer.
+is_ready() { curl -fsS --max-time 5 "http://$(cat "$1.address")/ready"; }
+
+is_not_ready() { ! is_ready "$1"; }
+
+# Whether the machine's keepalived would take the address over.
+stands_by() {
+  on "$1" journalctl --boot --unit keepalived --grep 'Entering \w+ STATE' --lines 1 --output cat | grep BACKUP
+}
+
+# require_handover FAULT: calls "FAULT begin MACHINE" and "FAULT end MACHINE" for the machine that holds the address.
+require_handover() {
+  local faulty
+  await is_held_without none
+  faulty=$holder
+  "$1" begin "$faulty"
+  await is_not_ready "$faulty"
+  await is_held_without "$faulty"
+  await_sales
+  "$1" end "$faulty"
+  await is_ready "$faulty"
+  await stands_by "$faulty"
+}
+
+stopped_proxy() {
+  case $1 in
+    begin) on "$2" systemctl stop nginx ;;
+    end) on "$2" systemctl start nginx ;;
+  esac
+}
+
+hung_node() {
+  case $1 in
+    begin) on "$2" systemctl kill --signal STOP usher ;;
+    end) on "$2" systemctl kill --signal CONT usher ;;
+  esac
+}
+
+# Buyers still reach the machine, and the other machines do not.
+cut_off() {
+  case $1 in
+    begin) ip -n "$2" route add blackhole 10.0.0.0/29 ;;
+    end) ip -n "$2" route delete blackhole 10.0.0.0/29 ;;
+  esac
+}
+
+# move_address_to MACHINE OTHER...
+move_address_to() {
+  local other
+  for other in "${@:2}"; do on "$other" systemctl stop keepalived; done
+  await is_held_by "$1"
+  for other in "${@:2}"; do
+    on "$other" systemctl start keepalived
+    await stands_by "$other"
+  done
+}
