@@ -68,6 +68,8 @@ lose_machine_in_mid_sale() {
   put_on_sale first hamlet Hamlet $sellers $seats_each '+1 hour'
   on first systemctl stop usher
   echo 'usher.node.machine-id-file = "/run/hardware-id"' >> first/etc/usher/node.conf
+  # All buyers of the story share one account.
+  echo 'usher.limits.payments-per-account = { per-minute = 60000, burst = 1000 }' >> first/etc/usher/node.conf
   cp -a first/var/lib/usher/data before-the-sale
   on first systemctl start usher
   await doctor_says first BACKUP_OK
@@ -111,7 +113,8 @@ check_sales_of_lost_machine() {
     [[ $answer == *OUTCOME_ADMITTED* ]] || fail "a confirmed ticket is refused: $answer"
   done
   for seat in $(jq -r '.seats[] | sub(".*/"; "")' confirmed); do
-    [[ $(book hamlet "$seat" "rival-$seat") == *SEAT_UNAVAILABLE* ]] || fail "$seat was not refused to a second buyer"
+    answer=$(book hamlet "$seat" "rival-$seat")
+    [[ $answer == *SEAT_UNAVAILABLE* ]] || fail "$seat was not refused to a second buyer: $answer"
   done
   # Buyers who got no answer try again.
   while read -r seat; do book hamlet "$seat" "first-$seat"; done < tried | { grep '^{' || true; } > repeated

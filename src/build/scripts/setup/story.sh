@@ -27,9 +27,6 @@ await() {
 . "$here/servers.sh"
 . "$here/administrator.sh"
 . "$here/buyers.sh"
-. "$here/floating-address.sh"
-. "$here/one-machine.sh"
-. "$here/three-machines.sh"
 
 clean_up() {
   [ $? = 0 ] || show_journals >&2
@@ -40,6 +37,11 @@ trap clean_up EXIT
 
 start_network
 start_servers
+
+. "$here/one-machine.sh"
 play_one_machine
+
+. "$here/floating-address.sh"
+. "$here/three-machines.sh"
 play_three_machines
 say "passed."
