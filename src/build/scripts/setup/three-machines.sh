@@ -162,7 +162,7 @@ lose_all_and_rebuild() {
   log_in rebuilt > /dev/null
   recipe rebuilt three-machines "When two or all three are lost" 2
   require_output "Lost payments: 0" "the rebuild has lost a sale"
-  must rebuilt usher setup
+  must rebuilt usher setup --agree-tos
 }
 
 grow_again() {
