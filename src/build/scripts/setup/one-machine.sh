@@ -1,7 +1,7 @@
 # shellcheck shell=bash
-# A house with one machine. It is set up, lost in mid-sale, and rebuilt from the recovery sheet. Neither an older state of
-# its disk nor the old machine itself may sell. Then come the recipes of second-machine.md. At the end, the machine clone
-# at 10.0.0.1 is the shop.
+# A house with one machine. It is set up, lost in mid-sale, and rebuilt from the recovery sheet. Neither an older state
+# of its disk nor the old machine itself may sell. Then come the recipes of second-machine.md. At the end, the machine
+# clone at 10.0.0.1 is the shop.
 : "${shop:?}"
 
 sellers=3

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The story of bin/check-setup, which starts it in a scratch directory, with namespaces of its own for network and mounts.
+# The story of bin/check-setup, which starts it in a scratch directory with its own network and mounts.
 # shellcheck source-path=SCRIPTDIR
 set -euo pipefail
 

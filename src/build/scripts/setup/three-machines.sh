@@ -16,8 +16,8 @@ require_voters() {
   [ "$found " = "$wanted" ] || fail "the members are $found, and not $wanted"
 }
 
-# hand_invitation FROM TO HEADING: copies the file. The script join there runs the heading's second recipe on a terminal,
-# and types the password.
+# hand_invitation FROM TO HEADING: copies the file. The script join there runs the heading's second recipe on a
+# terminal, and types the password.
 hand_invitation() {
   cp "$1/root/invitation.json" password "$2/root"
   commands_of three-machines "$3" 2 > "$2/root/recipe"
