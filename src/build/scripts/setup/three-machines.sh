@@ -159,10 +159,12 @@ lose_all_and_rebuild() {
   # The machine has no certificate yet, so it is not ready. It takes the address since no other machine can.
   recipe rebuilt three-machines "One address for all"
   is_not_ready rebuilt 2> /dev/null || fail "a machine without a certificate is ready"
+  must rebuilt usher setup --agree-tos
   log_in rebuilt > /dev/null
   recipe rebuilt three-machines "When two or all three are lost" 2
-  require_output "Lost payments: 0" "the rebuild has lost a sale"
-  must rebuilt usher setup --agree-tos
+  # The payments that the clone's opening has dropped are still owed, and may be listed again.
+  require_output "The cluster is open" "the rebuilt house is closed"
+  if grep -q lear/ output; then fail "the rebuild has lost a sale: $(cat output)"; fi
 }
 
 grow_again() {

@@ -121,7 +121,7 @@ final class OpenClusterCommand extends ApiCommand {
   private static String laterChanges(OpenClusterResponse report) {
     return report.getDroppedChangeCount() == 0
         ? "If the old cluster ran on after that, its sales at the counter, free tickets, uses of"
-              + " vouchers, scans and edits have left no trace."
+            + " vouchers, scans and edits have left no trace."
         : "Later changes in the continuous copy, which opening drops: %d, the last at %s."
             .formatted(
                 report.getDroppedChangeCount(), Times.exact(Times.instant(report.getCopyTime())));
