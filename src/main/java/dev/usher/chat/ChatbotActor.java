@@ -244,7 +244,7 @@ public final class ChatbotActor
 
   private Effect<ChatEvent, ChatState> processTurn(ChatState stored, ProcessTurn command) {
     if (turn != null) {
-      return stash(stored, command);
+      return turn.isCopy(command) ? none() : stash(stored, command);
     }
     long nowMs = deps.clock().millis();
     var own = stored.unlessExpired(nowMs, deps.retention());

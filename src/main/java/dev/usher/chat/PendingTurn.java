@@ -76,6 +76,13 @@ final class PendingTurn {
     return command.replyTo();
   }
 
+  /** Whether its node has sent this turn again, after another node failed. One reply is enough. */
+  boolean isCopy(ChatbotActor.ProcessTurn other) {
+    return other.replyTo().equals(replyTo())
+        && !turn().requestId().isEmpty()
+        && other.turn().requestId().equals(turn().requestId());
+  }
+
   /** At least 1 ms, so that an action after the deadline fails with its own timeout. */
   Duration remainingTime() {
     return Duration.ofMillis(Math.max(1, deadlineMs - deps.clock().millis()));

@@ -39,7 +39,8 @@ public final class EntityClient<M> {
   }
 
   /**
-   * Sends a request to an entity, on whatever node it lives.
+   * Sends a request to an entity, on whatever node it lives. It may get {@linkplain
+   * ShardedEntities#ask copies}.
    *
    * @param entityId names the entity, once this node has joined the cluster
    * @param request makes the message from the entity's timeout and the address for its reply
@@ -67,18 +68,21 @@ public final class EntityClient<M> {
           .timer(CLUSTER_POLL_INTERVAL.compareTo(remaining) < 0 ? CLUSTER_POLL_INTERVAL : remaining)
           .thenCompose(waited -> askUntil(deadlineNanos, entityId, request));
     }
-    var entityTimeout =
-        remaining.compareTo(replyMargin.multipliedBy(2)) > 0
-            ? remaining.minus(replyMargin)
-            : remaining;
     // A clustered system that is terminating throws; here that fails the stage.
     return CompletableFuture.completedFuture(available.get())
         .thenCompose(
             shards ->
                 shards.ask(
                     entityId.apply(shards),
-                    replyTo -> request.apply(entityTimeout, replyTo),
+                    replyTo -> request.apply(entityTimeout(deadlineNanos), replyTo),
                     remaining));
+  }
+
+  private Duration entityTimeout(long deadlineNanos) {
+    var remaining = Duration.ofNanos(Math.max(1, deadlineNanos - environment.nanoTime()));
+    return remaining.compareTo(replyMargin.multipliedBy(2)) > 0
+        ? remaining.minus(replyMargin)
+        : remaining;
   }
 
   /** This node is not in a cluster yet. */

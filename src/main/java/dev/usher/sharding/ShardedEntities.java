@@ -10,8 +10,10 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
@@ -42,17 +44,29 @@ import org.apache.pekko.cluster.typed.Cluster;
 public final class ShardedEntities<M> {
   private static final String ROLE_PREFIX = "home-";
 
+  private static final Duration REPEAT_INTERVAL = Duration.ofMillis(500);
+
+  /** Fewer than the turns that a conversation lets wait. */
+  private static final int MAX_COPIES = 12;
+
   private final ActorSystem<?> system;
   private final ActorRef<ShardingEnvelope<M>> region;
   private final NodeId home;
+  private final BooleanSupplier hasLostMember;
 
   /**
    * @param region delivers messages to the entities, as that of {@link #init} does
+   * @param hasLostMember whether a node has lately failed, with the requests that were sent to it
    */
-  public ShardedEntities(ActorSystem<?> system, ActorRef<ShardingEnvelope<M>> region, NodeId home) {
+  public ShardedEntities(
+      ActorSystem<?> system,
+      ActorRef<ShardingEnvelope<M>> region,
+      NodeId home,
+      BooleanSupplier hasLostMember) {
     this.system = system;
     this.region = region;
     this.home = home;
+    this.hasLostMember = hasLostMember;
   }
 
   /** The Pekko Cluster role that tells the other members this member's node id. */
@@ -108,7 +122,8 @@ public final class ShardedEntities<M> {
     IntStream.range(0, EntityId.SHARDS_PER_NODE)
         .mapToObj(k -> new ShardRegion.StartEntity(EntityId.warmUp(home, k)))
         .forEach(start -> Adapter.toClassic(region).tell(start, noSender()));
-    return new ShardedEntities<>(system, region, home);
+    return new ShardedEntities<>(
+        system, region, home, LostMembers.watch(system, entity.typeKey().name()));
   }
 
   /** The id of an entity whose home is this node. */
@@ -143,17 +158,43 @@ public final class ShardedEntities<M> {
   }
 
   /**
+   * Sends a request. After a node has failed, an unanswered request is sent again, so that it
+   * reaches the entity as soon as that has moved. The entity may therefore get copies, with the
+   * same address for the reply.
+   *
+   * @param message makes the request, and each copy
    * @return fails with a {@link java.util.concurrent.TimeoutException} when no reply came in time
    */
   public <R> CompletionStage<R> ask(
       String entityId, Function<ActorRef<R>, M> message, Duration timeout) {
+    var answered = new CompletableFuture<Void>();
     // Without an executor, stages of an ask continue on the JDK's common pool.
     return AskPattern.<ShardingEnvelope<M>, R>ask(
             region,
-            replyTo -> new ShardingEnvelope<>(entityId, message.apply(replyTo)),
+            replyTo -> {
+              repeat(() -> tell(entityId, message.apply(replyTo)), answered, MAX_COPIES);
+              return new ShardingEnvelope<>(entityId, message.apply(replyTo));
+            },
             timeout,
             system.scheduler())
-        .whenCompleteAsync((reply, failure) -> {}, system.executionContext());
+        .whenCompleteAsync((reply, failure) -> answered.complete(null), system.executionContext());
+  }
+
+  /** One copy is not enough: for a moment, the coordinator may still name the failed node. */
+  private void repeat(Runnable send, CompletableFuture<Void> answered, int copiesLeft) {
+    Runnable check =
+        () -> {
+          if (answered.isDone() || copiesLeft == 0) {
+            return;
+          }
+          boolean mayBeLost = hasLostMember.getAsBoolean();
+          if (mayBeLost) {
+            send.run();
+          }
+          repeat(send, answered, mayBeLost ? copiesLeft - 1 : copiesLeft);
+        };
+    var timer = system.scheduler().scheduleOnce(REPEAT_INTERVAL, check, system.executionContext());
+    var unused = answered.thenRun(timer::cancel);
   }
 
   /** Sends a message, which may get lost. */

@@ -133,7 +133,7 @@ final class SimulatedBookingNode {
                 PersistentSaga.create(shard, ShardedEntities.localId(entityId), id),
             entityId -> Optional.ofNullable(host.get()));
     host.set(region);
-    var entities = Optional.of(new ShardedEntities<>(actors, region.address(), id));
+    var entities = Optional.of(new ShardedEntities<>(actors, region.address(), id, () -> true));
     return new PersistentSaga.ShardedSagaStore(process, () -> entities, TIMEOUT);
   }
 

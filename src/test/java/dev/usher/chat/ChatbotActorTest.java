@@ -112,6 +112,25 @@ class ChatbotActorTest {
   }
 
   @Test
+  void copiesOfATurnInProgressGetNoReplyAndDoNothing() {
+    var chat = spawn();
+    chat.tell(say("two tickets for the Tempest", "1"));
+    hear();
+    var outcome = new CompletableFuture<Void>();
+    fixture.bookings.nextResultAfter(outcome);
+    for (int i = 0; i < ChatbotActor.MAX_WAITING_TURNS + 2; i++) {
+      chat.tell(say("yes", "2"));
+    }
+    chat.tell(say("hello", "3"));
+    fixture.bookings.awaitRequests(1);
+    outcome.complete(null);
+
+    assertThat(hear().text()).startsWith("Done");
+    assertThat(hear().intent()).isEqualTo("greet");
+    assertThat(fixture.bookings.requestIds()).hasSize(1);
+  }
+
+  @Test
   void anEventWithAWaitingRoomIsExplainedAndHeldOnlyDuringTheBuyersTurn() {
     var room =
         RoomFixture.of(fixture.directory.replica, List.of(fixture.replica), Optional.empty());

@@ -67,7 +67,8 @@ class ShardedEntitiesTest {
 
     members.get(0).kill();
     awaitTerminated(members.get(0).system);
-    awaitWhere(members.get(1), entity, "node-2", "node-3");
+    // This one request is sent to the dead node, and must follow the entity.
+    assertThat(members.get(1).whereIs(entity, TIMEOUT)).isIn("node-2", "node-3");
 
     members.set(0, new Member("node-1", members.get(0).port));
     members.get(0).join(members.get(1));
@@ -162,11 +163,15 @@ class ShardedEntitiesTest {
     }
 
     String whereIs(String entity) {
+      return whereIs(entity, Duration.ofSeconds(5));
+    }
+
+    String whereIs(String entity, Duration timeout) {
       try {
         return shards
-            .ask(entity, GetNode::new, Duration.ofSeconds(5))
+            .ask(entity, GetNode::new, timeout)
             .toCompletableFuture()
-            .get(20, TimeUnit.SECONDS)
+            .get(timeout.toSeconds() + 15, TimeUnit.SECONDS)
             .node();
       } catch (Exception e) {
         throw new AssertionError("no answer from " + entity, e);

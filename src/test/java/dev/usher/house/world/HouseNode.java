@@ -232,7 +232,8 @@ public final class HouseNode implements NodeGroups, ActorPlacement {
             entity,
             id -> hostOf(id).map(node -> node.regions.get(key.name())));
     regions.put(key.name(), region);
-    var entities = new ShardedEntities<>(system, region.address(), id());
+    // Every slow request is copied, as after the failure of a node.
+    var entities = new ShardedEntities<>(system, region.address(), id(), () -> true);
     return () -> Optional.of(entities).filter(any -> !liveNodes().isEmpty());
   }
 
