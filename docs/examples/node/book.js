@@ -23,8 +23,8 @@ const credentials = caFile ? grpc.credentials.createSsl(readFileSync(caFile)) : 
 const bookings = new BookingService(target, credentials, {
   'grpc.service_config': readFileSync('service-config.json', 'utf8'),
   'grpc.service_config_disable_resolution': 1,
-  'grpc.keepalive_time_ms': 10_000,
-  'grpc.keepalive_timeout_ms': 5_000,
+  'grpc.keepalive_time_ms': 1_000,
+  'grpc.keepalive_timeout_ms': 1_000,
   // Every node's certificate has this name.
   ...(caFile && target.startsWith('ipv4:') && { 'grpc.ssl_target_name_override': 'localhost' }),
 });

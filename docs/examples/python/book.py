@@ -17,9 +17,9 @@ AUTHORIZATION = [("authorization", f"Bearer {os.environ['USHER_TOKEN']}")]
 def connect(target: str, ca_file: str | None) -> grpc.Channel:
     options = [
         ("grpc.service_config", Path("service-config.json").read_text()),
-        ("grpc.keepalive_time_ms", 10_000),
-        ("grpc.keepalive_timeout_ms", 5_000),
-        ("grpc.http2.ping_timeout_ms", 5_000),
+        ("grpc.keepalive_time_ms", 1_000),
+        ("grpc.keepalive_timeout_ms", 1_000),
+        ("grpc.http2.ping_timeout_ms", 1_000),
         ("grpc.http2.max_pings_without_data", 0),
     ]
     if not ca_file:

@@ -40,8 +40,8 @@ final class Channels {
         Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER), "Bearer " + token);
     return Grpc.newChannelBuilder(target, credentials)
         .defaultServiceConfig(new Gson().fromJson(config, new TypeToken<Map<String, ?>>() {}))
-        .keepAliveTime(10, SECONDS)
-        .keepAliveTimeout(5, SECONDS)
+        .keepAliveTime(10, SECONDS) // grpc-java allows no less.
+        .keepAliveTimeout(1, SECONDS)
         .intercept(MetadataUtils.newAttachHeadersInterceptor(headers))
         .build();
   }
