@@ -19,9 +19,10 @@ import java.util.stream.Stream;
 
 /**
  * nginx in front of a local cluster whose client ports have TLS. It runs the shipped configuration
- * with other paths and ports, and takes a visitor's address from {@code X-Forwarded-For}.
+ * with other paths and ports, logs every request, and takes a visitor's address from {@code
+ * X-Forwarded-For}.
  */
-final class LocalNginx implements AutoCloseable {
+public final class LocalNginx implements AutoCloseable {
   /** By the access log. nginx has answered the others from its cache. */
   record Requests(long all, long atNodes) {}
 
@@ -60,10 +61,17 @@ final class LocalNginx implements AutoCloseable {
         .findFirst();
   }
 
+  /** For the option {@code --nginx}. */
+  public static Path requireProgram() {
+    return findProgram()
+        .orElseThrow(() -> CliException.usage("--nginx needs nginx: apt install nginx"));
+  }
+
   /**
    * @param givesWay whether nginx runs at a lower priority than this process
    */
-  static LocalNginx start(Path program, ClusterLayout layout, boolean givesWay) throws IOException {
+  public static LocalNginx start(Path program, ClusterLayout layout, boolean givesWay)
+      throws IOException {
     var dir = Files.createDirectories(layout.workDir().resolve("nginx"));
     var ports = FreePorts.take(2);
     Files.writeString(dir.resolve("nginx.conf"), configuration(ports.get(0), ports.get(1)));
@@ -113,6 +121,7 @@ final class LocalNginx implements AutoCloseable {
     var user = System.getProperty("user.name").equals("root") ? "user root;" : "";
     return Files.readString(installation.home().resolve(shipped))
         .replace("user www-data;", user)
+        .replace(" if=$usher_is_logged", "")
         .replace("\nhttp {\n", "\n" + ADDED)
         .replace("/etc/usher/proxy/certificate/fullchain.pem", "../data/certs/node-1.crt")
         .replace("/etc/usher/proxy/certificate/privkey.pem", "../data/certs/node-1.key")
@@ -123,7 +132,7 @@ final class LocalNginx implements AutoCloseable {
         .replace("listen 80", "listen 127.0.0.1:" + httpPort);
   }
 
-  VisitedShop shop() {
+  public VisitedShop shop() {
     return new VisitedShop(List.of(new NodeAddress("127.0.0.1", port)), true);
   }
 

@@ -20,6 +20,7 @@ import dev.usher.tools.scenario.LocalClusterOptions;
 import dev.usher.tools.scenario.SaleClusterFixture;
 import dev.usher.tools.scenario.SeatSupply;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -171,10 +172,7 @@ public final class OnSaleBenchCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     var plan = plan();
-    var nginxProgram = LocalNginx.findProgram().filter(found -> nginx);
-    if (nginx && nginxProgram.isEmpty()) {
-      throw CliException.usage("--nginx needs nginx: apt install nginx");
-    }
+    var nginxProgram = nginx ? Optional.of(LocalNginx.requireProgram()) : Optional.<Path>empty();
     var hall = SeatSupply.ArenaPlan.of(Math.ceilDiv(hallSize(), SEATS_PER_ROW), SEATS_PER_ROW);
     var progress = new ProgressDisplay(cli.terminal(), cli.terminal().err());
     try (var temporary =
