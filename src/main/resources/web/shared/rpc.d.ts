@@ -22,6 +22,8 @@ export class CallError extends Error {
   metadata: Record<string, string>;
   fields: { field?: string; description?: string; code?: string }[];
   retryMs: number;
+  /** The node has fallen silent, and the page has found another one that answers. */
+  isSilence?: boolean;
 }
 
 export function fromNetwork<Result>(promise: Promise<Result>): Promise<Result>;
@@ -59,6 +61,8 @@ export function callCached<S extends Service, M extends keyof Calls<S>>(
   method: M,
   message: Input<Calls<S>[M]>,
 ): Promise<Output<Calls<S>[M]>>;
+
+export function readCached<Json>(path: string, cache: RequestCache): Promise<Json | undefined>;
 
 export function callNode<S extends Service, M extends keyof Calls<S>>(
   node: string,

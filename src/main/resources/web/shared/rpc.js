@@ -8,7 +8,7 @@
  *     () => ({ parent: 'events/hamlet', startRevision: seen, mapOnly: true }),
  *     { onMessage: (message) => { seen = message.revision; } });
  *
- * A node that cannot be reached, or answers "unavailable", is left for the next one, and the call is
+ * A node that cannot be reached, is silent or answers "unavailable" is left for the next one (route.js), and the call is
  * repeated there. Give every change a requestId, so that its repetition is not a second change.
  * In a rush a node answers with the call's place in its line. The call is repeated there, and line.js reports the place.
  * onConnection tells when the page is looking for a node and when it has moved to another.
@@ -17,6 +17,9 @@
  */
 import { readDetails } from './error-details.js';
 import { grace, inLine, placeOf } from './line.js';
+import { Route, currentRoute, hasSeveralNodes } from './route.js';
+
+export { returnToFirstNode, setNodes } from './route.js';
 
 const ATTEMPT_MS = 8_000;
 const FIRST_PAUSE_MS = 100;
@@ -24,6 +27,8 @@ const MAX_PAUSE_MS = 2_000;
 /** Idle streams send a keep-alive about every 15 s. */
 const SILENCE_MS = 45_000;
 const MAX_MESSAGE_BYTES = 8 << 20;
+/** Sending more can keep a slow connection busy for seconds. */
+const LARGE_REQUEST_LENGTH = 16 << 10;
 const UNKNOWN_TO_NODE = /Cannot find field: |Invalid enum value: /;
 
 /** A refusal. `reason` and `metadata` are those of google.rpc.ErrorInfo; see ErrorReason.java. */
@@ -48,25 +53,9 @@ export const fromNetwork = (promise) => promise.catch(() => Promise.reject(noAns
 export const isScriptError = (error) =>
   [TypeError, ReferenceError, RangeError, SyntaxError].some((kind) => error instanceof kind);
 
-let nodes = [globalThis.location?.origin ?? ''];
-let current = 0;
-/** Sent as `usher-page`. A proxy keeps the page at one node until this changes. */
-let route = 1;
 let lost = false;
 let clockOffsetMs = 0;
 const listeners = new Set();
-
-/** Addresses of the nodes, for example http://127.0.0.1:7101. Default: the one that served the page. */
-export function setNodes(addresses) {
-  const node = nodes[current];
-  nodes = [...new Set([node, ...addresses])];
-  current = 0;
-}
-
-/** Goes back to the page's first node, which a failure may have left without visitors. */
-export function returnToFirstNode() {
-  current = 0;
-}
 
 /**
  * Calls `listener({ lost, node })` when the connection is lost, and when a node answers again; with `isBroken` when an
@@ -80,16 +69,15 @@ export function onConnection(listener) {
 /** The server's time. Deadlines count by it, whatever the clock of this device says. */
 export const serverNow = () => Date.now() + clockOffsetMs;
 
-function failed(node) {
-  if (nodes[current] === node) current = (current + 1) % nodes.length;
-  route += 1;
+function failed(route) {
+  route.leave();
   report(true);
 }
 
 function report(isLost) {
   if (lost === isLost) return;
   lost = isLost;
-  listeners.forEach((listener) => listener({ lost, node: nodes[current] }));
+  listeners.forEach((listener) => listener({ lost, node: currentRoute().node }));
 }
 
 function readClock(response, sentMs) {
@@ -112,12 +100,12 @@ const pause = (ms, signal) =>
     );
   });
 
-async function post(node, service, method, contentType, body, timeoutMs, signal, { link, key } = {}) {
+async function post(route, service, method, contentType, body, timeoutMs, signal, { link, key } = {}) {
   const sentMs = Date.now();
-  const headers = { 'content-type': contentType, ...(key ? { authorization: `Bearer ${key}` } : { 'usher-page': `${route}` }) };
+  const headers = { 'content-type': contentType, ...route.headers(key) };
   if (link) headers['usher-link'] = link;
   if (timeoutMs) headers['connect-timeout-ms'] = String(timeoutMs);
-  const sent = fetch(`${node}/usher.${service.replace('.', '.v1.')}/${method}`, {
+  const sent = fetch(`${route.node}/usher.${service.replace('.', '.v1.')}/${method}`, {
     method: 'POST',
     headers,
     body,
@@ -125,7 +113,9 @@ async function post(node, service, method, contentType, body, timeoutMs, signal,
     credentials: 'include',
     cache: 'no-store',
   });
-  const response = await fromNetwork(sent);
+  const response = await route.watch.during(body.length > LARGE_REQUEST_LENGTH ? 'transfer' : 'call', fromNetwork(sent));
+  route.watch.setLoad(response.headers.get('usher-load'));
+  route.watch.heard();
   readClock(response, sentMs);
   grace.reset();
   return response;
@@ -165,14 +155,14 @@ async function callAnyNode(service, method, message, options) {
   const { timeoutMs, attemptMs, signal, onRetry, isOnce, link, key } = options;
   const endMs = Date.now() + timeoutMs;
   for (let pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS)) {
-    const node = nodes[current];
+    const route = currentRoute();
     const limitMs = Math.max(1, Math.min(attemptMs, endMs - Date.now()));
     const graceMs = options.graceMs ?? grace.ms;
     const timeout = AbortSignal.timeout(limitMs + graceMs);
-    const attempt = endedBy(signal, timeout);
+    const attempt = endedBy(signal, timeout, route.left);
     try {
       const response = await post(
-        node,
+        route,
         service,
         method,
         'application/json',
@@ -181,7 +171,7 @@ async function callAnyNode(service, method, message, options) {
         attempt.signal,
         { link, key },
       );
-      const answer = await fromNetwork(response.json());
+      const answer = await route.watch.during('transfer', fromNetwork(response.json()));
       if (!response.ok) throw new CallError(answer);
       report(false);
       return answer;
@@ -192,7 +182,8 @@ async function callAnyNode(service, method, message, options) {
         throw error;
       }
       if (timeout.aborted) grace.grow(graceMs);
-      failed(node);
+      failed(route);
+      error.isSilence = route.left.aborted;
       if (isOnce || Date.now() + pauseMs >= endMs) throw error;
       onRetry?.(error);
       await pause(pauseMs, signal);
@@ -205,26 +196,38 @@ async function callAnyNode(service, method, message, options) {
 /** Calls a method whose response browsers and proxies may keep. There is no session in it. */
 export async function callCached(service, method, message) {
   const query = new URLSearchParams({ encoding: 'json', message: JSON.stringify(message) });
-  const graceMs = grace.ms;
-  const signal = AbortSignal.timeout(ATTEMPT_MS + graceMs);
-  try {
-    const address = `${nodes[current]}/usher.${service.replace('.', '.v1.')}/${method}?${query}`;
-    // A reload must show a change.
-    const cache = ['GetEvent', 'GetVenue', 'ListSeats'].includes(method) ? 'no-cache' : 'default';
-    const response = await fetch(address, { credentials: 'omit', cache, signal });
-    grace.reset();
-    if (response.ok) return await response.json();
-  } catch {
-    if (signal.aborted) grace.grow(graceMs);
-  }
+  // A reload must show a change.
+  const cache = ['GetEvent', 'GetVenue', 'ListSeats'].includes(method) ? 'no-cache' : 'default';
+  const answer = await readCached(`/usher.${service.replace('.', '.v1.')}/${method}?${query}`, cache);
   // The ordinary call finds another node, and has the reason of a refusal.
-  return call(service, method, message);
+  return answer ?? call(service, method, message);
+}
+
+/** Reads public JSON at the page's node. Returns nothing if that fails. */
+export async function readCached(path, cache) {
+  const route = currentRoute();
+  const graceMs = grace.ms;
+  const timeout = AbortSignal.timeout(ATTEMPT_MS + graceMs);
+  const attempt = endedBy(timeout, route.left);
+  try {
+    const sent = fetch(route.node + path, { credentials: 'omit', cache, signal: attempt.signal });
+    // With one address, a question would find no better node: a proxy does that by itself.
+    const response = await (hasSeveralNodes() ? route.watch.during('call', sent) : sent);
+    grace.reset();
+    if (response.ok) return await route.watch.during('transfer', response.json());
+  } catch {
+    if (timeout.aborted) grace.grow(graceMs);
+  } finally {
+    attempt.abort();
+  }
+  return undefined;
 }
 
 /** Calls a method of one node, and no other. */
 export async function callNode(node, service, method, message = {}) {
   const body = JSON.stringify(message);
-  const response = await post(node, service, method, 'application/json', body, ATTEMPT_MS, AbortSignal.timeout(ATTEMPT_MS));
+  const route = new Route(node, currentRoute().number);
+  const response = await post(route, service, method, 'application/json', body, ATTEMPT_MS, AbortSignal.timeout(ATTEMPT_MS));
   const answer = await fromNetwork(response.json());
   if (!response.ok) throw new CallError(answer);
   return answer;
@@ -242,9 +245,9 @@ export function stream(service, method, request, { onMessage, onError = () => fa
   (async () => {
     let pauseMs = FIRST_PAUSE_MS;
     while (!closed.signal.aborted) {
-      const node = nodes[current];
+      const route = currentRoute();
       try {
-        await read(node, service, method, request(), closed.signal, (message) => {
+        await read(route, service, method, request(), closed.signal, (message) => {
           pauseMs = FIRST_PAUSE_MS;
           onMessage(message);
         });
@@ -252,10 +255,10 @@ export function stream(service, method, request, { onMessage, onError = () => fa
         if (closed.signal.aborted) return;
         if (!(error instanceof CallError)) {
           onError(error);
-          listeners.forEach((listener) => listener({ lost: false, node, isBroken: true }));
+          listeners.forEach((listener) => listener({ lost: false, node: route.node, isBroken: true }));
           throw error;
         }
-        if (isTemporary(error)) failed(node);
+        if (isTemporary(error)) failed(route);
         else if (!placeOf(error) && !onError(error)) return;
       }
       await pause(pauseMs, closed.signal);
@@ -265,12 +268,12 @@ export function stream(service, method, request, { onMessage, onError = () => fa
   return () => closed.abort();
 }
 
-async function read(node, service, method, message, closed, onMessage) {
-  const silence = endedBy(closed);
+async function read(route, service, method, message, closed, onMessage) {
+  const silence = endedBy(closed, route.left);
   let timer = setTimeout(() => silence.abort(), SILENCE_MS);
   try {
     const response = await post(
-      node,
+      route,
       service,
       method,
       'application/connect+json',
@@ -283,8 +286,9 @@ async function read(node, service, method, message, closed, onMessage) {
     const reader = response.body.getReader();
     let rest = new Uint8Array();
     for (;;) {
-      const { done, value } = await fromNetwork(reader.read());
+      const { done, value } = await route.watch.during('stream', fromNetwork(reader.read()));
       if (done) throw noAnswer();
+      route.watch.heard();
       clearTimeout(timer);
       timer = setTimeout(() => silence.abort(), SILENCE_MS);
       rest = concat(rest, value);

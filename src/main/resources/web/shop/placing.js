@@ -11,7 +11,7 @@ import { CallError, call } from '../shared/rpc.js';
 import { requireUser, SessionDeclined, user } from '../shared/session.js';
 import { tabStorage } from '../shared/storage.js';
 import { changeExtras } from './extras.js';
-import { isOutcome, ONE_ATTEMPT, RESEND_MS } from './purchase.js';
+import { isOutcome, ONE_ATTEMPT, resendMs } from './purchase.js';
 
 /** @import { CreateOrderRequestJson } from '@api/order/v1/order_service_pb.js' */
 
@@ -72,7 +72,7 @@ export function usePlacing(refresh, billLink) {
         if (isOutcome(error)) return end(error);
         setState((before) => ({ ...before, obstacle: error }));
         if (!(error instanceof SessionDeclined))
-          setTimeout(send, Math.max(RESEND_MS, error instanceof CallError ? error.retryMs : 0));
+          setTimeout(send, resendMs(error));
       }
     };
     send();

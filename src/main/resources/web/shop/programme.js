@@ -1,6 +1,6 @@
 /** The coming events, grouped into productions: a run, with all other events and runs of its name. */
 import { useMemo } from '../shared/preact.js';
-import { call, serverNow } from '../shared/rpc.js';
+import { call, readCached, serverNow } from '../shared/rpc.js';
 import { useLoaded } from '../shared/store.js';
 import { isFree, money, nanos, translated, w } from '../shared/words.js';
 import { isCancelled, isOnSale, saleStatus } from './event-status.js';
@@ -17,7 +17,6 @@ import { t } from './programme-words.js';
  * @property {string} pictureUri
  */
 
-const FILE_TIMEOUT_MS = 5_000;
 const FEW_LEFT_SHARE = 0.1;
 
 /** Past events too. */
@@ -38,13 +37,9 @@ export async function loadEvents() {
  * @returns {Promise<EventJson[]>}
  */
 async function loadComing() {
-  try {
-    const response = await fetch('/page/programme.json', {
-      cache: 'no-cache',
-      signal: AbortSignal.timeout(FILE_TIMEOUT_MS),
-    });
-    if (response.ok) return (await response.json()).events ?? [];
-  } catch {}
+  /** @type {{ events?: EventJson[] } | undefined} */
+  const file = await readCached('/page/programme.json', 'no-cache');
+  if (file) return file.events ?? [];
   const isComing = (/** @type {EventJson} */ { startTime = '', saleEndTime = '' }) =>
     [startTime, saleEndTime].some((time) => Date.parse(time) > serverNow());
   return (await loadEvents()).filter((event) => event.state !== 'STATE_DRAFT' && isComing(event));

@@ -32,8 +32,14 @@ import { cancelPayment, eventOf, readHold, releaseHold, timeLeftMs } from './hol
 const BUSY_POLL_MS = 1_500;
 const IDLE_POLL_MS = 5_000;
 /** Two tabs that repeat their orders stay below an account's limit of 60 payments a minute. */
-export const RESEND_MS = 3_000;
+const RESEND_MS = 3_000;
 export const ONE_ATTEMPT = { timeoutMs: 20_000, attemptMs: 20_000, isOnce: true };
+
+/** @param {unknown} error of an order that must be sent again */
+export function resendMs(error) {
+  if (!(error instanceof CallError)) return RESEND_MS;
+  return error.isSilence ? 0 : Math.max(RESEND_MS, error.retryMs);
+}
 
 /** @param {unknown} error */
 export const isOutcome = (error) =>
@@ -168,7 +174,7 @@ export class Purchase extends Store {
       const answer = await withSession(() => call('booking.BookingService', 'CreateBooking', request, ONE_ATTEMPT));
       if (order === this.#order) this.#answered(answer);
     } catch (error) {
-      if (error instanceof CallError) pauseMs = Math.max(pauseMs, error.retryMs);
+      pauseMs = resendMs(error);
       if (order === this.#order) this.#failed(/** @type {Error} */ (error));
     }
     this.#isSending = false;

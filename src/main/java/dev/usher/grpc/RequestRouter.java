@@ -92,6 +92,14 @@ public final class RequestRouter {
             });
   }
 
+  /** Tells pages to spare this node their questions: "rush" while calls wait, or "crowd". */
+  public Optional<String> load() {
+    if (lines.admission().isRush()) {
+      return Optional.of("rush");
+    }
+    return limits.crowd().isThere() ? Optional.of("crowd") : Optional.empty();
+  }
+
   public ClientAddress clientOf(HttpRequest request) {
     return limits.clientOf(request);
   }

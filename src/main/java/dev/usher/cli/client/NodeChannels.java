@@ -1,6 +1,9 @@
 package dev.usher.cli.client;
 
+import static java.util.Objects.requireNonNull;
+
 import io.grpc.ConnectivityState;
+import io.grpc.Context;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
@@ -29,7 +32,15 @@ public final class NodeChannels implements AutoCloseable {
   /** Detects a lost node while a stream is open; streams have no deadline. */
   private static final Duration KEEP_ALIVE = Duration.ofSeconds(10);
 
+  /** Enough to spread a crowd of callers over the nodes behind a proxy. */
+  private static final int ROUTES_OF_ONE_ADDRESS = 64;
+
   private final List<NodeAddress> nodes;
+  private final AtomicReferenceArray<@Nullable NodeRoute> routes;
+
+  /** Keeps the commands of one machine from all choosing the same node behind a proxy. */
+  private final String routePrefix = ProcessHandle.current().pid() + "-";
+
   private final AtomicReferenceArray<@Nullable ManagedChannel> channels;
   private final Optional<SslContext> tls;
   private final ClientTls settings;
@@ -59,6 +70,8 @@ public final class NodeChannels implements AutoCloseable {
     }
     this.nodes = List.copyOf(nodes);
     this.channels = new AtomicReferenceArray<>(nodes.size());
+    this.routes =
+        new AtomicReferenceArray<>(nodes.size() > 1 ? nodes.size() : ROUTES_OF_ONE_ADDRESS);
     this.settings = settings;
     this.tls =
         nodes.stream().anyMatch(settings::appliesTo)
@@ -73,6 +86,15 @@ public final class NodeChannels implements AutoCloseable {
 
   public List<NodeAddress> nodes() {
     return nodes;
+  }
+
+  /** Any number is valid: the routes repeat. */
+  NodeRoute route(int number) {
+    int index = Math.floorMod(number, routes.length());
+    var name = nodes.size() > 1 ? "" : routePrefix + index;
+    return requireNonNull(
+        routes.updateAndGet(
+            index, known -> known == null ? new NodeRoute(this, index, name) : known));
   }
 
   ManagedChannel channel(int node) {
@@ -98,7 +120,8 @@ public final class NodeChannels implements AutoCloseable {
    * Waits until the connection is open or has failed. The kernel accepts connections for a frozen
    * process, and gRPC then waits for its greeting without a limit.
    *
-   * @throws io.grpc.StatusRuntimeException DEADLINE_EXCEEDED after {@code limit}
+   * @throws io.grpc.StatusRuntimeException DEADLINE_EXCEEDED after {@code limit}, or when the
+   *     current context is cancelled
    */
   void awaitConnection(int node, Duration limit) {
     var channel = channel(node);
@@ -108,7 +131,9 @@ public final class NodeChannels implements AutoCloseable {
       while (state == ConnectivityState.IDLE || state == ConnectivityState.CONNECTING) {
         var changed = new CountDownLatch(1);
         channel.notifyWhenStateChanged(state, changed::countDown);
-        if (!changed.await(endNanos - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+        Context.current().addListener(cancelled -> changed.countDown(), Runnable::run);
+        if (!changed.await(endNanos - System.nanoTime(), TimeUnit.NANOSECONDS)
+            || Context.current().isCancelled()) {
           throw Status.DEADLINE_EXCEEDED.withDescription("no answer in time").asRuntimeException();
         }
         state = channel.getState(true);

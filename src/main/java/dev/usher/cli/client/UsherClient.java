@@ -3,11 +3,9 @@ package dev.usher.cli.client;
 import com.google.common.collect.Comparators;
 import com.google.protobuf.Message;
 import dev.usher.environment.Backoff;
-import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientInterceptor;
 import io.grpc.ClientInterceptors;
-import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
@@ -21,15 +19,15 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Calls the cluster and fails over between nodes. A call first goes to the node that answered last.
- * If that node is unreachable, has no leader or does not answer in time, the same request goes to
- * the next node, until the deadline.
+ * If that node is unreachable or silent, has no leader or does not answer in time, the same request
+ * goes to the next node, until the deadline.
  *
  * <p>Retries are safe only for requests with a request_id (AIP-155); callers must set one on every
  * mutation. Thread-safe.
@@ -81,6 +79,9 @@ public final class UsherClient {
    */
   public static final Duration WHILE_IT_WORKS = Duration.ofDays(1);
 
+  /** A larger request can keep a slow connection so busy that its node seems silent. */
+  private static final int LARGE_REQUEST_BYTES = 16 << 10;
+
   private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(20), Duration.ofMillis(250));
 
   private final NodeChannels channels;
@@ -89,7 +90,7 @@ public final class UsherClient {
   private final Duration deadline;
   private final Duration attemptTimeout;
   private final Optional<String> token;
-  private final AtomicInteger lastResponsiveNode;
+  private final AtomicReference<NodeRoute> lastResponsive;
 
   private UsherClient(
       NodeChannels channels,
@@ -98,14 +99,14 @@ public final class UsherClient {
       Duration deadline,
       Duration attemptTimeout,
       Optional<String> token,
-      int firstNode) {
+      NodeRoute first) {
     this.channels = channels;
     this.clock = clock;
     this.notices = notices;
     this.deadline = deadline;
     this.attemptTimeout = attemptTimeout;
     this.token = token;
-    this.lastResponsiveNode = new AtomicInteger(firstNode);
+    this.lastResponsive = new AtomicReference<>(first);
   }
 
   /**
@@ -119,7 +120,13 @@ public final class UsherClient {
 
   public static UsherClient of(NodeChannels channels, Duration deadline, ClientClock clock) {
     return new UsherClient(
-        channels, clock, Optional.empty(), deadline, ATTEMPT_TIMEOUT, Optional.empty(), 0);
+        channels,
+        clock,
+        Optional.empty(),
+        deadline,
+        ATTEMPT_TIMEOUT,
+        Optional.empty(),
+        channels.route(0));
   }
 
   /**
@@ -137,19 +144,13 @@ public final class UsherClient {
         deadline,
         attemptTimeout,
         token,
-        lastResponsiveNode.get());
+        lastResponsive.get());
   }
 
   /** Returns a client without a session that shares the connections. */
   public UsherClient withoutToken() {
     return new UsherClient(
-        channels,
-        clock,
-        notices,
-        deadline,
-        attemptTimeout,
-        Optional.empty(),
-        lastResponsiveNode.get());
+        channels, clock, notices, deadline, attemptTimeout, Optional.empty(), lastResponsive.get());
   }
 
   /** A client for this session that shares the connections. */
@@ -161,30 +162,24 @@ public final class UsherClient {
         deadline,
         attemptTimeout,
         Optional.of(sessionToken),
-        lastResponsiveNode.get());
+        lastResponsive.get());
   }
 
   /** The same client starting at another node: an index from 0, modulo the number of nodes. */
   public UsherClient startingAt(int node) {
     return new UsherClient(
-        channels,
-        clock,
-        notices,
-        deadline,
-        attemptTimeout,
-        token,
-        Math.floorMod(node, channels.nodes().size()));
+        channels, clock, notices, deadline, attemptTimeout, token, channels.route(node));
   }
 
   public UsherClient withDeadline(Duration newDeadline) {
     return new UsherClient(
-        channels, clock, notices, newDeadline, attemptTimeout, token, lastResponsiveNode.get());
+        channels, clock, notices, newDeadline, attemptTimeout, token, lastResponsive.get());
   }
 
   /** The same client with another limit for a single node's answer. */
   public UsherClient withAttemptTimeout(Duration newTimeout) {
     return new UsherClient(
-        channels, clock, notices, deadline, newTimeout, token, lastResponsiveNode.get());
+        channels, clock, notices, deadline, newTimeout, token, lastResponsive.get());
   }
 
   /** A node may read a file for longer than the usual attempt lasts, and so would the next. */
@@ -194,7 +189,7 @@ public final class UsherClient {
 
   /** The node that answered last, or the first one to call. */
   public NodeAddress lastNode() {
-    return channels.nodes().get(lastResponsiveNode.get());
+    return channels.nodes().get(lastResponsive.get().node());
   }
 
   /**
@@ -229,15 +224,18 @@ public final class UsherClient {
   private <Q extends Message, A extends Message> A call(
       MethodDescriptor<Q, A> rpc, Q request, List<ClientInterceptor> interceptors) {
     return withFailover(
-        (node, watch) -> {
-          Channel channel = ClientInterceptors.intercept(channel(node), interceptors);
+        (route, watch) -> {
+          Channel channel = ClientInterceptors.intercept(channel(route), interceptors);
           // Read the clock last: the first connection of a JVM loads about a thousand classes.
           long nanos =
               attemptTimeout.equals(WHILE_IT_WORKS)
                   ? attemptTimeout.toNanos()
                   : Math.clamp(watch.remaining().toNanos(), 1, attemptTimeout.toNanos());
-          var options = CallOptions.DEFAULT.withDeadlineAfter(nanos, TimeUnit.NANOSECONDS);
-          return ClientCalls.blockingUnaryCall(channel, rpc, options, request);
+          var options = route.options().withDeadlineAfter(nanos, TimeUnit.NANOSECONDS);
+          Supplier<A> call = () -> ClientCalls.blockingUnaryCall(channel, rpc, options, request);
+          return request.getSerializedSize() > LARGE_REQUEST_BYTES
+              ? call.get()
+              : route.unlessSilent(call);
         });
   }
 
@@ -264,31 +262,27 @@ public final class UsherClient {
   public <Q extends Message, A extends Message> void stream(
       MethodDescriptor<Q, A> rpc, Q request, StreamReader<A> reader) {
     withFailover(
-        (node, watch) -> {
-          reader.onStart(channels.nodes().get(node));
-          var context = Context.current().withCancellation();
-          var outer = context.attach();
-          try {
-            Iterator<A> messages =
-                ClientCalls.blockingServerStreamingCall(
-                    channel(node), rpc, CallOptions.DEFAULT, request);
-            while (messages.hasNext()) {
-              A message = messages.next();
-              watch.messageArrived();
-              if (!reader.onMessage(message)) {
-                break;
-              }
-            }
-          } finally {
-            context.detach(outer);
-            context.cancel(null); // tells the node if the reader stopped early
-          }
-          return true;
+        (route, watch) -> {
+          reader.onStart(channels.nodes().get(route.node()));
+          return route.unlessSilent(
+              () -> {
+                Iterator<A> messages =
+                    ClientCalls.blockingServerStreamingCall(
+                        channel(route), rpc, route.options(), request);
+                while (messages.hasNext()) {
+                  A message = messages.next();
+                  watch.messageArrived();
+                  if (!reader.onMessage(message)) {
+                    break;
+                  }
+                }
+                return true;
+              });
         });
   }
 
   private interface Attempt<T> {
-    T at(int node, CallWatch watch);
+    T at(NodeRoute route, CallWatch watch);
   }
 
   private <T> T withFailover(Attempt<T> attempt) {
@@ -299,22 +293,24 @@ public final class UsherClient {
 
   private <T> T withFailover(Attempt<T> attempt, CallWatch watch) {
     int nodes = channels.nodes().size();
-    int node = lastResponsiveNode.get();
+    var route = lastResponsive.get();
     for (int attempts = 1; ; attempts++) {
       CallFailedException failure;
+      int places;
       try {
-        watch.attemptBegan(node);
+        watch.attemptBegan(route.node());
         if (notices.isPresent()) {
-          channels.awaitConnection(node, Comparators.min(ATTEMPT_TIMEOUT, watch.remaining()));
+          awaitConnection(route, Comparators.min(ATTEMPT_TIMEOUT, watch.remaining()));
         }
-        T result = attempt.at(node, watch);
-        lastResponsiveNode.set(node);
+        T result = attempt.at(route, watch);
+        lastResponsive.set(route);
         return result;
       } catch (StatusRuntimeException e) {
         failure = CallFailedException.of(e);
+        places = e instanceof NodeRoute.Silence silence ? silence.places : 1;
       }
       if (!failure.isRetriable() || (failure.isTlsProblem() && attempts >= nodes)) {
-        lastResponsiveNode.set(node);
+        lastResponsive.set(route);
         throw failure;
       }
       watch.attemptFailed(failure);
@@ -325,8 +321,16 @@ public final class UsherClient {
       if (!pause.isZero()) {
         clock.sleep(pause);
       }
-      node = (node + 1) % nodes;
+      route = route.further(places);
     }
+  }
+
+  private void awaitConnection(NodeRoute route, Duration limit) {
+    route.unlessSilent(
+        () -> {
+          channels.awaitConnection(route.node(), limit);
+          return true;
+        });
   }
 
   /** Pause after all nodes have failed: doubles each round, or follows the server's RetryInfo. */
@@ -336,8 +340,8 @@ public final class UsherClient {
         failure.retryDelay().filter(asked -> asked.compareTo(own) > 0).orElse(own));
   }
 
-  private Channel channel(int node) {
-    Channel channel = channels.channel(node);
+  private Channel channel(NodeRoute route) {
+    Channel channel = route.channel();
     if (token.isEmpty()) {
       return channel;
     }

@@ -23,7 +23,10 @@ final class Cors {
 
   /** gRPC-Web sends an error in headers. Pages take the server's time from {@code date}. */
   private static final String RESPONSE_HEADERS =
-      "date, grpc-message, grpc-status, retry-after, " + ExceptionMapper.DETAILS;
+      "date, grpc-message, grpc-status, retry-after, "
+          + ExceptionMapper.DETAILS
+          + ", "
+          + WebRouter.LOAD_HEADER;
 
   private final BiPredicate<HttpRequest, String> isAllowed;
 

@@ -39,6 +39,9 @@ public final class WebRouter implements RequestGuard.Routes {
   /** Where a bank sends the buyer back, for 3-D Secure also within the checkout's frame. */
   static final String RETURN_PATH = "/payments/returned";
 
+  /** Has {@link RequestRouter#load}. */
+  static final String LOAD_HEADER = "usher-load";
+
   /** {@code /package.Service/Method}. */
   private static final Pattern METHOD_PATH = Pattern.compile("/\\w+\\.[\\w.]+/\\w+");
 
@@ -160,7 +163,7 @@ public final class WebRouter implements RequestGuard.Routes {
     }
     var response =
         METHOD_PATH.matcher(path).matches()
-            ? connect.handle(request).thenApply(WebRouter::withCallHeaders)
+            ? connect.handle(request).thenApply(this::withCallHeaders)
             : CompletableFuture.completedFuture(page(request));
     return response.thenApply(r -> cors.share(request, compress(request, r)));
   }
@@ -169,19 +172,24 @@ public final class WebRouter implements RequestGuard.Routes {
    * Proxies must not buffer streams, nor serve one caller's response to another unless it says that
    * they may. Then its CORS headers must fit the caller.
    */
-  private static HttpResponse withCallHeaders(HttpResponse response) {
+  private HttpResponse withCallHeaders(HttpResponse response) {
     var typed = response.addHeader(RawHeader.create("X-Content-Type-Options", "nosniff"));
-    return response.getHeader("cache-control").isPresent()
-        ? typed.addHeader(RawHeader.create("Vary", "Origin"))
-        : typed
+    if (response.getHeader("cache-control").isPresent()) {
+      return typed.addHeader(RawHeader.create("Vary", "Origin"));
+    }
+    var own =
+        typed
             .addHeader(RawHeader.create("Cache-Control", "no-store"))
             .addHeader(RawHeader.create("X-Accel-Buffering", "no"));
+    return grpc.load().map(load -> own.addHeader(RawHeader.create(LOAD_HEADER, load))).orElse(own);
   }
 
+  /** A page that has left its first node reads the programme at another. */
   private CompletionStage<HttpResponse> shopPage(HttpRequest request) {
+    var path = request.getUri().path();
     return shop.get(request)
-        .thenApply(
-            page -> page.addHeaders(policy.headers(nodes(request), request.getUri().path())));
+        .thenApply(page -> page.addHeaders(policy.headers(nodes(request), path)))
+        .thenApply(page -> path.equals(ShopPages.PROGRAMME) ? cors.share(request, page) : page);
   }
 
   private HttpResponse page(HttpRequest request) {

@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.SocketTimeoutException;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One connection: HTTP/2 over TLS, or else HTTP/1.1. Visitors share none, so that a node pays for
- * each as in a real sale. For one thread.
+ * each as in a real sale.
  */
 final class BrowserConnection implements AutoCloseable {
 
@@ -57,6 +58,11 @@ final class BrowserConnection implements AutoCloseable {
     return await(call(request, body, BrowserConnection::whole), timeoutMs);
   }
 
+  /** As {@link #send}, without waiting. */
+  CompletionStage<Received> start(RequestOptions request, byte[] body) {
+    return call(request, body, BrowserConnection::whole).toCompletionStage();
+  }
+
   /** Asks for all at once, and drops their bodies. Returns the highest status. */
   int download(List<RequestOptions> requests, long timeoutMs) throws IOException {
     var statuses =
@@ -72,13 +78,15 @@ final class BrowserConnection implements AutoCloseable {
     return statuses.stream().mapToInt(Future::result).max().orElse(0);
   }
 
-  /** Returns a stream's first frame. Further ones are received and dropped. */
-  Received openStream(RequestOptions request, byte[] body, long timeoutMs) throws IOException {
+  /** Returns a stream's first frame. Further ones are received, announced and dropped. */
+  Received openStream(RequestOptions request, byte[] body, long timeoutMs, Runnable onBytes)
+      throws IOException {
     return await(
         call(
             request,
             body,
-            response -> response.statusCode() == 200 ? firstFrame(response) : whole(response)),
+            response ->
+                response.statusCode() == 200 ? firstFrame(response, onBytes) : whole(response)),
         timeoutMs);
   }
 
@@ -88,7 +96,7 @@ final class BrowserConnection implements AutoCloseable {
         .map(body -> new Received(response.statusCode(), response.headers(), body));
   }
 
-  private Future<Received> firstFrame(HttpClientResponse response) {
+  private Future<Received> firstFrame(HttpClientResponse response, Runnable onBytes) {
     stream = response.request();
     var first = Promise.<Received>promise();
     var bytes = Buffer.buffer();
@@ -96,6 +104,7 @@ final class BrowserConnection implements AutoCloseable {
         .exceptionHandler(first::tryFail)
         .handler(
             part -> {
+              onBytes.run();
               if (!first.future().isComplete()
                   && bytes.appendBuffer(part).length() >= FRAME_HEADER_BYTES
                   && bytes.length() >= FRAME_HEADER_BYTES + bytes.getInt(1)) {

@@ -17,7 +17,8 @@ import java.util.Map;
 
 /**
  * The browser of one visitor, with an address, a cookie and connections of its own. As the pages
- * do, it waits in line, and goes to the next node when one does not answer. For one thread.
+ * do, it waits in line, and goes to the next node when one is silent or does not answer. For one
+ * thread.
  */
 final class StrangerBrowser implements AutoCloseable {
   static final ObjectMapper MAPPER = new ObjectMapper();
@@ -85,6 +86,7 @@ final class StrangerBrowser implements AutoCloseable {
   private long graceMs = MIN_GRACE_MS;
   private BrowserConnection calls;
   private BrowserConnection stream;
+  private BrowserQuestions questions;
   private String cookie = "";
   private List<String> otherPages = List.of();
 
@@ -105,8 +107,16 @@ final class StrangerBrowser implements AutoCloseable {
 
   private void aimAtNode() {
     var server = shop.servers().get(node);
+    int first = route;
     calls = new BrowserConnection(network, server, shop.usesTls());
     stream = shop.usesTls() ? calls : new BrowserConnection(network, server, false);
+    questions =
+        new BrowserQuestions(
+            network,
+            shop,
+            node,
+            calls,
+            places -> request("").addHeader("usher-page", Integer.toString(first + places)));
   }
 
   void returnToFirstNode() {
@@ -123,7 +133,8 @@ final class StrangerBrowser implements AutoCloseable {
 
   JsonNode callCached(String method, Map<String, ?> message)
       throws ShownError, InterruptedException {
-    return retry(timeoutMs -> json(sendGet(cached(method, message), timeoutMs + graceMs)));
+    return retry(
+        timeoutMs -> json(read(() -> sendGet(cached(method, message), timeoutMs + graceMs))));
   }
 
   /**
@@ -156,7 +167,13 @@ final class StrangerBrowser implements AutoCloseable {
       throws ShownError, InterruptedException {
     var path = cached(method, message);
     return retry(
-        timeoutMs -> requireOk(calls.download(List.of(request(path)), timeoutMs + graceMs)));
+        timeoutMs ->
+            requireOk(read(() -> calls.download(List.of(request(path)), timeoutMs + graceMs))));
+  }
+
+  /** A proxy finds a node for a cached read by itself. */
+  private <T> T read(BrowserQuestions.Exchange<T> exchange) throws IOException, ShownError {
+    return shop.servers().size() > 1 ? questions.during(exchange) : exchange.make();
   }
 
   private Received sendGet(String path, long timeoutMs) throws IOException, ShownError {
@@ -188,7 +205,10 @@ final class StrangerBrowser implements AutoCloseable {
               post(method, "application/json")
                   .addHeader("connect-timeout-ms", Long.toString(timeoutMs));
           var response =
-              calls.send(request, MAPPER.writeValueAsBytes(message), timeoutMs + graceMs);
+              questions.during(
+                  () ->
+                      calls.send(request, MAPPER.writeValueAsBytes(message), timeoutMs + graceMs));
+          questions.heard(response);
           var setCookie = response.headers().get("set-cookie");
           if (setCookie != null) {
             cookie = setCookie.substring(0, setCookie.indexOf(';'));
@@ -212,8 +232,14 @@ final class StrangerBrowser implements AutoCloseable {
           var json = MAPPER.writeValueAsBytes(message);
           var frame = ByteBuffer.allocate(5 + json.length).put((byte) 0).putInt(json.length);
           var response =
-              stream.openStream(
-                  post(method, "application/connect+json"), frame.put(json).array(), SILENCE_MS);
+              questions.during(
+                  () ->
+                      stream.openStream(
+                          post(method, "application/connect+json"),
+                          frame.put(json).array(),
+                          SILENCE_MS,
+                          questions::heard));
+          questions.heard(response);
           if (response.status() != 200) {
             return json(response);
           }
@@ -224,11 +250,13 @@ final class StrangerBrowser implements AutoCloseable {
             closeStream();
             throw ShownError.of(first.path("error"));
           }
+          questions.streamOpened();
           return first;
         });
   }
 
   void closeStream() {
+    questions.streamClosed();
     stream.closeStream();
   }
 
@@ -284,8 +312,8 @@ final class StrangerBrowser implements AutoCloseable {
       if (!error.isUnavailable) {
         throw error;
       }
-      route++;
-      node = (node + 1) % shop.servers().size();
+      route += questions.placesToGo();
+      node = (node + questions.placesToGo()) % shop.servers().size();
       close();
       aimAtNode();
       if (Duration.ofNanos(System.nanoTime() - startNanos).toMillis() > GIVE_UP_MS + moreMs) {
@@ -297,6 +325,7 @@ final class StrangerBrowser implements AutoCloseable {
 
   @Override
   public void close() {
+    questions.streamClosed();
     calls.close();
     stream.close();
   }

@@ -9,6 +9,10 @@ import com.google.rpc.Code;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.CreateBookingRequest;
+import dev.usher.api.health.v1.HealthCheckRequest;
+import dev.usher.api.health.v1.HealthCheckResponse;
+import dev.usher.api.health.v1.HealthCheckResponse.ServingStatus;
+import dev.usher.api.health.v1.HealthGrpc;
 import dev.usher.cli.client.FakeNode.Answering;
 import dev.usher.cli.local.FreePorts;
 import io.grpc.Status;
@@ -16,6 +20,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
@@ -59,6 +64,32 @@ class UsherClientTest {
       assertThat(client.call(BookingServiceGrpc.getCreateBookingMethod(), REQUEST))
           .isEqualTo(BOOKING);
       assertThat(client.lastNode()).isEqualTo(node.address());
+    }
+  }
+
+  @Test
+  void aCallAndAStreamLeaveASilentNodeLongBeforeTheirTimeouts() throws IOException {
+    var health = HealthCheckResponse.newBuilder().setStatus(ServingStatus.SERVING).build();
+    try (var silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        var node =
+            FakeNode.start(
+                new Answering<>(BookingServiceGrpc.getCreateBookingMethod(), request -> BOOKING),
+                new Answering<>(HealthGrpc.getWatchMethod(), request -> health),
+                new Answering<>(HealthGrpc.getCheckMethod(), request -> health));
+        var connections =
+            new NodeChannels(
+                List.of(new NodeAddress("127.0.0.1", silent.getLocalPort()), node.address()))) {
+      var client = patient(connections, new JumpingClock());
+      var messages = new ArrayList<HealthCheckResponse>();
+
+      assertThat(client.call(BookingServiceGrpc.getCreateBookingMethod(), REQUEST))
+          .isEqualTo(BOOKING);
+      client.startingAt(0).stream(
+          HealthGrpc.getWatchMethod(), HealthCheckRequest.getDefaultInstance(), messages::add);
+
+      assertThat(client.lastNode()).isEqualTo(node.address());
+      assertThat(messages).containsExactly(health);
+      assertThat(node.received()).containsOnlyOnce(REQUEST);
     }
   }
 

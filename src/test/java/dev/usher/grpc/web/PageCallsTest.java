@@ -14,12 +14,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the pages' rpc.js in Node.js against a node whose errors arrive without {@code debug}. */
@@ -32,7 +35,10 @@ class PageCallsTest {
       const { call, callNode, setNodes } = await import('./rpc.js');
       const send = fetch;
       let change = (url, body) => [url, body];
-      globalThis.fetch = async (url, options) => {
+      // A slow call causes questions, which most tests must not see.
+      let question = async () => Response.json({ status: 'SERVING' });
+      globalThis.fetch = (url, options) => (url.endsWith('Health/Check') ? question : toNode)(url, options);
+      let toNode = async (url, options) => {
         const [to, body] = change(url, options.body);
         const response = await send(to, { ...options, body });
         const answer = await response.json();
@@ -40,6 +46,32 @@ class PageCallsTest {
         return Response.json(answer, { status: response.status });
       };
       const print = (promise) => promise.catch((error) => error).then((it) => console.log(JSON.stringify(it)));
+      """;
+
+  /** The function {@code play} returns the last two columns of silence.csv. */
+  private static final String SIMULATED_TIME =
+      """
+      const { SilenceWatch } = await import('./silence.js');
+      const agenda = [];
+      let now = 0;
+      globalThis.setTimeout = (task, ms) => agenda.push({ task, at: now + ms });
+      const after = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
+      async function play(answers, begin) {
+        let [outcome, questions] = ['stays', 0];
+        const ask = (places) => {
+          questions += 1;
+          const ms = Number(answers.split(' ')[places] ?? answers.split(' ').at(-1));
+          return ms ? after(Math.abs(ms)).then(() => ms > 0) : new Promise(() => {});
+        };
+        now = 0;
+        begin(new SilenceWatch(ask, (places) => (outcome = `${places} at ${now}`)));
+        while (agenda.sort((a, b) => a.at - b.at).length > 0) {
+          now = agenda[0].at;
+          agenda.shift().task();
+          await new Promise(setImmediate);
+        }
+        return [outcome, `${questions}`];
+      }
       """;
 
   @AutoClose private static final EdgeFixture edge = new EdgeFixture();
@@ -121,11 +153,11 @@ class PageCallsTest {
         run(
             """
             const routes = [];
-            const toNode = fetch;
-            globalThis.fetch = async (url, options) =>
+            const before = toNode;
+            toNode = async (url, options) =>
               routes.push(options.headers['usher-page']) === 2
                 ? new Response('<h1>Bad Gateway</h1>', { status: 502 })
-                : toNode(url, options);
+                : before(url, options);
             const list = () => call('booking.BookingService', 'ListSeats', { parent: 'events/hamlet' });
             print(list().then(list).then(list).then(() => routes.join()));
             """);
@@ -141,12 +173,12 @@ class PageCallsTest {
             """
             const seen = [];
             (await import('./line.js')).onPlace((place) => seen.push(place));
-            const toNode = fetch;
+            const before = toNode;
             const details = [{ type: 'google.rpc.ErrorInfo', value: '%s' }];
-            globalThis.fetch = async (url, options) =>
+            toNode = async (url, options) =>
               seen.push(Number(options.headers['connect-timeout-ms'])) === 1
                 ? Response.json({ code: 'resource_exhausted', details }, { status: 429 })
-                : toNode(url, options);
+                : before(url, options);
             const { seats } = await call('booking.BookingService', 'ListSeats', { parent: 'events/hamlet' });
             console.log(JSON.stringify([...seen, seats.length]));
             """
@@ -161,7 +193,8 @@ class PageCallsTest {
         run(
             """
             const waits = [];
-            AbortSignal.timeout = (ms) => (waits.push(ms) <= 4 ? AbortSignal.abort() : new AbortController().signal);
+            // Questions have 10 s.
+            AbortSignal.timeout = (ms) => (ms !== 10_000 && waits.push(ms) <= 4 ? AbortSignal.abort() : new AbortController().signal);
             const ask = () => call('booking.BookingService', 'ListSeats', { parent: 'events/hamlet' }, { timeoutMs: 600_000 });
             await ask();
             await ask();
@@ -185,7 +218,7 @@ class PageCallsTest {
             const { onConnection, stream } = await import('./rpc.js');
             const service = 'booking.BookingService';
             const seen = [];
-            globalThis.fetch = send;
+            toNode = send;
             process.on('unhandledRejection', () => {});
             onConnection(({ lost }) => lost && seen.push('lost'));
             await %s.catch((error) => seen.push(error.name));
@@ -196,12 +229,84 @@ class PageCallsTest {
     assertThat(seen).hasToString("[\"TypeError\"]");
   }
 
+  @Test
+  void aCallAndAStreamLeaveASilentNodeForTheOneThatAnswers() throws Exception {
+    var seen =
+        run(
+            """
+            const { stream } = await import('./rpc.js');
+            const service = 'booking.BookingService';
+            const request = { parent: 'events/hamlet' };
+            const routes = [];
+            // As a proxy that sends the first two routes to a silent node.
+            const hang = (signal) => new Promise((_, fail) => signal.addEventListener('abort', fail));
+            question = (url, options) => options.headers['usher-page'] < 3 ? new Promise(() => {}) : send(url, options);
+            toNode = (url, options) =>
+              routes.push(options.headers['usher-page']) && routes.at(-1) < 3 ? hang(options.signal) : send(url, options);
+            const map = new Promise((onMessage) => stream(service, 'WatchSeats', () => request, { onMessage }));
+            const patient = { attemptMs: 600_000, timeoutMs: 600_000 };
+            const payment = call(service, 'ListSeats', request, { ...patient, isOnce: true }).catch((error) => error);
+            const [{ seats }, { snapshot }, { isSilence }] =
+              await Promise.all([call(service, 'ListSeats', request, patient), map, payment]);
+            console.log(JSON.stringify([seats.length, snapshot, isSilence, routes.filter((route) => route < 3)]));
+            process.exit();
+            """);
+
+    assertThat(seen).hasToString("[4,true,true,[\"1\",\"1\",\"1\"]]");
+  }
+
+  @Test
+  void onlyASilentNodeIsLeft() throws Exception {
+    var rows =
+        Files.readAllLines(Path.of("src/test/resources/silence.csv")).stream()
+            .filter(line -> !line.startsWith("#"))
+            .map(line -> List.of(line.split(" *\\| *", -1)))
+            .toList();
+
+    var played =
+        run(
+            SIMULATED_TIME
+                + """
+                const rows = [];
+                for (const [name, callMs, answers] of %s) {
+                  rows.push([name, callMs, answers, ...(await play(answers, (watch) => watch.during('call', after(+callMs))))]);
+                }
+                console.log(JSON.stringify(rows));
+                """
+                    .formatted(JSON.writeValueAsString(rows)));
+
+    assertThat(played).isEqualTo(JSON.valueToTree(rows));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          stream |                                       | 1 at 1100 | 2
+          stream | watch.setLoad("crowd")                | stays     | 0
+          stream | globalThis.document = { hidden: true } | stays     | 0
+          call   | watch.setLoad("crowd")                | 1 at 1100 | 2
+          call   | watch.setLoad("rush")                 | stays     | 0
+          call   | watch.during("transfer", after(9050)) | stays     | 0
+          """)
+  void aSilentNodeIsNotAskedIfThatWouldCostOrMislead(
+      String wait, @Nullable String before, String outcome, String questions) throws Exception {
+    var played =
+        run(
+            SIMULATED_TIME
+                + "print(play('- 10', (watch) => { %s; watch.during('%s', after(9050)); }));"
+                    .formatted(Objects.toString(before, ""), wait));
+
+    assertThat(played).isEqualTo(JSON.valueToTree(List.of(outcome, questions)));
+  }
+
   private JsonNode run(String script) throws Exception {
     return run(edge.server, script);
   }
 
   private JsonNode run(EdgeServer server, String script) throws Exception {
-    for (var module : List.of("rpc.js", "error-details.js", "line.js")) {
+    for (var module : List.of("rpc.js", "error-details.js", "line.js", "route.js", "silence.js")) {
       Files.copy(Path.of("src/main/resources/web/shared", module), directory.resolve(module));
     }
     Files.writeString(directory.resolve("package.json"), "{\"type\": \"module\"}");

@@ -1,0 +1,130 @@
+package dev.usher.tools.onsale;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.usher.cli.client.SilenceWatch;
+import dev.usher.tools.onsale.BrowserConnection.Received;
+import dev.usher.tools.onsale.StrangerBrowser.ShownError;
+import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.RequestOptions;
+import java.io.IOException;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
+import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
+
+/** The questions by which a page finds out that its node is silent, as in silence.js. */
+final class BrowserQuestions {
+  @FunctionalInterface
+  interface Exchange<T> {
+    T make() throws IOException, ShownError;
+  }
+
+  private final BrowserNetwork network;
+  private final VisitedShop shop;
+  private final int node;
+  private final BrowserConnection calls;
+  private final IntFunction<RequestOptions> requestFurther;
+  private final SilenceWatch watch = new SilenceWatch(this::ask);
+  private final IntConsumer leaveCall = this::leave;
+  private final IntConsumer leaveStream = this::leave;
+  private volatile String load = "";
+  private volatile int placesToGo = 1;
+
+  /**
+   * @param calls is closed if its node is silent
+   * @param requestFurther makes a request for the route that is so many places further
+   */
+  BrowserQuestions(
+      BrowserNetwork network,
+      VisitedShop shop,
+      int node,
+      BrowserConnection calls,
+      IntFunction<RequestOptions> requestFurther) {
+    this.network = network;
+    this.shop = shop;
+    this.node = node;
+    this.calls = calls;
+    this.requestFurther = requestFurther;
+  }
+
+  <T> T during(Exchange<T> exchange) throws IOException, ShownError {
+    if (!load.equals("rush")) {
+      watch.add(leaveCall);
+    }
+    try {
+      return exchange.make();
+    } finally {
+      watch.remove(leaveCall);
+    }
+  }
+
+  void streamOpened() {
+    if (load.isEmpty()) {
+      watch.add(leaveStream);
+    }
+  }
+
+  void streamClosed() {
+    watch.remove(leaveStream);
+  }
+
+  void heard() {
+    watch.heard();
+  }
+
+  void heard(Received response) {
+    readLoad(response);
+    watch.heard();
+  }
+
+  /** How many places further the next node is. */
+  int placesToGo() {
+    return placesToGo;
+  }
+
+  private void readLoad(Received response) {
+    load = Objects.requireNonNullElse(response.headers().get("usher-load"), "");
+    if (!load.isEmpty()) {
+      watch.remove(leaveStream);
+    }
+    if (load.equals("rush")) {
+      watch.remove(leaveCall);
+    }
+  }
+
+  private void leave(int places) {
+    placesToGo = places;
+    calls.close();
+  }
+
+  private CompletionStage<Boolean> ask(int places) {
+    int other = (node + places) % shop.servers().size();
+    boolean sharesConnection = other == node && shop.usesTls();
+    var connection =
+        sharesConnection
+            ? calls
+            : new BrowserConnection(network, shop.servers().get(other), shop.usesTls());
+    var request =
+        requestFurther
+            .apply(places)
+            .setURI("/grpc.health.v1.Health/Check")
+            .setMethod(HttpMethod.POST)
+            .addHeader("content-type", "application/json");
+    return connection
+        .start(request, "{}".getBytes(UTF_8))
+        .whenComplete(
+            (response, failure) -> {
+              if (!sharesConnection) {
+                connection.close();
+              }
+            })
+        .thenApply(
+            response -> {
+              if (places == 0) {
+                readLoad(response);
+              }
+              return response.body().toString().contains("\"SERVING\"");
+            });
+  }
+}
