@@ -52,6 +52,8 @@
   <logger name="org.apache.pekko" level="WARN"/>
   <!-- A node that waits for its majority would say three times a second that it waits; /ready says it. -->
   <logger name="org.apache.pekko.cluster.sharding.ShardRegion" level="ERROR"/>
+  <!-- A node that thaws would cause a line for each of its old messages, which are rightly dropped. -->
+  <logger name="org.apache.pekko.remote.artery.compress" level="ERROR"/>
   <logger name="io.grpc" level="WARN"/>
   <logger name="io.netty" level="WARN"/>
   <logger name="io.vertx" level="WARN"/>

@@ -7,7 +7,7 @@
 import { newRequestId } from '../shared/ids.js';
 import { useLayoutEffect, useRef, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
-import { CallError, call } from '../shared/rpc.js';
+import { call } from '../shared/rpc.js';
 import { requireUser, SessionDeclined, user } from '../shared/session.js';
 import { tabStorage } from '../shared/storage.js';
 import { changeExtras } from './extras.js';
@@ -71,8 +71,7 @@ export function usePlacing(refresh, billLink) {
         if (!isShown) return;
         if (isOutcome(error)) return end(error);
         setState((before) => ({ ...before, obstacle: error }));
-        if (!(error instanceof SessionDeclined))
-          setTimeout(send, resendMs(error));
+        if (!(error instanceof SessionDeclined)) setTimeout(send, resendMs(error));
       }
     };
     send();
