@@ -17,9 +17,9 @@
  */
 import { readDetails } from './error-details.js';
 import { grace, inLine, placeOf } from './line.js';
-import { Route, currentRoute, hasSeveralNodes } from './route.js';
+import { Route, currentRoute, hasSeveralNodes, returnToFirstNode, setNodes } from './route.js';
 
-export { returnToFirstNode, setNodes } from './route.js';
+export { returnToFirstNode, setNodes };
 
 const ATTEMPT_MS = 8_000;
 const FIRST_PAUSE_MS = 100;
