@@ -289,6 +289,7 @@ public final class Node {
             settings.ports().listen().operations(),
             tls.operationsPort(),
             readiness::notReadyReason,
+            readiness::shopState,
             metrics::scrape);
     stops.push(operations::close);
     var recovery = services.operatorRecovery(audit.changes());

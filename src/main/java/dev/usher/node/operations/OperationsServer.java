@@ -17,9 +17,9 @@ import java.util.function.Supplier;
 
 /**
  * The operations port: {@code /live} (the process runs), {@code /ready} (200 if the node serves
- * clients, otherwise 503 with the reason), {@code /metrics} (Prometheus text format). Each request
- * has its own thread, so incomplete requests do not delay others; they are closed after {@value
- * #MAX_REQUEST_SECONDS} s.
+ * clients, otherwise 503 with the reason), {@code /shop} (whether its machine should get visitors),
+ * {@code /metrics} (Prometheus text format). Each request has its own thread, so incomplete
+ * requests do not delay others; they are closed after {@value #MAX_REQUEST_SECONDS} s.
  */
 public final class OperationsServer implements AutoCloseable {
   private static final String MAX_REQUEST_SECONDS = "10";
@@ -54,6 +54,7 @@ public final class OperationsServer implements AutoCloseable {
       PortSettings.Address address,
       Optional<HttpsConfigurator> tls,
       Supplier<Optional<String>> notReadyReason,
+      Supplier<Readiness.ShopState> shop,
       Supplier<String> metrics) {
     var server = new OperationsServer(bind(address, tls));
     server.page("/live", () -> new Page(200, "live\n"));
@@ -64,6 +65,14 @@ public final class OperationsServer implements AutoCloseable {
                 .get()
                 .map(reason -> new Page(503, reason + "\n"))
                 .orElseGet(() -> new Page(200, "ready\n")));
+    server.page(
+        "/shop",
+        () ->
+            switch (shop.get()) {
+              case YES -> new Page(200, "ready\n");
+              case NOT_NOW -> new Page(503, "not ready\n");
+              case NEVER_AGAIN -> new Page(410, "gone\n");
+            });
     server.page("/metrics", () -> new Page(200, metrics.get()));
     server.server.start();
     return server;
@@ -99,7 +108,7 @@ public final class OperationsServer implements AutoCloseable {
       var page =
           exchange.getRequestURI().getPath().equals(path)
               ? pages.get()
-              : new Page(404, "Not found. Paths: /live, /ready and /metrics\n");
+              : new Page(404, "Not found. Paths: /live, /ready, /shop and /metrics\n");
       byte[] body = page.text().getBytes(StandardCharsets.UTF_8);
       exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");
       exchange.sendResponseHeaders(page.status(), body.length);

@@ -47,6 +47,28 @@ public final class Readiness {
     };
   }
 
+  /** Whether visitors should come to this node's machine. */
+  public enum ShopState {
+    YES,
+    NOT_NOW,
+    /** The node is no longer part of the house, which other machines serve. */
+    NEVER_AGAIN;
+
+    /** A node that is closed for good is ready, so that staff can read why. It sells nothing. */
+    static ShopState of(boolean isReady, boolean isRemoved, SalesClosure.State closure) {
+      if (isRemoved || closure == SalesClosure.State.REPLACED) {
+        return NEVER_AGAIN;
+      }
+      return isReady && !closure.isFinal() ? YES : NOT_NOW;
+    }
+  }
+
+  public ShopState shopState() {
+    var reason = notReadyReason();
+    return ShopState.of(
+        reason.isEmpty(), reason.equals(Optional.of(REMOVED)), replication.closure().state());
+  }
+
   /**
    * Whether this node still catches up after its start, in a cluster whose other nodes can serve.
    */

@@ -6,6 +6,7 @@ import dev.usher.node.ProcessStart;
 import dev.usher.node.groups.ReplicatedGroups;
 import dev.usher.node.operations.Metrics;
 import dev.usher.node.operations.OperationsServer;
+import dev.usher.node.operations.Readiness;
 import dev.usher.node.settings.NodeSettings;
 import dev.usher.raft.Bytes;
 import dev.usher.raft.GroupId;
@@ -75,6 +76,7 @@ public final class RaftBenchNode {
         settings.ports().listen().operations(),
         Optional.empty(),
         () -> replica.leader().isPresent() ? Optional.empty() : Optional.of("no leader yet"),
+        () -> Readiness.ShopState.NEVER_AGAIN,
         metrics::scrape);
   }
 

@@ -114,7 +114,11 @@ class LocalClusterTest {
     var address = new PortSettings.Address(node.host(), node.operationsPort());
     var pages =
         OperationsServer.start(
-            address, Optional.empty(), () -> Optional.of(Readiness.REMOVED), () -> "");
+            address,
+            Optional.empty(),
+            () -> Optional.of(Readiness.REMOVED),
+            () -> Readiness.ShopState.NEVER_AGAIN,
+            () -> "");
     try {
       Files.createDirectories(node.runDir());
       LocalCluster.PidFile.write(node.pidFile(), process.toHandle());

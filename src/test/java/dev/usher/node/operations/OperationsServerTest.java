@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usher.backup.SalesClosure;
 import dev.usher.cli.local.FreePorts;
 import dev.usher.node.settings.NodeSettings;
 import dev.usher.node.settings.PortSettings;
@@ -21,10 +22,14 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class OperationsServerTest {
   private final AtomicReference<Optional<String>> notReadyReason =
       new AtomicReference<>(Optional.of("no leader"));
+  private final AtomicReference<Readiness.ShopState> shop =
+      new AtomicReference<>(Readiness.ShopState.NOT_NOW);
   private OperationsServer server;
   private int port;
 
@@ -36,7 +41,7 @@ class OperationsServerTest {
 
   private OperationsServer start(Supplier<Optional<String>> reason) {
     var address = new PortSettings.Address("127.0.0.1", port);
-    return OperationsServer.start(address, Optional.empty(), reason, () -> "metric 1\n");
+    return OperationsServer.start(address, Optional.empty(), reason, shop::get, () -> "metric 1\n");
   }
 
   @AfterEach
@@ -59,10 +64,27 @@ class OperationsServerTest {
     assertThat(get("/metrics").body()).isEqualTo("metric 1\n");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "true, false, OPEN, 200",
+    "true, false, RESTORED, 200",
+    "false, false, OPEN, 503",
+    "true, false, BEHIND, 503",
+    "true, false, REPLACED, 410",
+    "false, false, REPLACED, 410",
+    "false, true, OPEN, 410"
+  })
+  void onlyAMachineOfTheHouseGetsVisitors(
+      boolean isReady, boolean isRemoved, SalesClosure.State closure, int status) throws Exception {
+    shop.set(Readiness.ShopState.of(isReady, isRemoved, closure));
+
+    assertThat(get("/shop").statusCode()).isEqualTo(status);
+  }
+
   @Test
   void anotherPathIsNotFoundAndToldWhatThereIs() throws Exception {
     assertThat(get("/ready/or/not").statusCode()).isEqualTo(404);
-    assertThat(get("/live/x").body()).contains("/live, /ready and /metrics");
+    assertThat(get("/live/x").body()).contains("/live, /ready, /shop and /metrics");
   }
 
   @Test
