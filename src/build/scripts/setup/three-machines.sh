@@ -95,7 +95,10 @@ join_two() {
 
 share_address() {
   local machine
-  for machine in clone two three; do recipe $machine three-machines "One address for all"; done
+  for machine in clone two; do recipe $machine three-machines "One address for all"; done
+  must three apt-get install keepalived
+  require_refusal "has the floating address $floating" three /usr/lib/usher/bin/setup-keepalived 10.0.0.10
+  recipe three three-machines "One address for all"
   await is_held_without none
   point_shop_at "$floating"
   await doctor_says three ADDRESS_OK CERTIFICATE_OK MAIL_OK NODES_OK BACKUP_OK
@@ -135,6 +138,9 @@ upgrade_machine() {
 cut_power_of_first() {
   power_off clone
   await is_held_without clone
+  require_refusal 'node-1 at 10.0.0.1 does not answer' two usher setup --zone Europe/Vienna
+  must two usher cluster status
+  require_output 'Stop no other node' "the status does not warn of a second failure"
 }
 
 replace_first() {
@@ -165,6 +171,18 @@ lose_all_and_rebuild() {
   # The payments that the clone's opening has dropped are still owed, and may be listed again.
   require_output "The cluster is open" "the rebuilt house is closed"
   if grep -q lear/ output; then fail "the rebuild has lost a sale: $(cat output)"; fi
+}
+
+is_gone() { [ "$(curl -s -o /dev/null -w '%{http_code}' --max-time 5 "http://$(cat "$1.address")/ready")" = 410 ]; }
+
+# Two old machines have a majority of their own, and must still leave the address to the rebuilt house.
+bring_old_machines_back() {
+  local machine
+  for machine in three four; do power_on $machine; done
+  for machine in three four; do await is_gone $machine; done
+  await is_held_by rebuilt
+  await_sales
+  power_off three four
 }
 
 grow_again() {
@@ -221,6 +239,7 @@ play_three_machines() {
   step "it is replaced" replace_first
   new_machine rebuilt 10.0.0.1
   step "all are lost, and the house is rebuilt" lose_all_and_rebuild
+  step "two old machines come back" bring_old_machines_back
   new_machine added 10.0.0.2
   step "the rebuilt house grows" grow_again
   stop_buying

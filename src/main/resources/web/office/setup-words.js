@@ -134,7 +134,10 @@ const FINDINGS = {
     'Dieser Rechner hat keine Kennung. Ein Klon würde geöffnet starten und könnte diesen Shop schließen oder Plätze doppelt verkaufen.',
     'Starten Sie keinen Klon, oder setzen Sie usher.node.machine-id-file (docs/operating/second-machine.md).',
   ],
-  NODES_DOWN: ['Ohne Antwort und daher nicht geprüft: %s.', 'Führen Sie dort aus: journalctl -u usher'],
+  NODES_DOWN: [
+    'Ohne Antwort und daher nicht geprüft: %s.',
+    'Stoppen Sie keinen weiteren Knoten. Die Adresse nennt `usher cluster status`. Starten Sie den Rechner und führen Sie dort aus: journalctl -u usher. Einen verlorenen Rechner ersetzt `usher invite` (docs/operating/three-machines.md).',
+  ],
   NODES_OLDER: [
     'Im Start oder mit älterer Version und daher nicht geprüft: %s.',
     'Schließen Sie das Upgrade ab (docs/operating/upgrade.md).',

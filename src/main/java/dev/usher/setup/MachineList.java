@@ -3,12 +3,15 @@ package dev.usher.setup;
 import com.google.common.net.InetAddresses;
 import com.typesafe.config.Config;
 import dev.usher.cli.client.NodeAddress;
+import dev.usher.cli.command.CliException;
+import dev.usher.cli.command.ExitCode;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -82,6 +85,18 @@ record MachineList(SortedMap<String, String> hosts) {
             .distinct()
             .map(host -> new NodeAddress(host, CLIENT_PORT))
             .toList());
+  }
+
+  /** Refuses the restart of a node that makes up the majority while another is missing. */
+  void requireMajorityWithout(String own, Predicate<String> runsNode) {
+    var missing = hosts.keySet().stream().filter(node -> !runsNode.test(host(node))).toList();
+    if (!missing.isEmpty() && !missing.contains(own) && size() - missing.size() == size() / 2 + 1) {
+      throw new CliException(
+          ExitCode.FAILED,
+          "%s does not answer, so a restart of this node would stop sales. Bring it back or replace it first. To accept the pause, first run: systemctl stop usher"
+              .formatted(
+                  missing.stream().map(this::describe).collect(Collectors.joining(" and "))));
+    }
   }
 
   /** For example {@code node-2 at 10.0.0.2}. */

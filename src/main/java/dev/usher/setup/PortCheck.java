@@ -45,6 +45,10 @@ final class PortCheck {
         .toList();
   }
 
+  static boolean runsNode(String host) {
+    return state(host, MachineList.PEER_PORT) == PortState.OPEN;
+  }
+
   private static PortState state(String host, int port) {
     try (var socket = new Socket()) {
       socket.connect(new InetSocketAddress(host, port), TIMEOUT_MS);

@@ -295,6 +295,10 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
     boolean isOneOfSeveral = files.isOneOfSeveral();
     if (isOneOfSeveral) {
       requireOwnAnswersOnly();
+      if (givenOptions().stream()
+          .anyMatch(option -> !SHARED_OPTIONS.contains(option.longestName()))) {
+        files.machines().requireMajorityWithout(files.name(), PortCheck::runsNode);
+      }
     }
     boolean asksAgain = files.isNew() || (givenOptions().isEmpty() && !isOneOfSeveral);
     // Without --backup, these variables may be another program's, and must not replace the copy's.

@@ -14,7 +14,7 @@ public record ClusterDiagnosis(List<NodeAnswer> nodes) {
 
   private static final String IF_LOST =
       " If the disks of a majority are lost for good, do not start those nodes empty: follow"
-          + " \"Recover from a lost majority\" in docs/operating/restore.md.";
+          + " \"When two or all three are lost\" in docs/operating/three-machines.md.";
 
   enum ProbedState {
     READY,

@@ -67,14 +67,14 @@ public final class ClusterCommands {
             + " learner receives the log but does not vote. VERSION is the group's cluster version;"
             + " '1 of 2' means that another member does not support version 2 yet.",
       })
-  static final class Status extends ApiCommand {
+  static final class Status extends StatusCommand {
     @Override
     protected int run(UsherClient client) {
       var status =
           client.call(
               ClusterServiceGrpc.getGetClusterStatusMethod(),
               GetClusterStatusRequest.getDefaultInstance());
-      return print(status, () -> statusTable(status));
+      return printStatus(status, () -> statusTable(status));
     }
   }
 
@@ -264,7 +264,7 @@ public final class ClusterCommands {
   }
 
   /** A change of one member. Can be repeated after a failure; it continues where it stopped. */
-  abstract static class MemberChange extends ApiCommand {
+  abstract static class MemberChange extends StatusCommand {
     @Parameters(index = "0", paramLabel = "NODE", description = "Node, for example node-1.")
     String node = "";
 
@@ -273,7 +273,7 @@ public final class ClusterCommands {
     @Override
     protected final int run(UsherClient client) {
       var status = change(client, ShortNames.expand("nodes", node), newRequestId());
-      return print(status, () -> describe(status));
+      return printStatus(status, () -> describe(status));
     }
 
     String describe(ClusterStatus status) {

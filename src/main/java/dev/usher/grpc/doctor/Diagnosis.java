@@ -151,7 +151,12 @@ public enum Diagnosis {
       "This machine has no id. A clone of it would start open, and could close this shop or sell"
           + " its seats again.",
       "Start no clone, or set usher.node.machine-id-file (docs/operating/second-machine.md)."),
-  NODES_DOWN(STATUS_FAILED, "No answer, and so not checked: %s.", "Run there: journalctl -u usher"),
+  NODES_DOWN(
+      STATUS_FAILED,
+      "No answer, and so not checked: %s.",
+      "Stop no other node. Find its address with `usher cluster status`, start its machine, and run"
+          + " there: journalctl -u usher. Replace a lost machine with `usher invite`"
+          + " (docs/operating/three-machines.md)."),
   NODES_OLDER(
       STATUS_WARNING,
       "Starting or of an older release, and so not checked: %s.",

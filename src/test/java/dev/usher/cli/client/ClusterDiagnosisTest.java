@@ -55,7 +55,7 @@ class ClusterDiagnosisTest {
               running.address() + " runs, but reaches no leader",
               dead + " cannot be reached: ",
               "Connection refused",
-              "Recover from a lost majority",
+              "When two or all three are lost",
               "Still trying, for another")
           .doesNotContain("usher nodes start");
     }
@@ -126,7 +126,7 @@ class ClusterDiagnosisTest {
                 assertThat(ran.out()).isEmpty();
                 assertThat(ran.err())
                     .contains(node.address() + " runs, but reaches no leader")
-                    .contains("Only this node was asked", "docs/operating/restore.md");
+                    .contains("Only this node was asked", "docs/operating/three-machines.md");
               });
       assertThat(json.err()).startsWith("{");
     }
