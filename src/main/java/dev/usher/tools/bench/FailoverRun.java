@@ -110,11 +110,24 @@ final class FailoverRun implements AutoCloseable {
         buyer.email(), buyer.client().withDeadline(ATTEMPT_TIMEOUT), buyer.paymentMethod());
   }
 
-  /** Lets the buyers go on without a fault. */
+  /**
+   * Lets the buyers go on without a fault. A node that has just started may keep one waiting for
+   * longer.
+   */
   void pause(Duration time) {
     UsherClient.ClientClock.system().sleep(time.dividedBy(2));
     booking.takeLongestMs();
     UsherClient.ClientClock.system().sleep(time.dividedBy(2));
+    awaitAllServed(System.nanoTime());
+  }
+
+  private void awaitAllServed(long sinceNanos) {
+    if (!Poll.untilTrue(
+        MAX_OUTAGE,
+        () -> booking.areServedSince(sinceNanos) && talking.areServedSince(sinceNanos))) {
+      throw new CliException(
+          ExitCode.FAILED, "a buyer was not served within " + MAX_OUTAGE.toSeconds() + " s");
+    }
   }
 
   /**
@@ -152,11 +165,7 @@ final class FailoverRun implements AutoCloseable {
     }
     long ended = System.nanoTime();
     long outageMs = millis(begin, firstSuccess(failed));
-    if (!Poll.untilTrue(
-        MAX_OUTAGE, () -> booking.areServedSince(ended) && talking.areServedSince(ended))) {
-      throw new CliException(
-          ExitCode.FAILED, "a buyer was not served within " + MAX_OUTAGE.toSeconds() + " s");
-    }
+    awaitAllServed(ended);
     return new Failover(
         node.name(),
         ledAll,
