@@ -309,7 +309,8 @@ class InterviewTest {
   @Test
   void aTargetWithAnotherCopyIsRefused() throws IOException {
     var generation = Generation.create(TestRandom.id(), "node-1", Environment.system());
-    Files.createDirectories(machine.path("/mnt/copy/" + generation));
+    Files.createFile(
+        Files.createDirectories(machine.path("/mnt/copy/" + generation)).resolve("head"));
     flags.put("--backup", machine.path("/mnt/copy").toString());
 
     assertThatThrownBy(this::setUp).hasMessageContaining("usher setup --restore");
