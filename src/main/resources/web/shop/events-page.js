@@ -1,4 +1,5 @@
 /** What is on: the productions, or a calendar of their dates, with a search and a choice of month. */
+import { DateList, Offer, useFirst } from './date-list.js';
 import { listWords } from './events-words.js';
 import { offerPages, titleOf } from './footer.js';
 import { html, useMemo } from '../shared/preact.js';
@@ -9,7 +10,7 @@ import { useStore } from '../shared/store.js';
 import { dateRange, monthKey, monthName, shortDate, translated, w, zonedClock } from '../shared/words.js';
 import { promoCode } from './kept-code.js';
 import { addressOf, byStart, canBook, groupBy, matching, useProgramme } from './programme.js';
-import { DateList, Offer, Poster, splitDescription, useFirst } from './programme-parts.js';
+import { Poster, splitDescription } from './programme-parts.js';
 import { t } from './programme-words.js';
 
 /** With fewer dates there is nothing to search for. */

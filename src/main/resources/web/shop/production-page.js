@@ -4,10 +4,11 @@ import { html } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
 import { useLoaded } from '../shared/store.js';
 import { dateRange, translated, w } from '../shared/words.js';
+import { DateList, Offer } from './date-list.js';
 import { Description, Visit } from './event-details.js';
 import { NotFound } from './pages.js';
 import { useProgramme } from './programme.js';
-import { DateList, Offer, Poster, placeOf, splitDescription, traitsOf } from './programme-parts.js';
+import { Poster, placeOf, splitDescription, traitsOf } from './programme-parts.js';
 import { t } from './programme-words.js';
 
 /** @import { Production } from './programme.js' */

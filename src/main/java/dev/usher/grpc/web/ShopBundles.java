@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Joins the shop's modules into a few. Each module becomes a function that runs once and returns
- * its exports; no other line changes. So modules cannot import each other in a circle, export a
- * {@code let}, or await at their top level.
+ * its exports; empty lines are left out, and no other line changes. So modules cannot import each
+ * other in a circle, export a {@code let}, or await at their top level.
  *
  * <p>A row of {@code pages.json} names its bundle. What the frame or two bundles need is in {@link
  * #MAIN}, which the others import.
@@ -138,7 +138,8 @@ final class ShopBundles {
         .formatted(
             module,
             text.replace("export default ", "const $default = ")
-                .replaceAll("(?m)^//# source.*", ""),
+                .replaceAll("(?m)^//# source.*", "")
+                .replaceAll("\n\n+", "\n"),
             String.join(", ", exports));
   }
 
