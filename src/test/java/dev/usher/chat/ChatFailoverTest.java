@@ -137,7 +137,7 @@ class ChatFailoverTest {
     var user = FIRST.<ChatbotActor.TurnReply>createTestProbe();
     say(before, "two tickets for the Tempest");
     fixture.bookings.nextResultAfter(outcome);
-    before.tell(turn("yes", "r2", user.ref()));
+    before.tell(turn("yes", "r2", FIRST.<ChatbotActor.TurnReply>createTestProbe().ref()));
     fixture.bookings.awaitRequests(1);
     before.tell(turn("yes", "r2", user.ref()));
     before.tell(new ChatbotActor.Stop());
