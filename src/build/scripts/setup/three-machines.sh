@@ -200,6 +200,14 @@ has_mailed_all() {
   ! sed 's|.*/||' bought | sort | comm -23 - mailed | grep .
 }
 
+# Finance presses "Done" for the payments that the clone's opening has dropped. Until then they are differences.
+resolve_lost_payments() {
+  local name
+  for name in $(call restore.v1.RestoreService/ListLostPayments '{}' | jq -r '.lostPayments[]?.name'); do
+    call restore.v1.RestoreService/ResolveLostPayment '{"name": "'"$name"'"}' > /dev/null
+  done
+}
+
 check_purchases() {
   local key paid
   cut -f 5 purchases | jq -r '"\(.seats[]) \(.name)"' | sort > bought
@@ -208,6 +216,7 @@ check_purchases() {
     jq -r '.[].booking | select(.state == "STATE_CONFIRMED") | "\(.seats[]) \(.name)"' | sort > sold
   diff bought sold > output || fail "the house's bookings are not those that it has confirmed: $(cat output)"
   [ -z "$(cut -d ' ' -f 1 sold | uniq -d)" ] || fail "a seat is sold twice"
+  token=$key resolve_lost_payments
   await on added usher reconcile
   paid=$(count_payments lear)
   [ "$paid" = "$(wc -l < sold)" ] || fail "$(wc -l < sold) bookings have $paid payments"
@@ -243,6 +252,6 @@ play_three_machines() {
   new_machine added 10.0.0.2
   step "the rebuilt house grows" grow_again
   stop_buying
-  check_purchases
   print_waits
+  check_purchases
 }
