@@ -46,7 +46,9 @@ export class Route {
 
   /** @param {number} places */
   #further(places) {
-    return new Route(nodes[(nodes.indexOf(this.node) + places) % nodes.length], this.number + places);
+    const next = new Route(nodes[(nodes.indexOf(this.node) + places) % nodes.length], this.number + places);
+    next.watch.isBusy = this.watch.isBusy;
+    return next;
   }
 
   /** @param {Route} asker */
@@ -59,7 +61,7 @@ export class Route {
       // As for a call, so that the browser takes the same connection.
       credentials: 'include',
     });
-    if (this.number === asker.number) asker.watch.setLoad(response.headers.get('usher-load'));
+    asker.watch.isBusy ||= response.headers.has('usher-load');
     return (await response.text()).includes('"SERVING"');
   }
 }

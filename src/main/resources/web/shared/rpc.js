@@ -113,8 +113,10 @@ async function post(route, service, method, contentType, body, timeoutMs, signal
     credentials: 'include',
     cache: 'no-store',
   });
-  const response = await route.watch.during(body.length > LARGE_REQUEST_LENGTH ? 'transfer' : 'call', fromNetwork(sent));
-  route.watch.setLoad(response.headers.get('usher-load'));
+  // A crowd opens its streams at once, before any page has heard that the house is busy. So only calls are watched.
+  const wait = body.length > LARGE_REQUEST_LENGTH ? 'transfer' : 'call';
+  const response = await (timeoutMs ? route.watch.during(wait, fromNetwork(sent)) : fromNetwork(sent));
+  route.watch.isBusy = response.headers.has('usher-load');
   route.watch.heard();
   readClock(response, sentMs);
   grace.reset();
@@ -181,7 +183,11 @@ async function callAnyNode(service, method, message, options) {
         report(false);
         throw error;
       }
-      if (timeout.aborted) grace.grow(graceMs);
+      if (timeout.aborted) {
+        grace.grow(graceMs);
+        // The questions have found no better node.
+        route.watch.isBusy = true;
+      }
       failed(route);
       error.isSilence = route.left.aborted;
       if (isOnce || Date.now() + pauseMs >= endMs) throw error;

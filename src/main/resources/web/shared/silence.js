@@ -11,8 +11,6 @@ const ASK_AT = 5;
 const ASK_OTHERS_AT = [8, 10, 12, 16, 24, 40];
 /** The least time that the node still has when another one has answered. */
 const LAST_CHANCE = 3;
-/** A node answers a call in its line at least this often. */
-const RUSH_MS = 30_000;
 
 /**
  * What waits for the node. A large `transfer` delays the answer to a question, so the node is not judged during one.
@@ -36,8 +34,8 @@ export class SilenceWatch {
    * @type {{ other?: { places: number, leaveAt: number } }}
    */
   #round = {};
-  #isCrowded = false;
-  #rushEndMs = 0;
+  /** Whether the house has a crowd or a rush. It then has no time for questions. */
+  isBusy = false;
 
   /**
    * @param {(places: number) => Promise<boolean>} ask whether the node that is so many places further is ready; it
@@ -72,17 +70,9 @@ export class SilenceWatch {
     this.#beginRound(this.#waits.call > 0 ? 0 : -ASK_AT);
   }
 
-  /** @param {string | null} load the header `usher-load` of the node's last response */
-  setLoad(load) {
-    this.#isCrowded = Boolean(load);
-    this.#rushEndMs = load === 'rush' ? Date.now() + RUSH_MS : 0;
-  }
-
-  /** A node in a rush has no time for questions, and one with a crowd none for those about idle streams. */
   #mayJudge() {
     const { call, transfer } = this.#waits;
-    if (transfer > 0 || Date.now() < this.#rushEndMs) return false;
-    return call > 0 || !(this.#isCrowded || globalThis.document?.hidden);
+    return !this.isBusy && transfer === 0 && (call > 0 || !globalThis.document?.hidden);
   }
 
   /** @param {number} firstStep */

@@ -8,7 +8,6 @@ import dev.usher.tools.onsale.StrangerBrowser.ShownError;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import java.io.IOException;
-import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
@@ -28,7 +27,7 @@ final class BrowserQuestions {
   private final SilenceWatch watch = new SilenceWatch(this::ask);
   private final IntConsumer leaveCall = this::leave;
   private final IntConsumer leaveStream = this::leave;
-  private volatile String load = "";
+  private volatile boolean isBusy;
   private volatile int placesToGo = 1;
 
   /**
@@ -49,7 +48,7 @@ final class BrowserQuestions {
   }
 
   <T> T during(Exchange<T> exchange) throws IOException, ShownError {
-    if (!load.equals("rush")) {
+    if (!isBusy) {
       watch.add(leaveCall);
     }
     try {
@@ -60,7 +59,7 @@ final class BrowserQuestions {
   }
 
   void streamOpened() {
-    if (load.isEmpty()) {
+    if (!isBusy) {
       watch.add(leaveStream);
     }
   }
@@ -74,7 +73,7 @@ final class BrowserQuestions {
   }
 
   void heard(Received response) {
-    readLoad(response);
+    setBusy(response.headers().contains("usher-load"));
     watch.heard();
   }
 
@@ -83,12 +82,15 @@ final class BrowserQuestions {
     return placesToGo;
   }
 
-  private void readLoad(Received response) {
-    load = Objects.requireNonNullElse(response.headers().get("usher-load"), "");
-    if (!load.isEmpty()) {
+  boolean isBusy() {
+    return isBusy;
+  }
+
+  /** A busy house gets no questions. */
+  void setBusy(boolean busy) {
+    isBusy = busy;
+    if (busy) {
       watch.remove(leaveStream);
-    }
-    if (load.equals("rush")) {
       watch.remove(leaveCall);
     }
   }
@@ -121,8 +123,8 @@ final class BrowserQuestions {
             })
         .thenApply(
             response -> {
-              if (places == 0) {
-                readLoad(response);
+              if (response.headers().contains("usher-load")) {
+                setBusy(true);
               }
               return response.body().toString().contains("\"SERVING\"");
             });

@@ -232,13 +232,11 @@ final class StrangerBrowser implements AutoCloseable {
           var json = MAPPER.writeValueAsBytes(message);
           var frame = ByteBuffer.allocate(5 + json.length).put((byte) 0).putInt(json.length);
           var response =
-              questions.during(
-                  () ->
-                      stream.openStream(
-                          post(method, "application/connect+json"),
-                          frame.put(json).array(),
-                          SILENCE_MS,
-                          questions::heard));
+              stream.openStream(
+                  post(method, "application/connect+json"),
+                  frame.put(json).array(),
+                  SILENCE_MS,
+                  questions::heard);
           questions.heard(response);
           if (response.status() != 200) {
             return json(response);
@@ -296,6 +294,7 @@ final class StrangerBrowser implements AutoCloseable {
         }
         if (e instanceof SocketTimeoutException) {
           tally.hungUp();
+          questions.setBusy(true);
           graceMs = Math.min(MAX_GRACE_MS, 2 * graceMs + ATTEMPT_MS);
         }
         error = new ShownError("no node answers", true, 0);
@@ -314,8 +313,10 @@ final class StrangerBrowser implements AutoCloseable {
       }
       route += questions.placesToGo();
       node = (node + questions.placesToGo()) % shop.servers().size();
+      boolean isBusy = questions.isBusy();
       close();
       aimAtNode();
+      questions.setBusy(isBusy);
       if (Duration.ofNanos(System.nanoTime() - startNanos).toMillis() > GIVE_UP_MS + moreMs) {
         throw error;
       }

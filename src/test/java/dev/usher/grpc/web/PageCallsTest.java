@@ -255,6 +255,49 @@ class PageCallsTest {
     assertThat(seen).hasToString("[4,true,true,[\"1\",\"1\",\"1\"]]");
   }
 
+  /**
+   * No node answers, and the page waits for many times as long as its first question would take.
+   */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          opens a stream           | stream(service, "WatchSeats", () => ({}), {})
+          has hung up on a call    | await once(1); once(600_000)
+          has heard of a crowd     | answer = { "usher-load": "crowd" }; await once(600_000); once(600_000)
+          """)
+  void aPageThatMayBeOneOfACrowdAsksNoQuestions(String who, String does) throws Exception {
+    var questions =
+        run(
+            """
+            const { stream } = await import('./rpc.js');
+            const service = 'booking.BookingService';
+            const once = (attemptMs) =>
+              call(service, 'ListSeats', {}, { attemptMs, timeoutMs: attemptMs, graceMs: 0, isOnce: true }).catch(() => {});
+            setInterval(() => {}, 1_000);
+            let [answer, questions, steps] = [undefined, 0, []];
+            toNode = async (url, { signal }) => {
+              const headers = answer;
+              answer = undefined;
+              if (headers) return Response.json({ code: 'unavailable' }, { status: 503, headers });
+              return new Promise((_, fail) => signal.addEventListener('abort', fail));
+            };
+            question = () => new Promise(() => (questions += 1));
+            globalThis.setTimeout = (task, ms) => ms <= 2_000 && steps.push(task);
+            %s;
+            for (let i = 0; i < 100; i++) {
+              await new Promise(setImmediate);
+              steps.splice(0).forEach((step) => step());
+            }
+            console.log(questions);
+            process.exit();
+            """
+                .formatted(does));
+
+    assertThat(questions.asInt()).as("a page that %s", who).isZero();
+  }
+
   @Test
   void onlyASilentNodeIsLeft() throws Exception {
     var rows =
@@ -284,10 +327,9 @@ class PageCallsTest {
       textBlock =
           """
           stream |                                       | 1 at 1100 | 2
-          stream | watch.setLoad("crowd")                | stays     | 0
+          stream | watch.isBusy = true                   | stays     | 0
           stream | globalThis.document = { hidden: true } | stays     | 0
-          call   | watch.setLoad("crowd")                | 1 at 1100 | 2
-          call   | watch.setLoad("rush")                 | stays     | 0
+          call   | watch.isBusy = true                   | stays     | 0
           call   | watch.during("transfer", after(9050)) | stays     | 0
           """)
   void aSilentNodeIsNotAskedIfThatWouldCostOrMislead(
