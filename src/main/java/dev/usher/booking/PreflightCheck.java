@@ -9,7 +9,7 @@ import dev.usher.payment.PaymentProvider.PaymentLabel;
 import dev.usher.payment.stripe.StripeCurrency;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.event.TurnRule;
 import dev.usher.seats.proto.BookingRecord;
@@ -189,7 +189,7 @@ final class PreflightCheck {
         view.orders()
             .find(order.bookingId())
             .flatMap(found -> Orders.solePart(found.terms()))
-            .orElseGet(() -> Exchanges.ref(order.eventId(), order.bookingId()));
+            .orElseGet(() -> BookingRefs.of(order.eventId(), order.bookingId()));
     return new PaymentLabel(
         BookingNumber.of(shown.getEventId(), shown.getBookingId()),
         "",

@@ -4,8 +4,8 @@ import static dev.usher.document.BookingPapers.join;
 
 import dev.usher.document.receipt.ReceiptParties;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.BookingRecord;
@@ -99,7 +99,7 @@ public record InvoicePapers(
 
   public boolean covers(BookingPapers papers) {
     return balance.purchases().stream()
-        .anyMatch(each -> each.member(Exchanges.refOf(papers.booking())).isPresent());
+        .anyMatch(each -> each.member(BookingRefs.of(papers.booking())).isPresent());
   }
 
   /** Returns the bookings whose receipts the reader may have. */
@@ -109,11 +109,10 @@ public record InvoicePapers(
 
   /** Returns the reader's bookings that have an invoice of their own, other than these. */
   public List<BookingPapers> invoicedBesides(List<BookingPapers> printed) {
-    var known = printed.stream().map(each -> Exchanges.refOf(each.booking())).toList();
+    var known = printed.stream().map(each -> BookingRefs.of(each.booking())).toList();
     return ownBookings().stream()
         .filter(
-            each ->
-                Invoices.has(each.booking()) && !known.contains(Exchanges.refOf(each.booking())))
+            each -> Invoices.has(each.booking()) && !known.contains(BookingRefs.of(each.booking())))
         .toList();
   }
 

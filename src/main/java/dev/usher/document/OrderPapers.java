@@ -8,6 +8,7 @@ import dev.usher.document.receipt.ReceiptParties;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
@@ -170,7 +171,7 @@ public record OrderPapers(
    */
   private long orderedMinor(BookingRecord booking) {
     return order.terms().getPartsList().stream()
-        .filter(part -> part.getBooking().equals(Exchanges.refOf(booking)))
+        .filter(part -> part.getBooking().equals(BookingRefs.of(booking)))
         .mapToLong(OrderPart::getAmountMinor)
         .findFirst()
         .orElse(booking.getTotalMinor());

@@ -7,7 +7,7 @@ import dev.usher.auth.link.PurchaseAddress;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.Contact;
 import dev.usher.directory.proto.ReservationContact;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.ticket.BookingName;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +48,7 @@ public final class Contacts {
         .flatMap(
             user ->
                 PurchaseAddress.contactOf(
-                    view, user.getFirst(), Exchanges.ref(ids.getFirst(), ids.getLast()), orderId));
+                    view, user.getFirst(), BookingRefs.of(ids.getFirst(), ids.getLast()), orderId));
   }
 
   public static ContactDetails withNote(Contact contact) {

@@ -1,7 +1,7 @@
 package dev.usher.seats;
 
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.plan.PlanHistory;
@@ -161,7 +161,7 @@ public record CustomerBill(
    * letter lists that reservation and the order's extras, since the payment may yet fail.
    */
   public List<Extras> extrasOfLetter() {
-    return extrasFor(items.stream().map(item -> Exchanges.refOf(item.booking())).toList());
+    return extrasFor(items.stream().map(item -> BookingRefs.of(item.booking())).toList());
   }
 
   /**

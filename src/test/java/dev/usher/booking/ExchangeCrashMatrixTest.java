@@ -15,7 +15,7 @@ import dev.usher.booking.exchange.TestExchanges;
 import dev.usher.booking.recovery.ExchangeRecovery;
 import dev.usher.booking.tender.SeatSteps;
 import dev.usher.booking.tender.TicketTender;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.BookingRef;
@@ -41,8 +41,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * stops after some steps. Its next proposal is lost, or arrives when everything else is over.
  */
 class ExchangeCrashMatrixTest {
-  private static final BookingRef OLD = Exchanges.ref(EVENT, ResourceIds.bookingId("ann", "r1"));
-  private static final BookingRef NEW = Exchanges.ref(OTHER_GROUPS_EVENT, "new");
+  private static final BookingRef OLD = BookingRefs.of(EVENT, ResourceIds.bookingId("ann", "r1"));
+  private static final BookingRef NEW = BookingRefs.of(OTHER_GROUPS_EVENT, "new");
   private static final ExchangeOrder ORDER =
       TestExchanges.order(OLD, List.of(), NEW, List.of("a-1", "a-2", "a-3"));
 

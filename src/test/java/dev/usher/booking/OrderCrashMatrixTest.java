@@ -18,7 +18,7 @@ import dev.usher.booking.order.OrderSaga;
 import dev.usher.booking.recovery.OrderRecovery;
 import dev.usher.booking.tender.SeatSteps;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
@@ -76,7 +76,7 @@ class OrderCrashMatrixTest {
       wanted
           .addPartsBuilder()
           .setHoldId("h1")
-          .setBooking(Exchanges.ref(eventId, ResourceIds.partId(ID, eventId)));
+          .setBooking(BookingRefs.of(eventId, ResourceIds.partId(ID, eventId)));
     }
     var issue = SeatCommand.newBuilder();
     issue

@@ -19,7 +19,7 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.UserBookingsQuery;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateEvent;
@@ -212,9 +212,9 @@ final class ChatFixture {
   void exchangeTicket(String seatId) {
     var order =
         TestExchanges.order(
-            Exchanges.ref("tempest", bookingWith("tempest", seatId)),
+            BookingRefs.of("tempest", bookingWith("tempest", seatId)),
             List.of(seatId),
-            Exchanges.ref("tempest", "b" + "1".repeat(32)),
+            BookingRefs.of("tempest", "b" + "1".repeat(32)),
             List.of("B-1"));
     new ExchangeSaga(seats, TIMEOUT).run(TestExchanges.waiving(order)).toCompletableFuture().join();
   }
@@ -436,7 +436,7 @@ final class ChatFixture {
             .setTtlMillis(Duration.ofHours(1).toMillis());
     open.getTermsBuilder()
         .addPartsBuilder()
-        .setBooking(Exchanges.ref(hold.getEventId(), "part"))
+        .setBooking(BookingRefs.of(hold.getEventId(), "part"))
         .setHoldId(hold.getHoldId())
         .setAmountMinor(hold.getTotalMinor())
         .setNoReturn(noReturn);

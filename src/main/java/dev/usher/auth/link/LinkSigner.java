@@ -3,7 +3,7 @@ package dev.usher.auth.link;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.raft.Bytes;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
@@ -55,7 +55,7 @@ public final class LinkSigner {
    */
   public BookingLink bookingLink(User user, BookingRecord booking) {
     return bookingLink(
-        user, Exchanges.refOf(booking), TicketHolders.endedLinks(booking, user.userId()));
+        user, BookingRefs.of(booking), TicketHolders.endedLinks(booking, user.userId()));
   }
 
   /**
@@ -99,7 +99,7 @@ public final class LinkSigner {
     var version = Long.toString(user.addressOf(eventId, bookingId).getLinkVersion());
     return new BookingLink(
         "/pay/" + eventId + "/" + bookingId,
-        token(LinkKind.PAY, user, version, Exchanges.refOf(reservation)));
+        token(LinkKind.PAY, user, version, BookingRefs.of(reservation)));
   }
 
   /** As {@link #checkBookingToken}, for the bill of this reservation. */

@@ -3,7 +3,7 @@ package dev.usher.auth.link;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.Contact;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
@@ -20,7 +20,7 @@ public final class PurchaseAddress {
 
   /** Returns the purchase whose address counts: the booking itself, or its order. */
   public static BookingRef of(User owner, BookingRecord booking) {
-    return of(owner, Exchanges.refOf(booking), booking.getOrderId());
+    return of(owner, BookingRefs.of(booking), booking.getOrderId());
   }
 
   /**
@@ -56,7 +56,7 @@ public final class PurchaseAddress {
   /** Returns how to reach a buyer or a holder about a booking; empty if that user is erased. */
   public static Optional<Contact> contactOf(
       AccountDirectoryView view, String userId, BookingRecord booking) {
-    return contactOf(view, userId, Exchanges.refOf(booking), booking.getOrderId());
+    return contactOf(view, userId, BookingRefs.of(booking), booking.getOrderId());
   }
 
   public static Optional<Contact> contactOf(

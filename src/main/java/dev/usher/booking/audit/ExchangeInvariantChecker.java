@@ -3,6 +3,7 @@ package dev.usher.booking.audit;
 import dev.usher.booking.audit.BookingInvariantChecker.Difference;
 import dev.usher.booking.audit.BookingInvariantChecker.Promise;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
@@ -50,7 +51,7 @@ public final class ExchangeInvariantChecker {
     // The exchanges of an order are its parts, which OrderInvariantChecker compares.
     for (var exchange :
         booking.hasOrder() ? List.<ExchangeRecord>of() : booking.getExchangesList()) {
-      var pair = new Pair(Exchanges.refOf(booking), exchange.getNewBooking());
+      var pair = new Pair(BookingRefs.of(booking), exchange.getNewBooking());
       if (!exchange.getLocked()
           && !Exchanges.lines(booking, exchange).stream().allMatch(TicketLine::getReturned)) {
         report(pair, "an old ticket is still valid");
@@ -59,7 +60,7 @@ public final class ExchangeInvariantChecker {
       match(pair);
     }
     if (!Exchanges.oldBooking(booking).getBookingId().isEmpty()) {
-      var pair = new Pair(Exchanges.oldBooking(booking), Exchanges.refOf(booking));
+      var pair = new Pair(Exchanges.oldBooking(booking), BookingRefs.of(booking));
       received.put(pair, receivedBy(booking));
       match(pair);
     }
@@ -70,7 +71,7 @@ public final class ExchangeInvariantChecker {
     sent(booking, RefundRecord.State.STATE_MADE).forEach(setOff -> count(setOff, 1));
     BookingPayments.of(booking).stream()
         .filter(payment -> payment.getMethod() == MoneyMovement.Method.METHOD_SET_OFF)
-        .forEach(payment -> count(new SetOff(Exchanges.refOf(booking), payment), -1));
+        .forEach(payment -> count(new SetOff(BookingRefs.of(booking), payment), -1));
   }
 
   private static Stream<SetOff> sent(BookingRecord from, RefundRecord.State state) {
@@ -141,7 +142,7 @@ public final class ExchangeInvariantChecker {
             differences.add(
                 new Difference(
                     Promise.EXCHANGES_ADD_UP,
-                    Exchanges.name(setOff.to()),
+                    BookingRefs.name(setOff.to()),
                     "the set-off %s of %s %s"
                         .formatted(
                             setOff.payment().getReference(),
@@ -154,7 +155,7 @@ public final class ExchangeInvariantChecker {
     differences.add(
         new Difference(
             Promise.EXCHANGES_ADD_UP,
-            Exchanges.name(pair.oldBooking()),
-            "exchange for " + Exchanges.name(pair.newBooking()) + ": " + problem));
+            BookingRefs.name(pair.oldBooking()),
+            "exchange for " + BookingRefs.name(pair.newBooking()) + ": " + problem));
   }
 }

@@ -3,7 +3,7 @@ package dev.usher.booking.audit;
 import dev.usher.booking.audit.BookingInvariantChecker.Difference;
 import dev.usher.booking.audit.BookingInvariantChecker.Promise;
 import dev.usher.seats.booking.BookingPayments;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Subscriptions;
@@ -35,7 +35,7 @@ public final class OrderInvariantChecker {
   public static List<Difference> check(
       List<BookingRecord> bookings, List<BookingRecord> parts, Set<BookingRef> locked) {
     var unpaid = new LinkedHashMap<BookingRef, BookingRecord>();
-    parts.forEach(part -> unpaid.put(Exchanges.refOf(part), part));
+    parts.forEach(part -> unpaid.put(BookingRefs.of(part), part));
     var differences = new ArrayList<Difference>();
     for (var order : bookings.stream().filter(Orders::isPaid).toList()) {
       var name = Orders.name(order.getBookingId());
@@ -61,7 +61,7 @@ public final class OrderInvariantChecker {
         }
       }
       for (var carried : order.getExchangesList()) {
-        var partName = Exchanges.name(carried.getNewBooking());
+        var partName = BookingRefs.name(carried.getNewBooking());
         var part = unpaid.remove(carried.getNewBooking());
         if (part != null) {
           ExchangeInvariantChecker.compare(carried, part)
@@ -82,7 +82,7 @@ public final class OrderInvariantChecker {
                 new Difference(
                     Promise.ALL_PARTS_OR_NONE,
                     Orders.name(part.getOrderId()),
-                    "not paid, but it has " + Exchanges.name(ref))));
+                    "not paid, but it has " + BookingRefs.name(ref))));
     return differences;
   }
 

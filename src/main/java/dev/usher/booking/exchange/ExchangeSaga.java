@@ -6,7 +6,7 @@ import dev.usher.booking.tender.SeatSteps.StepException;
 import dev.usher.booking.tender.TicketTender;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.SeatCommand;
 import java.time.Duration;
@@ -52,7 +52,7 @@ public record ExchangeSaga(SeatGroups seats, Duration timeout) {
             failure.getCause() instanceof StepException step
                     && step.outcome() instanceof SeatOutcome.Refused
                 ? new ClaimRecovery(tickets, tickets.log())
-                    .fenceAndEnd(order.newBooking(), Exchanges.name(order.oldBooking()))
+                    .fenceAndEnd(order.newBooking(), BookingRefs.name(order.oldBooking()))
                     .thenCompose(ended -> sold)
                 : sold);
   }

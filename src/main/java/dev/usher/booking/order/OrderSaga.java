@@ -6,6 +6,7 @@ import dev.usher.booking.tender.SeatSteps;
 import dev.usher.booking.tender.TicketTender;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatOutcome;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
@@ -196,7 +197,7 @@ public record OrderSaga(SeatSteps log) {
 
   /** Ends the lock on the old tickets of an order that is decided. */
   public CompletionStage<?> endLock(StoredOrder order, BookingRef old) {
-    return new ClaimRecovery(new TicketTender(log), log).end(order.record(), Exchanges.name(old));
+    return new ClaimRecovery(new TicketTender(log), log).end(order.record(), BookingRefs.name(old));
   }
 
   /** Reads the order, linearizably. */

@@ -6,7 +6,7 @@ import dev.usher.booking.tender.SeatSteps;
 import dev.usher.booking.tender.TicketTender;
 import dev.usher.environment.Backoff;
 import dev.usher.seats.SeatGroups;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.ExchangeLock;
 import dev.usher.seats.refund.ExchangeLocks;
@@ -70,7 +70,7 @@ public record ExchangeRecovery(SeatGroups seats) implements RecoveryTask<Exchang
     var lock = item.lock();
     var log = new SeatSteps(seats, TIMEOUT);
     return new ClaimRecovery(new TicketTender(log), log)
-        .fenceAndEnd(lock.getNewBooking(), Exchanges.name(lock.getOldBooking()))
+        .fenceAndEnd(lock.getNewBooking(), BookingRefs.name(lock.getOldBooking()))
         .thenApply(ClaimRecovery.End::isFinal);
   }
 }

@@ -8,7 +8,7 @@ import dev.usher.environment.Backoff;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.proto.BookingRef;
@@ -57,7 +57,7 @@ public record OrderRecovery(SeatGroups seats) implements RecoveryTask<OrderRecov
     return switch (item) {
       case Undelivered order -> order.orderId();
       case LockedHold hold ->
-          hold.orderId() + " lock for " + Exchanges.name(hold.part().getBooking());
+          hold.orderId() + " lock for " + BookingRefs.name(hold.part().getBooking());
       case LockedTickets tickets -> tickets.orderId() + " tickets";
     };
   }

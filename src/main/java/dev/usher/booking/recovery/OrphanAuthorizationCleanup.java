@@ -11,7 +11,7 @@ import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.PaymentProvider.Payment;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.ticket.BookingName;
 import java.time.Duration;
 import java.util.List;
@@ -186,7 +186,7 @@ public final class OrphanAuthorizationCleanup implements RecoveryTask<Payment> {
                 known.isPresent()
                     ? claims.end(known.get(), paymentId)
                     : claims.fenceAndEnd(
-                        Exchanges.ref(name.eventId(), name.bookingId()), paymentId));
+                        BookingRefs.of(name.eventId(), name.bookingId()), paymentId));
   }
 
   private boolean note(Payment payment, End end) {

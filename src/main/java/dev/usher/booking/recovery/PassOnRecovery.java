@@ -5,6 +5,7 @@ import dev.usher.environment.Backoff;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.PaymentStandings;
 import dev.usher.seats.proto.BookingRecord;
@@ -44,7 +45,7 @@ public record PassOnRecovery(SeatGroups seats, Duration timeout)
 
   @Override
   public String key(BookingRecord booking) {
-    return Exchanges.name(Exchanges.refOf(booking));
+    return BookingRefs.nameOf(booking);
   }
 
   @Override
@@ -56,7 +57,7 @@ public record PassOnRecovery(SeatGroups seats, Duration timeout)
 
   @Override
   public CompletionStage<Boolean> complete(BookingRecord booking) {
-    var self = Exchanges.refOf(booking);
+    var self = BookingRefs.of(booking);
     var standing = PaymentStandings.of(booking);
     CompletionStage<?> done = endLinkOfOrder(booking);
     for (var paid : PaymentStandings.uninformed(booking)) {
@@ -82,8 +83,8 @@ public record PassOnRecovery(SeatGroups seats, Duration timeout)
       return CompletableFuture.completedStage(part);
     }
     var end = to(Exchanges.payer(part));
-    end.getEndedLinksBuilder().setPart(Exchanges.refOf(part)).setCount(count);
-    return pass(end, to(Exchanges.refOf(part)).setEndedLinksPassed(count));
+    end.getEndedLinksBuilder().setPart(BookingRefs.of(part)).setCount(count);
+    return pass(end, to(BookingRefs.of(part)).setEndedLinksPassed(count));
   }
 
   private static PassOn.Builder to(BookingRef booking) {

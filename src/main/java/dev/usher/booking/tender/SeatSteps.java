@@ -2,7 +2,7 @@ package dev.usher.booking.tender;
 
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.SeatCommand;
@@ -70,10 +70,7 @@ public record SeatSteps(SeatGroups seats, Duration timeout) {
   /** The result of a settlement that has to be tried again. */
   public static CompletionStage<Optional<BookingRecord>> pending(
       BookingRecord booking, String reason) {
-    LOG.warn(
-        "booking={} settlement=pending reason={}",
-        Exchanges.name(Exchanges.refOf(booking)),
-        reason);
+    LOG.warn("booking={} settlement=pending reason={}", BookingRefs.nameOf(booking), reason);
     return CompletableFuture.completedFuture(Optional.empty());
   }
 }

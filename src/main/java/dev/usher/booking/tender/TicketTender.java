@@ -2,6 +2,7 @@ package dev.usher.booking.tender;
 
 import dev.usher.api.booking.v1.BookingPayment;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.VoucherStatus;
@@ -39,12 +40,12 @@ public record TicketTender(SeatSteps log) implements Tender<ExchangeCommand, Boo
   @Override
   public CompletionStage<Optional<BookingRecord>> release(BookingRecord booking, String claim) {
     var old = BookingName.parse(claim).orElseThrow();
-    return endLock(Exchanges.ref(old.eventId(), old.bookingId()), booking, EndLock.newBuilder());
+    return endLock(BookingRefs.of(old.eventId(), old.bookingId()), booking, EndLock.newBuilder());
   }
 
   private CompletionStage<Optional<BookingRecord>> endLock(
       BookingRef old, BookingRecord booking, EndLock.Builder end) {
-    end.setNewBooking(Exchanges.refOf(booking));
+    end.setNewBooking(BookingRefs.of(booking));
     return apply(old, ExchangeCommand.newBuilder().setEndLock(end)).thenApply(Optional::of);
   }
 
@@ -116,12 +117,12 @@ public record TicketTender(SeatSteps log) implements Tender<ExchangeCommand, Boo
   private CompletionStage<BookingRecord> recordMade(BookingRecord booking, int refundNumber) {
     var made = ExchangeCommand.newBuilder();
     made.getRecordHandBackBuilder().setRefundNumber(refundNumber);
-    return apply(Exchanges.refOf(booking), made);
+    return apply(BookingRefs.of(booking), made);
   }
 
   @Override
   public BookingPayment.State stateOf(BookingRecord booking, String claim) {
-    return Exchanges.name(Exchanges.oldBooking(booking)).equals(claim)
+    return BookingRefs.name(Exchanges.oldBooking(booking)).equals(claim)
         ? BookingPayments.state(booking, Method.METHOD_EXCHANGE)
         : BookingPayment.State.STATE_RELEASED;
   }

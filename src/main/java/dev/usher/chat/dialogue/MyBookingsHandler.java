@@ -20,6 +20,7 @@ import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
@@ -280,8 +281,7 @@ record MyBookingsHandler(
                       confirmation,
                       all.stream()
                           .filter(
-                              own ->
-                                  Exchanges.refOf(own.booking()).equals(Exchanges.refOf(booking)))
+                              own -> BookingRefs.of(own.booking()).equals(BookingRefs.of(booking)))
                           .map(
                               own ->
                                   refund(own.booking(), own.purchase(), confirmation.refundMinor()))

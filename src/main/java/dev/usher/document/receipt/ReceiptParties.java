@@ -3,7 +3,7 @@ package dev.usher.document.receipt;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.HouseSettings;
 import dev.usher.directory.proto.ReceiptBuyer;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.proto.BookingRecord;
 
 /**
@@ -21,7 +21,7 @@ public record ReceiptParties(HouseSettings house, ReceiptBuyer buyer) {
   /** An order's invoice names the buyer of its first part. */
   public static ReceiptParties of(AccountDirectoryView view, BookingRecord booking) {
     var parts = booking.getOrder().getPartsList();
-    var named = parts.isEmpty() ? Exchanges.refOf(booking) : parts.getFirst().getBooking();
+    var named = parts.isEmpty() ? BookingRefs.of(booking) : parts.getFirst().getBooking();
     return of(view, named.getEventId(), named.getBookingId());
   }
 }

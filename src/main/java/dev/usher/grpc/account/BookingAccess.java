@@ -19,8 +19,8 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.proto.BookingRecord;
@@ -143,7 +143,7 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, 
             buyer ->
                 isGuestBooking(
                     buyer,
-                    isBill ? Exchanges.refOf(booking) : PurchaseAddress.of(buyer, booking),
+                    isBill ? BookingRefs.of(booking) : PurchaseAddress.of(buyer, booking),
                     email,
                     call))
         .map(buyer -> as(buyer, call))
@@ -285,13 +285,13 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, 
     all.addAll(view.bookingsOf(query.atEvent(BookingName.ORDERS)));
     view.orders().openOf(query.userId()).forEach(open -> all.add(open.record()));
     return Stream.of(
-            all.stream().map(Exchanges::refOf),
+            all.stream().map(BookingRefs::of),
             all.stream()
                 .flatMap(each -> each.getOrder().getPartsList().stream())
                 .map(OrderPart::getBooking),
             view.attemptsOf(query.userId()).stream()
                 .map(PaymentAttempt::getOrder)
-                .map(paying -> Exchanges.ref(paying.getEventId(), paying.getBookingId())))
+                .map(paying -> BookingRefs.of(paying.getEventId(), paying.getBookingId())))
         .flatMap(refs -> refs);
   }
 }

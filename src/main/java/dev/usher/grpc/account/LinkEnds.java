@@ -8,8 +8,8 @@ import dev.usher.grpc.CallContext;
 import dev.usher.seats.CustomerBill;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.booking.Reservations;
@@ -72,7 +72,7 @@ public record LinkEnds(long sinceMs, CallContext call) {
     return call.read(BookingName.ORDERS, view -> view.bookingsOf(newest)).stream()
         .filter(
             order ->
-                Orders.isPaid(order) && order.getOrder().getPayLink().equals(Exchanges.refOf(own)))
+                Orders.isPaid(order) && order.getOrder().getPayLink().equals(BookingRefs.of(own)))
         .toList();
   }
 

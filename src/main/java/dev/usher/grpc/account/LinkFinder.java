@@ -13,8 +13,8 @@ import dev.usher.mail.AccountMails;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.booking.Reservations;
@@ -268,11 +268,11 @@ public final class LinkFinder {
     LinkRevocation.unpaidOrders(view, user)
         .forEach(each -> found.add(new Listed(user, each, Reason.UNPAID_ORDER)));
     var listed =
-        found.stream().map(each -> Exchanges.refOf(each.booking())).collect(Collectors.toSet());
+        found.stream().map(each -> BookingRefs.of(each.booking())).collect(Collectors.toSet());
     var newest = UserBookingsQuery.newest(user.userId(), MAX_BOOKINGS_PER_USER);
     for (var query : List.of(newest, newest.atEvent(BookingName.ORDERS))) {
       for (var each : view.bookingsOf(query)) {
-        var ref = Exchanges.refOf(each);
+        var ref = BookingRefs.of(each);
         boolean isEndedOrder = ended.contains(ref) && each.getOrder().getPartsCount() > 1;
         if (hasVouchers(each)) {
           found.add(new Listed(user, each, Reason.VOUCHERS));

@@ -27,7 +27,7 @@ import dev.usher.grpc.limit.GuestLimiter;
 import dev.usher.mail.AccountMails;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 import java.time.Clock;
@@ -283,12 +283,12 @@ public final class LinkMailer {
 
   private void mailNewLinks(
       List<BookingRecord> ended, String exceptAt, LinkSigner signer, CallContext call) {
-    var refs = ended.stream().map(Exchanges::refOf).collect(Collectors.toSet());
+    var refs = ended.stream().map(BookingRefs::of).collect(Collectors.toSet());
     for (var userId : ended.stream().map(BookingRecord::getUserId).distinct().toList()) {
       var buyer = finder.user(userId).stream().toList();
       for (var email : finder.addressesOf(userId, ended)) {
         if (!email.equals(exceptAt)) {
-          mailLinks(buyer, email, each -> refs.contains(Exchanges.refOf(each)), refs, signer, call);
+          mailLinks(buyer, email, each -> refs.contains(BookingRefs.of(each)), refs, signer, call);
         }
       }
     }

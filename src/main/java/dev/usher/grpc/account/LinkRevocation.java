@@ -15,6 +15,7 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.Additions;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.proto.BookingRecord;
@@ -147,7 +148,7 @@ public final class LinkRevocation {
    */
   private static List<BookingRecord> purchaseOf(BookingRecord named, User buyer, CallContext call) {
     var found = new ArrayList<>(List.of(named));
-    var seen = new HashSet<>(List.of(Exchanges.refOf(named)));
+    var seen = new HashSet<>(List.of(BookingRefs.of(named)));
     for (int i = 0; i < found.size() && found.size() <= LinkCounts.MAX_BOOKINGS; i++) {
       for (var ref : neighbours(found.get(i))) {
         if (seen.add(ref)) {
@@ -178,7 +179,7 @@ public final class LinkRevocation {
                 Exchanges.payer(booking),
                 booking.getOrder().getOldTickets().getBooking(),
                 counter.getSuccessor(),
-                Exchanges.ref(booking.getEventId(), counter.getReservationId())),
+                BookingRefs.of(booking.getEventId(), counter.getReservationId())),
             Additions.addedTo(booking).stream(),
             Additions.of(booking),
             booking.getOrder().getPartsList().stream().map(OrderPart::getBooking),

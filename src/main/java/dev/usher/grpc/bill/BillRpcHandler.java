@@ -23,10 +23,10 @@ import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.account.LinkEnds;
-import dev.usher.grpc.booking.BalanceMessages;
+import dev.usher.grpc.agreement.LateSales;
+import dev.usher.grpc.balance.BalanceMessages;
+import dev.usher.grpc.balance.SubscriptionBalances;
 import dev.usher.grpc.booking.BookingProtoMapper;
-import dev.usher.grpc.booking.LateSales;
-import dev.usher.grpc.booking.SubscriptionBalances;
 import dev.usher.grpc.counter.CounterCustomer;
 import dev.usher.grpc.counter.ReservationFields;
 import dev.usher.grpc.counter.TillPayment;
@@ -38,8 +38,8 @@ import dev.usher.grpc.order.OrderReads;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.CustomerBill;
 import dev.usher.seats.CustomerBill.Item;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.proto.BookingRecord;
@@ -121,8 +121,7 @@ public record BillRpcHandler(OrderReads reads, Predicate<User> isUnproved) {
             .filter(
                 item ->
                     in.getReservationsCount() == 0
-                        || in.getReservationsList()
-                            .contains(Exchanges.name(Exchanges.refOf(item.booking()))))
+                        || in.getReservationsList().contains(BookingRefs.nameOf(item.booking())))
             .toList();
     if (chosen.isEmpty() || chosen.size() < Set.copyOf(in.getReservationsList()).size()) {
       throw ApiErrors.of(
@@ -231,7 +230,7 @@ public record BillRpcHandler(OrderReads reads, Predicate<User> isUnproved) {
       LinkSigner signer,
       CallContext call) {
     var user = call.user().orElseThrow();
-    var email = Bills.emailOf(user.userId(), Exchanges.refOf(anchor), call);
+    var email = Bills.emailOf(user.userId(), BookingRefs.of(anchor), call);
     // A link may have been passed on, so it does not reveal the address.
     message.setMaskedEmail(email.replaceFirst("^(.).*@", "$1…@"));
     var orders = LinkEnds.ordersPaidBy(anchor, call);
@@ -259,7 +258,7 @@ public record BillRpcHandler(OrderReads reads, Predicate<User> isUnproved) {
           .filter(
               order ->
                   email.isEmpty()
-                      || email.equals(Bills.emailOf(user.userId(), Exchanges.refOf(order), call)))
+                      || email.equals(Bills.emailOf(user.userId(), BookingRefs.of(order), call)))
           .forEach(order -> closed.setOrderLink(signer.bookingLink(user, order).pathAndFragment()));
     }
   }

@@ -10,8 +10,8 @@ import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
-import dev.usher.grpc.booking.LapsedSubscription;
-import dev.usher.grpc.booking.LateSales;
+import dev.usher.grpc.agreement.LapsedSubscription;
+import dev.usher.grpc.agreement.LateSales;
 import dev.usher.grpc.booking.SeatRequests;
 import dev.usher.grpc.counter.LapsedReservation;
 import dev.usher.grpc.counter.TillPayment;
@@ -21,7 +21,7 @@ import dev.usher.grpc.order.CounterOrderRpcHandler;
 import dev.usher.grpc.order.OrderReads;
 import dev.usher.grpc.order.TillOrTransfer;
 import dev.usher.replica.ClusterFeature;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateHold;
@@ -187,7 +187,7 @@ final class LateSettlement {
   }
 
   private static ApiErrors.CallException notReserved(BookingRecord lapsed, String why) {
-    var name = Exchanges.name(Exchanges.refOf(lapsed));
+    var name = BookingRefs.nameOf(lapsed);
     return ApiErrors.of(
         ErrorReason.NOT_RESERVED,
         name + " " + why + " No money was recorded.",

@@ -23,7 +23,7 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.booking.BalanceMessages;
+import dev.usher.grpc.balance.BalanceMessages;
 import dev.usher.grpc.booking.CreditRpcHandler;
 import dev.usher.grpc.counter.TillPayment;
 import dev.usher.grpc.order.CounterOrderRpcHandler;
@@ -34,8 +34,8 @@ import dev.usher.replica.GroupUnavailableException;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.CounterMoney;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.StoredOrder;
@@ -110,7 +110,7 @@ final class SettleCall {
         || members().stream().anyMatch(member -> Orders.isPartOf(member, orderId))) {
       return payReservations(
           members().stream()
-              .filter(member -> Exchanges.refOf(member).equals(Orders.ref(orderId)))
+              .filter(member -> BookingRefs.of(member).equals(Orders.ref(orderId)))
               .findFirst()
               .map(SettleCall::moneyOf)
               .orElse(in.getExpectedBalance()));
@@ -174,7 +174,7 @@ final class SettleCall {
 
   private void addName(String name, String field) {
     var ids = ResourceNames.parseBookingOrOrder(name, field, call.fields());
-    var ref = Exchanges.ref(ids.eventId(), ids.id());
+    var ref = BookingRefs.of(ids.eventId(), ids.id());
     if (!named.contains(ref)) {
       named.add(ref);
     }
@@ -208,7 +208,7 @@ final class SettleCall {
                     found
                         .find(ref)
                         .filter(purchase -> !purchase.balance().currency().isEmpty())
-                        .orElseThrow(() -> ApiErrors.notFound(Exchanges.name(ref))))
+                        .orElseThrow(() -> ApiErrors.notFound(BookingRefs.name(ref))))
             .distinct()
             .toList();
   }
@@ -301,7 +301,7 @@ final class SettleCall {
 
   private SettleResponse payReservations(Money expected) {
     var items =
-        OrderItems.newBuilder().addAllReservations(named.stream().map(Exchanges::name).toList());
+        OrderItems.newBuilder().addAllReservations(named.stream().map(BookingRefs::name).toList());
     var request =
         withMoney(SellOrderRequest.newBuilder().setItems(items).setExpectedMoney(expected)).build();
     return sold(orders.sell(request, call.withRequest(request)));

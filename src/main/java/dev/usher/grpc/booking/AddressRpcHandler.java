@@ -19,7 +19,7 @@ import dev.usher.grpc.account.LinkMailer;
 import dev.usher.grpc.account.LinkRevocation;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.proto.BookingRecord;
@@ -90,7 +90,7 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
       return show(buyer, mailed, call);
     }
     renewVouchers(buyer, booking, call);
-    return show(buyer, call.readBooking(Exchanges.refOf(booking)).orElse(booking), call);
+    return show(buyer, call.readBooking(BookingRefs.of(booking)).orElse(booking), call);
   }
 
   /**
@@ -165,8 +165,8 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
     Predicate<BookingRecord> isOther =
         Predicate.not(
             each ->
-                Exchanges.refOf(each).equals(Exchanges.refOf(booking))
-                    || parts.contains(Exchanges.refOf(each)));
+                BookingRefs.of(each).equals(BookingRefs.of(booking))
+                    || parts.contains(BookingRefs.of(each)));
     boolean isGuests = buyer.guest() && wrong.equals(buyer.email()) && speaksForGuest(buyer, call);
     boolean movesGuest =
         isGuests
@@ -279,7 +279,7 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
 
   /** The gifts and the credit whose codes were mailed to the earlier address. */
   private static void renewVouchers(User buyer, BookingRecord booking, CallContext call) {
-    var renewal = renewal(buyer, Exchanges.refOf(booking), call);
+    var renewal = renewal(buyer, BookingRefs.of(booking), call);
     var group = call.seats().groupOf(BookingName.ORDERS);
     if (renewal.getAddressVersion() == 0 || !ClusterFeature.CODE_VERSIONS.isOn(group)) {
       return;
@@ -315,7 +315,7 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
   }
 
   private static BookingRecord mailAgain(User buyer, BookingRecord booking, CallContext call) {
-    var command = renewal(buyer, Exchanges.refOf(booking), call);
+    var command = renewal(buyer, BookingRefs.of(booking), call);
     return call.propose(SeatCommand.newBuilder().setRedirectTickets(command).build()).getBooking();
   }
 

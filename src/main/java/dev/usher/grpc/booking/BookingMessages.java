@@ -11,9 +11,10 @@ import dev.usher.api.order.v1.Order;
 import dev.usher.api.report.v1.FoundOrder;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.account.BookingAccess;
+import dev.usher.grpc.balance.BalanceMessages;
 import dev.usher.seats.SeatGroups;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.proto.BookingRecord;
@@ -128,7 +129,7 @@ public final class BookingMessages {
         };
     return name.isEmpty()
         ? Optional.empty()
-        : BookingName.parse(name).map(ids -> Exchanges.ref(ids.eventId(), ids.bookingId()));
+        : BookingName.parse(name).map(ids -> BookingRefs.of(ids.eventId(), ids.bookingId()));
   }
 
   private static Message withPurchase(
@@ -166,9 +167,9 @@ public final class BookingMessages {
 
   /** Returns a share of a refund as the caller who has opened this booking sees it. */
   static Refund describe(RefundTrail.Share share, BookingRecord opened, CallContext call) {
-    var payer = Exchanges.refOf(share.payer());
+    var payer = BookingRefs.of(share.payer());
     return BookingProtoMapper.share(share).toBuilder()
-        .setPayerElsewhere(!BookingAccess.reachesPayer(Exchanges.refOf(opened), payer, call))
+        .setPayerElsewhere(!BookingAccess.reachesPayer(BookingRefs.of(opened), payer, call))
         .build();
   }
 

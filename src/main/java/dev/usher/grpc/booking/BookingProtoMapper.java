@@ -18,11 +18,13 @@ import dev.usher.booking.BookingCoordinator;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.balance.BalanceMessages;
 import dev.usher.seats.MailView;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.HoldStatus;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CancelledNights;
 import dev.usher.seats.booking.CounterMoney;
@@ -330,7 +332,7 @@ public final class BookingProtoMapper {
       message.setOrder(Orders.name(record.getOrderId()));
     }
     if (record.getCounter().hasOrigin()) {
-      message.setExchangedFrom(Exchanges.name(Exchanges.oldBooking(record)));
+      message.setExchangedFrom(BookingRefs.name(Exchanges.oldBooking(record)));
     }
     record.getExchangesList().forEach(exchange -> message.addExchanges(exchange(record, exchange)));
     message.setExchanged(Exchanges.isExchanged(record));
@@ -359,7 +361,7 @@ public final class BookingProtoMapper {
     var currency = share.payer().getCurrency();
     return refund(currency, share.refund()).toBuilder()
         .setAmount(MoneyCodec.toProto(share.minor(), currency))
-        .setPayer(Exchanges.name(Exchanges.refOf(share.payer())))
+        .setPayer(BookingRefs.nameOf(share.payer()))
         .setWayToPay(share.payer().getWayToPay())
         .setSpentVoucher(share.destination() == RefundTrail.Destination.SPENT_VOUCHER)
         .setOffInvoice(share.destination() == RefundTrail.Destination.UNPAID)
@@ -395,7 +397,7 @@ public final class BookingProtoMapper {
       details.setPayingOrder(Orders.name(record.getLock().getOrderId()));
     }
     if (record.getCounter().hasSuccessor()) {
-      details.setSuccessor(Exchanges.name(record.getCounter().getSuccessor()));
+      details.setSuccessor(BookingRefs.name(record.getCounter().getSuccessor()));
     }
     if (Invoices.has(record)) {
       details.setInvoiceDueTime(Timestamps.fromMillis(Invoices.dueMs(record)));
@@ -413,7 +415,7 @@ public final class BookingProtoMapper {
     long carried = exchange.getCarriedMinor() - exchange.getHandedBackMinor();
     var message =
         BookingExchange.newBuilder()
-            .setNewBooking(Exchanges.name(exchange.getNewBooking()))
+            .setNewBooking(BookingRefs.name(exchange.getNewBooking()))
             .setLocked(exchange.getLocked())
             .setCarried(MoneyCodec.toProto(carried, record.getCurrency()));
     exchange

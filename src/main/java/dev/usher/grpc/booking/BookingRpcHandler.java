@@ -27,6 +27,7 @@ import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.account.BookingAccess.UserBooking;
+import dev.usher.grpc.agreement.LateSales;
 import dev.usher.grpc.payment.PaymentChoice;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;

@@ -8,7 +8,7 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.account.BookingAccess;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.OrderTerms;
 import dev.usher.ticket.BookingName;
@@ -41,7 +41,7 @@ final class SoleOrders {
   private static boolean reachesOrder(Booking part, String orderId, CallContext call) {
     var name = BookingName.parse(part.getName()).orElseThrow();
     return BookingAccess.reachesPayer(
-        Exchanges.ref(name.eventId(), name.bookingId()), Orders.ref(orderId), call);
+        BookingRefs.of(name.eventId(), name.bookingId()), Orders.ref(orderId), call);
   }
 
   private static SoleOrder describe(OrderTerms terms, String currency, SeatGroupView view) {
@@ -58,7 +58,7 @@ final class SoleOrders {
     }
     if (terms.hasOldTickets()) {
       long surplus = Orders.surplusMinor(terms);
-      sole.setExchange(Exchanges.name(terms.getOldTickets().getBooking()))
+      sole.setExchange(BookingRefs.name(terms.getOldTickets().getBooking()))
           .setExchanged(
               MoneyCodec.toProto(terms.getOldTickets().getValueMinor() - surplus, currency))
           .setSurplus(MoneyCodec.toProto(surplus, currency));

@@ -15,12 +15,13 @@ import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.booking.BalanceMessages;
+import dev.usher.grpc.balance.BalanceMessages;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.grpc.ledger.ShiftName;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
@@ -116,7 +117,7 @@ record CorrectionRpcHandler(CounterLog log, BookingCoordinator bookings, Environ
     command.setPaidByVouchers(
         ClusterFeature.SETTLING.isOn(call.seats().all())
             && isPaidByVouchers(
-                Exchanges.ref(correction.getEventId(), correction.getBookingId()), call));
+                BookingRefs.of(correction.getEventId(), correction.getBookingId()), call));
     if (in.hasTender()) {
       var payment = TillPayment.parse(in.getTender(), call.fields());
       command.addAllPayments(payment.payments()).setShift(payment.findShift(call));

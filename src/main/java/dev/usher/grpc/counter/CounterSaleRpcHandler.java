@@ -25,7 +25,7 @@ import dev.usher.grpc.booking.SeatRequests;
 import dev.usher.grpc.party.Parties;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatLimits;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.HoldRecord;
@@ -55,7 +55,7 @@ record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved, Parties
       var own =
           Optional.ofNullable(changed)
               .filter(name -> name.eventId().equals(spelled.getEventId()))
-              .flatMap(name -> call.readBooking(Exchanges.ref(name.eventId(), name.id())));
+              .flatMap(name -> call.readBooking(BookingRefs.of(name.eventId(), name.id())));
       // At its own event, a reservation has its seats and keeps its code.
       var seatIds = own.map(BookingRecord::getSeatIdsList).map(List::copyOf).orElse(List.of());
       var moving = own.isPresent() ? party.withoutCode() : party;

@@ -6,10 +6,10 @@ import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.booking.LateSales;
+import dev.usher.grpc.agreement.LateSales;
 import dev.usher.raft.Bytes;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.price.TicketPrice;
@@ -51,7 +51,7 @@ public record LapsedReservation(
     }
     call.check();
     var old =
-        call.readBooking(Exchanges.ref(name.eventId(), name.id()))
+        call.readBooking(BookingRefs.of(name.eventId(), name.id()))
             .orElseThrow(() -> ApiErrors.notFound(in.getLapsedReservation()));
     if (!old.getCounter().getLapsed()) {
       fields.add(FIELD, "has not lapsed");
@@ -153,7 +153,7 @@ public record LapsedReservation(
     call.check();
     CounterSaleRpcHandler.withDigest(sale.setUserId(old.getUserId()))
         .setNoCustomer(call.readDirectory(view -> view.user(old.getUserId())).isEmpty());
-    passContactOn(Exchanges.ref(old.getEventId(), sale.getBookingId()));
+    passContactOn(BookingRefs.of(old.getEventId(), sale.getBookingId()));
     return SeatCommand.newBuilder().setSellTickets(sale);
   }
 

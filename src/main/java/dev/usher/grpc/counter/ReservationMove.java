@@ -7,8 +7,8 @@ import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.booking.ReservationLinks;
 import dev.usher.replica.ClusterFeature;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.ledger.TicketLines;
@@ -164,10 +164,10 @@ record ReservationMove(BookingRecord old, ChangeReservation change, CallContext 
 
   private BookingRecord finish(BookingRecord next) {
     // An earlier attempt has ended the new one in favour of the old, which an order had locked.
-    boolean wasTakenBack = next.getCounter().getSuccessor().equals(Exchanges.refOf(old));
+    boolean wasTakenBack = next.getCounter().getSuccessor().equals(BookingRefs.of(old));
     boolean isLost =
         !BookingStatus.hasSeats(next) && (wasTakenBack || !next.getCounter().hasSuccessor());
-    if (isLost && !old.getCounter().getSuccessor().equals(Exchanges.refOf(next))) {
+    if (isLost && !old.getCounter().getSuccessor().equals(BookingRefs.of(next))) {
       requireOpen(next, 0);
     }
     try {
@@ -188,7 +188,7 @@ record ReservationMove(BookingRecord old, ChangeReservation change, CallContext 
         .setEventId(ending.getEventId())
         .setBookingId(ending.getBookingId())
         .setRevision(revision)
-        .setSuccessor(Exchanges.refOf(successor));
+        .setSuccessor(BookingRefs.of(successor));
     call.propose("", command.build());
   }
 

@@ -24,7 +24,7 @@ import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.RpcRegistry;
-import dev.usher.grpc.booking.BalanceMessages;
+import dev.usher.grpc.balance.BalanceMessages;
 import dev.usher.grpc.booking.HolderViews;
 import dev.usher.grpc.booking.MakeUps;
 import dev.usher.grpc.booking.SeatRequests;
@@ -38,6 +38,7 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.CancelledNights;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Reservations;
@@ -236,12 +237,12 @@ public record ExchangeRpcHandler(
             ? ""
             : call.fields().required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
     byte[] digest = RequestIds.sha256(HexFormat.of().formatHex(in.toByteArray()));
-    var command = ExchangeCommand.newBuilder().setBooking(Exchanges.ref(old.eventId(), old.id()));
+    var command = ExchangeCommand.newBuilder().setBooking(BookingRefs.of(old.eventId(), old.id()));
     var lock =
         command
             .getLockBuilder()
             .setNewBooking(
-                Exchanges.ref(
+                BookingRefs.of(
                     newEventId,
                     ResourceIds.exchangeId(call.userId(), old.id(), newEventId, requestId)))
             .setStaffUserId(call.userId())
@@ -368,7 +369,7 @@ public record ExchangeRpcHandler(
     var old =
         await(environment.orElseAfter(refund, call.timeout().dividedBy(2), both.oldBooking()));
     var sold = both.newBooking();
-    var exchange = Exchanges.find(old, Exchanges.refOf(sold)).orElseThrow();
+    var exchange = Exchanges.find(old, BookingRefs.of(sold)).orElseThrow();
     var price = ExchangePrice.asSold(sold, exchange);
     long payout =
         exchange.getLocked()

@@ -17,7 +17,7 @@ import dev.usher.grpc.Violations;
 import dev.usher.grpc.booking.BookingRpcHandler;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatLimits;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.ExpectedAmount;
@@ -63,7 +63,7 @@ public record BasketRequest(
       terms
           .addPartsBuilder()
           .setHoldId(hold.id())
-          .setBooking(Exchanges.ref(hold.eventId(), ResourceIds.partId(orderId, hold.eventId())));
+          .setBooking(BookingRefs.of(hold.eventId(), ResourceIds.partId(orderId, hold.eventId())));
     }
     parseReservations(in, terms, fields);
     var currencies = new HashSet<String>();
@@ -105,7 +105,7 @@ public record BasketRequest(
       terms
           .addPartsBuilder()
           .setReservation(true)
-          .setBooking(Exchanges.ref(name.eventId(), name.id()));
+          .setBooking(BookingRefs.of(name.eventId(), name.id()));
     }
     if (in.getKeptExtras() && in.getReservationsCount() == 0) {
       fields.add(
@@ -128,7 +128,7 @@ public record BasketRequest(
     }
     var old =
         ResourceNames.parseEventResource(in.getExchange(), "bookings", "items.exchange", fields);
-    var tickets = terms.getOldTicketsBuilder().setBooking(Exchanges.ref(old.eventId(), old.id()));
+    var tickets = terms.getOldTicketsBuilder().setBooking(BookingRefs.of(old.eventId(), old.id()));
     tickets.setMakeUp(in.getMakeUp());
     if (in.getExchangeSeatsCount() > 0) {
       tickets.addAllSeatIds(

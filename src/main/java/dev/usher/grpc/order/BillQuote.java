@@ -8,7 +8,7 @@ import dev.usher.booking.order.OrderQuote;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.CallContext;
 import dev.usher.seats.CustomerBill;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.OpenOrder;
@@ -54,7 +54,7 @@ record BillQuote(CustomerBill bill, Basket basket) {
 
   private boolean isPaid(CustomerBill.Item item) {
     return basket.wanted().getPartsList().stream()
-        .anyMatch(part -> part.getBooking().equals(Exchanges.refOf(item.booking())));
+        .anyMatch(part -> part.getBooking().equals(BookingRefs.of(item.booking())));
   }
 
   /**

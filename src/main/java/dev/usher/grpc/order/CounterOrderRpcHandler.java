@@ -35,7 +35,7 @@ import dev.usher.grpc.counter.TillPayment;
 import dev.usher.grpc.payment.LostPayments;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.proto.BookingRecord;
@@ -115,7 +115,7 @@ public final class CounterOrderRpcHandler {
                 call.read(
                         ref.getEventId(),
                         view -> view.booking(ref.getEventId(), ref.getBookingId()))
-                    .orElseThrow(() -> ApiErrors.notFound(Exchanges.name(ref))))
+                    .orElseThrow(() -> ApiErrors.notFound(BookingRefs.name(ref))))
         .toList();
   }
 

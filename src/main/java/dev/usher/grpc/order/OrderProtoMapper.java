@@ -11,11 +11,12 @@ import dev.usher.booking.BookingRefusals;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.booking.BalanceMessages;
+import dev.usher.grpc.balance.BalanceMessages;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.seats.OrderView;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
@@ -80,7 +81,7 @@ public record OrderProtoMapper(
     return voucher(status, nowMs)
         .setCode(showsCode(status) ? codes.of(record) : "")
         .setCodeWithheld(!showsCode(status))
-        .setSource(record.hasSource() ? Exchanges.name(record.getSource()) : "")
+        .setSource(record.hasSource() ? BookingRefs.name(record.getSource()) : "")
         .build();
   }
 
@@ -98,7 +99,7 @@ public record OrderProtoMapper(
           .addPartsBuilder()
           .setEvent(ResourceNames.event(eventId))
           .setHold(part.getReservation() ? "" : ResourceNames.hold(eventId, part.getHoldId()))
-          .setReservation(part.getReservation() ? Exchanges.name(part.getBooking()) : "")
+          .setReservation(part.getReservation() ? BookingRefs.name(part.getBooking()) : "")
           .setTicketCount(part.getSeatCount())
           .setFreeChangeCount(
               terms.hasOldTickets() && part.getSeriesId().isEmpty() ? part.getSharesCount() : 0)
@@ -129,7 +130,7 @@ public record OrderProtoMapper(
     if (terms.hasOldTickets()) {
       long surplus = Orders.surplusMinor(terms);
       message
-          .setExchange(Exchanges.name(terms.getOldTickets().getBooking()))
+          .setExchange(BookingRefs.name(terms.getOldTickets().getBooking()))
           .setExchanged(money.apply(terms.getOldTickets().getValueMinor() - surplus))
           .setSurplus(money.apply(surplus));
     }
@@ -259,7 +260,7 @@ public record OrderProtoMapper(
       var booking = order.getOrder().getParts(i).getBooking();
       message
           .getPartsBuilder(i)
-          .setBooking(Exchanges.name(booking))
+          .setBooking(BookingRefs.name(booking))
           .setBookingNumber(BookingNumber.of(booking.getEventId(), booking.getBookingId()))
           .setLink(buyer.flatMap(user -> linkOfPart(user, order, booking)).orElse(""));
     }

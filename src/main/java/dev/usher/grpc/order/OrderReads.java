@@ -17,7 +17,7 @@ import dev.usher.grpc.account.BookingAccess;
 import dev.usher.grpc.booking.BookingRpcHandler;
 import dev.usher.grpc.booking.TicketKinds;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.booking.ReturnRight;
 import dev.usher.seats.booking.StoredOrder;
@@ -67,11 +67,11 @@ public record OrderReads(VoucherLookup vouchers, InstantSource clock) {
             .filter(share -> share.destination() == RefundTrail.Destination.CREDIT)
             .map(share -> share.refund().getVoucherId())
             .toList();
-    var opened = Exchanges.ref(source.eventId(), source.id());
+    var opened = BookingRefs.of(source.eventId(), source.id());
     return each ->
         (credit.contains(each.record().getVoucherId())
                 && BookingAccess.reachesPayer(opened, each.record().getSource(), call))
-            || Exchanges.name(each.record().getSource()).equals(name);
+            || BookingRefs.name(each.record().getSource()).equals(name);
   }
 
   public static List<VoucherStatus> withDisputes(List<VoucherStatus> found, CallContext call) {

@@ -39,8 +39,8 @@ import dev.usher.payment.HouseWays;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.plan.PlanHistory;
@@ -203,13 +203,13 @@ public final class OrderRpcHandler {
     }
     var anchor = Bills.anchor(bill, "bill", call);
     if (call.isByLink() && ClusterFeature.EXCHANGE_MARKS.isOn(call.seats().all())) {
-      items.wanted().setPayLink(Exchanges.refOf(anchor));
+      items.wanted().setPayLink(BookingRefs.of(anchor));
     }
     for (var reservation : items.reservations()) {
       if (call.readBooking(reservation)
           .filter(found -> Bills.isOnBill(call.user().orElseThrow(), anchor, found, call))
           .isEmpty()) {
-        throw ApiErrors.notFound(Exchanges.name(reservation));
+        throw ApiErrors.notFound(BookingRefs.name(reservation));
       }
     }
     return items;

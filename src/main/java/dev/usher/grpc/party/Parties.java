@@ -12,7 +12,7 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.account.BookingAccess;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.HoldStatus;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateHold;
@@ -77,7 +77,7 @@ public record Parties(BookingAccess access, BiFunction<String, CallContext, Part
       throw ApiErrors.notFound(name);
     }
     var owner = await(access.identify(call, "", name));
-    return call.readBooking(Exchanges.ref(ids.eventId(), ids.id()))
+    return call.readBooking(BookingRefs.of(ids.eventId(), ids.id()))
         .filter(booking -> call.has(Role.BOX_OFFICE) || booking.getUserId().equals(owner.userId()))
         .orElseThrow(() -> ApiErrors.notFound(name));
   }

@@ -19,7 +19,7 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.FailedRefunds;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
@@ -240,7 +240,7 @@ public final class SettlementRpcHandler {
             .setStaff(StaffAction.newBuilder().setUserId(call.userId()).setReason(reason.strip()));
     if (in.getInvoice()) {
       // A call that is repeated after it broke off writes off the members that are left.
-      for (var debtor : debtors(in.getBooking(), Exchanges.ref(name.eventId(), name.id()), call)) {
+      for (var debtor : debtors(in.getBooking(), BookingRefs.of(name.eventId(), name.id()), call)) {
         writeOff
             .setEventId(debtor.getEventId())
             .setBookingId(debtor.getBookingId())

@@ -22,7 +22,7 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.order.Bills;
 import dev.usher.grpc.order.VoucherLookup;
 import dev.usher.seats.CustomerBill;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.ticket.BookingName;
 import java.time.InstantSource;
@@ -149,7 +149,7 @@ record BookingsPdfRpcHandler(
       var anchor = Bills.anchor(name + BookingName.BILL, "bookings", call);
       var found = Bills.ofAnchor(anchor, call);
       var items = found.bill().items().stream().map(CustomerBill.Item::booking).toList();
-      if (printed.addAll(items.stream().map(Exchanges::refOf).toList())) {
+      if (printed.addAll(items.stream().map(BookingRefs::of).toList())) {
         var to = call.readDirectory(view -> view.contactOf(anchor.getUserId()));
         var language =
             in.getLanguage().isEmpty() ? to.map(Contact::language).orElse("") : in.getLanguage();

@@ -10,7 +10,7 @@ import dev.usher.document.Letterhead;
 import dev.usher.document.PapersReader;
 import dev.usher.document.receipt.ReceiptParties;
 import dev.usher.grpc.CallContext;
-import dev.usher.grpc.booking.BalanceMessages;
+import dev.usher.grpc.balance.BalanceMessages;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.purchase.Purchase;
 import dev.usher.seats.purchase.PurchaseReader;

@@ -18,7 +18,7 @@ import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.RpcRegistry;
-import dev.usher.grpc.booking.BalanceMessages;
+import dev.usher.grpc.balance.BalanceMessages;
 import dev.usher.grpc.order.OrderProtoMapper;
 import dev.usher.grpc.order.OrderReads;
 import dev.usher.grpc.order.VoucherLookup;

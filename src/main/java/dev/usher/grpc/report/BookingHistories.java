@@ -18,7 +18,7 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Contacts;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.booking.BalanceMessages;
+import dev.usher.grpc.balance.BalanceMessages;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.grpc.ledger.LedgerMapper;
 import dev.usher.grpc.order.OrderProtoMapper;

@@ -14,7 +14,7 @@ import dev.usher.api.report.v1.OwedTotals;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.booking.BalanceMessages;
+import dev.usher.grpc.balance.BalanceMessages;
 import dev.usher.grpc.ledger.EventBookingScan;
 import dev.usher.replica.Replica;
 import dev.usher.seats.CounterView;

@@ -3,7 +3,7 @@ package dev.usher.grpc.subscription;
 import static dev.usher.environment.Waiting.await;
 
 import dev.usher.grpc.CallContext;
-import dev.usher.grpc.booking.LapsedSubscription;
+import dev.usher.grpc.agreement.LapsedSubscription;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.Reservations;

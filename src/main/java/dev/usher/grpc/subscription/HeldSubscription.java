@@ -7,13 +7,13 @@ import dev.usher.api.order.v1.Subscription.State;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.booking.AgreedSeats;
+import dev.usher.grpc.agreement.AgreedSeats;
 import dev.usher.grpc.party.Parties;
 import dev.usher.grpc.party.Party;
 import dev.usher.replica.statemachine.ContentEtag;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.ledger.TicketLines;
@@ -78,7 +78,7 @@ record HeldSubscription(
     var ids = ResourceNames.parseEventResource(name, "bookings", "name", call.fields());
     call.check();
     var named =
-        call.readBooking(Exchanges.ref(ids.eventId(), ids.id()))
+        call.readBooking(BookingRefs.of(ids.eventId(), ids.id()))
             .filter(booking -> !Subscriptions.seriesOf(booking).isEmpty())
             .orElseThrow(() -> ApiErrors.notFound(name));
     var seriesId = Subscriptions.seriesOf(named);
@@ -353,7 +353,7 @@ record HeldSubscription(
     for (var booking : bookings()) {
       content
           .addPartsBuilder()
-          .setBooking(Exchanges.refOf(booking))
+          .setBooking(BookingRefs.of(booking))
           .setReservation(Reservations.isOpen(booking))
           .getRebookingBuilder()
           .addAllLines(booking.getLinesList());

@@ -4,8 +4,8 @@ import static dev.usher.environment.Waiting.await;
 
 import dev.usher.api.order.v1.Subscription;
 import dev.usher.grpc.CallContext;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.SubscriptionRow;
@@ -46,7 +46,7 @@ record NextSubscription(String name, boolean isOpen) {
         var counter = date.get().getCounter();
         found.add(
             new NextSubscription(
-                Exchanges.name(Exchanges.refOf(date.get())),
+                BookingRefs.nameOf(date.get()),
                 Reservations.isOpen(date.get()) && counter.getKeeping().getRenewal()));
       }
     }

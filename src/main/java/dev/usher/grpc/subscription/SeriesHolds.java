@@ -22,7 +22,7 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.account.BookingAccess;
-import dev.usher.grpc.booking.AgreedSeats;
+import dev.usher.grpc.agreement.AgreedSeats;
 import dev.usher.grpc.booking.BuyerRules;
 import dev.usher.grpc.booking.SeatRequests;
 import dev.usher.grpc.catalog.VisibleSeries;
@@ -36,7 +36,7 @@ import dev.usher.seats.SeatLimits;
 import dev.usher.seats.SeatOffers;
 import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.UserBookingsQuery;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.price.TicketPrice;
@@ -135,10 +135,7 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
             .toList();
     return await(HeldSubscription.reader(call).holders(oldId, userIds)).stream()
         .filter(holder -> !holder.seatIds().isEmpty())
-        .map(
-            holder ->
-                new Renewable(
-                    Exchanges.name(Exchanges.refOf(holder.firstBooking())), holder.seatIds()))
+        .map(holder -> new Renewable(BookingRefs.nameOf(holder.firstBooking()), holder.seatIds()))
         .toList();
   }
 
@@ -243,7 +240,7 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
         .filter(
             booking ->
                 Reservations.isOpen(booking) && booking.getSeriesId().equals(series.getSeriesId()))
-        .map(booking -> Exchanges.name(Exchanges.refOf(booking)))
+        .map(booking -> BookingRefs.nameOf(booking))
         .findFirst();
   }
 
@@ -580,7 +577,7 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
 
   private static OrderPart partOf(CreateHold hold) {
     return OrderPart.newBuilder()
-        .setBooking(Exchanges.ref(hold.getEventId(), hold.getHoldId()))
+        .setBooking(BookingRefs.of(hold.getEventId(), hold.getHoldId()))
         .setHoldId(hold.getHoldId())
         .build();
   }

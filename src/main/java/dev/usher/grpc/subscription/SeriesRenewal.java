@@ -28,8 +28,8 @@ import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.BlockSeats;
@@ -466,7 +466,7 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
       terms
           .addPartsBuilder()
           .setHoldId(holdId)
-          .setBooking(Exchanges.ref(eventId, ResourceIds.partId(id, eventId)));
+          .setBooking(BookingRefs.of(eventId, ResourceIds.partId(id, eventId)));
       holds.add(
           CreateHold.newBuilder()
               .setEventId(eventId)

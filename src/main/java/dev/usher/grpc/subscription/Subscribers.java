@@ -14,8 +14,8 @@ import dev.usher.grpc.Paginator;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.catalog.VisibleSeries;
 import dev.usher.grpc.ledger.ScanPool;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.proto.SeriesRecord;
 import dev.usher.seats.proto.SubscriptionRow;
 import dev.usher.seats.subscription.SeriesHolder;
@@ -97,7 +97,7 @@ final class Subscribers {
               .setUser(ResourceNames.user(own.getKey()))
               .addAllSeatIds(holder.seatIds())
               .setUnsure(holder.sold().stream().anyMatch(SubscriptionRow::getUnsure))
-              .setBooking(Exchanges.name(Exchanges.refOf(holder.firstBooking())));
+              .setBooking(BookingRefs.nameOf(holder.firstBooking()));
       contacts.next().ifPresent(subscriber::setContact);
       users
           .next()
@@ -119,7 +119,7 @@ final class Subscribers {
         .setLapsed(progress.lapsed().isPresent())
         .setCanReserveAgain(progress.lapsed().isPresent() && progress.hasFreeSeats());
     for (var booking : progress.bookings()) {
-      var name = Exchanges.name(Exchanges.refOf(booking));
+      var name = BookingRefs.nameOf(booking);
       if (subscriber.getRenewalBooking().isEmpty()) {
         subscriber.setRenewalBooking(name);
       }

@@ -6,13 +6,13 @@ import dev.usher.api.order.v1.Subscription;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.booking.BalanceMessages;
+import dev.usher.grpc.agreement.LapsedSubscription;
+import dev.usher.grpc.balance.BalanceMessages;
 import dev.usher.grpc.booking.BookingProtoMapper;
-import dev.usher.grpc.booking.LapsedSubscription;
 import dev.usher.grpc.booking.OfferedActions;
 import dev.usher.grpc.order.OrderProtoMapper;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.price.TicketPrice;
 import dev.usher.seats.proto.AgreedSeat;
@@ -82,9 +82,7 @@ record SubscriptionMessages(HeldSubscription held, CallContext call) {
     var lapsed = LapsedSubscription.of(held.named(), held.holder(), call);
     if (lapsed.canBeSettled(call)) {
       shown.addActions(Booking.Action.ACTION_SETTLE);
-      lapsed
-          .dates()
-          .forEach(each -> shown.addLapsedBookings(Exchanges.name(Exchanges.refOf(each))));
+      lapsed.dates().forEach(each -> shown.addLapsedBookings(BookingRefs.nameOf(each)));
     }
   }
 

@@ -9,7 +9,7 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.subscription.HeldSubscription.Date;
 import dev.usher.grpc.subscription.HeldSubscription.Ticket;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.ledger.TicketLines;
@@ -473,7 +473,7 @@ final class SubscriptionPlan {
   }
 
   static ApiErrors.CallException refusal(String eventId, Refusal refusal) {
-    var part = OrderPart.newBuilder().setBooking(Exchanges.ref(eventId, "")).build();
+    var part = OrderPart.newBuilder().setBooking(BookingRefs.of(eventId, "")).build();
     return ApiErrors.refusal(OrderSaga.naming(part, refusal));
   }
 }

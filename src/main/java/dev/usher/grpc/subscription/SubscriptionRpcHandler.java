@@ -34,9 +34,9 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.statemachine.ContentEtag;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Reservations;
@@ -249,7 +249,7 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
           var key = orderId + "/" + booking.getBookingId();
           var part =
               OrderPart.newBuilder()
-                  .setBooking(Exchanges.refOf(booking))
+                  .setBooking(BookingRefs.of(booking))
                   .setHoldId(ResourceIds.holdId(call.userId(), key));
           var change =
               part.getRebookingBuilder()
@@ -320,7 +320,7 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
       CallContext call) {
     var dues = new HashMap<BookingRef, Long>();
     changes.forEach(
-        (old, lines) -> dues.put(Exchanges.refOf(old), Subscriptions.surcharge(old, lines)));
+        (old, lines) -> dues.put(BookingRefs.of(old), Subscriptions.surcharge(old, lines)));
     long totalMinor = dues.values().stream().mapToLong(Long::longValue).sum();
     if (totalMinor == 0 || (!in.hasTender() && parts.getFirst().getRebooking().getPayLater())) {
       return;
@@ -358,13 +358,13 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
   private static void passAddressesOn(
       List<BookingRecord> old, List<OrderPart.Builder> parts, CallContext call) {
     var user = call.readDirectory(view -> view.user(old.getFirst().getUserId())).orElse(null);
-    var byRef = Maps.uniqueIndex(old, Exchanges::refOf);
+    var byRef = Maps.uniqueIndex(old, BookingRefs::of);
     for (var part : parts) {
       var nextId = part.getRebooking().getNewBookingId();
       var booking = byRef.get(part.getBooking());
       if (!nextId.isEmpty()) {
         ReceiptBuyers.passOn(
-            part.getBooking(), Exchanges.ref(part.getBooking().getEventId(), nextId), call);
+            part.getBooking(), BookingRefs.of(part.getBooking().getEventId(), nextId), call);
       }
       if (user != null && booking != null && !nextId.isEmpty()) {
         user.passAddressOn(

@@ -19,7 +19,7 @@ import dev.usher.grpc.booking.CreditRpcHandler;
 import dev.usher.grpc.order.OrderProtoMapper;
 import dev.usher.grpc.order.OrderReads;
 import dev.usher.grpc.order.VoucherLookup;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.ticket.BookingName;
@@ -82,7 +82,7 @@ public record OwnVoucherRpcHandler(
     var command = SeatCommand.newBuilder();
     command
         .getTakeCreditBuilder()
-        .setBooking(Exchanges.ref(name.eventId(), name.id()))
+        .setBooking(BookingRefs.of(name.eventId(), name.id()))
         .setUserId(OrderReads.isStaff(call) ? "" : call.userId());
     CreditRpcHandler.requireRoomForCredit(call);
     var changed = call.propose(command.build()).getBooking();

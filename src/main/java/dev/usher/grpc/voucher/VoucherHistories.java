@@ -7,7 +7,7 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.order.OrderProtoMapper;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.proto.LedgerRecord;
@@ -48,7 +48,7 @@ final class VoucherHistories {
     var source = record.getNewVoucher() ? voucher.getSource() : Orders.ref(record.getOrderId());
     if (!source.getBookingId().isEmpty()) {
       entry
-          .setSource(Exchanges.name(source))
+          .setSource(BookingRefs.name(source))
           .setSourceNumber(BookingNumber.of(source.getEventId(), source.getBookingId()));
     }
     if (!record.getStaffUserId().isEmpty()) {

@@ -1,7 +1,8 @@
 /**
- * The words and the layout of mails. Start with {@link dev.usher.mail.letter.Letter}.
+ * The words and the layout of mails. Start with {@link dev.usher.mail.letter.Letter}, and then read
+ * {@link dev.usher.mail.letter.BookingLetters}.
  *
- * <p>Depends on {@code document} and {@code mail.transport}.
+ * <p>Depends on {@code document}, {@code seats} and {@code mail.transport}.
  */
 @NullMarked
 package dev.usher.mail.letter;

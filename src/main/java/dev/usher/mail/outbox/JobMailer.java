@@ -14,8 +14,12 @@ import dev.usher.document.PapersReader;
 import dev.usher.document.pdf.PdfPrinter;
 import dev.usher.document.receipt.ReceiptParties;
 import dev.usher.environment.Environment;
+import dev.usher.mail.letter.BillLetter;
+import dev.usher.mail.letter.BookingLetters;
+import dev.usher.mail.letter.BookingLetters.MakeUp;
 import dev.usher.mail.letter.Letter;
-import dev.usher.mail.outbox.BookingLetters.MakeUp;
+import dev.usher.mail.letter.OfferLetter;
+import dev.usher.mail.letter.WishLetters;
 import dev.usher.mail.transport.Mail;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.Replica;
@@ -23,8 +27,8 @@ import dev.usher.seats.CustomerBill;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.TicketHolders;
@@ -71,7 +75,7 @@ public record JobMailer(
    */
   record Addressee(User user, String orderId, String address, String language) {
     static Optional<Addressee> find(AccountDirectoryView view, Reader reader, MailJob job) {
-      var booking = Exchanges.ref(job.getEventId(), job.getBookingId());
+      var booking = BookingRefs.of(job.getEventId(), job.getBookingId());
       return PurchaseAddress.contactOf(view, reader.userId(), booking, reader.orderId())
           .map(
               to ->
@@ -244,7 +248,7 @@ public record JobMailer(
         .min(
             Comparator.comparingLong(Reservations::remindMs)
                 .thenComparing(UserBookingsQuery.Order.OLDEST_FIRST))
-        .filter(first -> Exchanges.refOf(first).equals(Exchanges.refOf(reservation)))
+        .filter(first -> BookingRefs.of(first).equals(BookingRefs.of(reservation)))
         .filter(first -> Reservations.checkOpen(first).isEmpty())
         .isPresent();
   }

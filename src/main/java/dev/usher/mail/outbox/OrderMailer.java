@@ -17,10 +17,16 @@ import dev.usher.document.VoucherPaper;
 import dev.usher.document.WithdrawalText;
 import dev.usher.document.Wording;
 import dev.usher.document.receipt.ReceiptParties;
+import dev.usher.mail.letter.BookingLetters;
 import dev.usher.mail.letter.Letter;
+import dev.usher.mail.letter.OpenOrderLetters;
+import dev.usher.mail.letter.OrderLetter;
+import dev.usher.mail.letter.RefundLetters;
+import dev.usher.mail.letter.RefundParagraphs;
 import dev.usher.mail.outbox.JobMailer.Addressee;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.RefundTrail;
@@ -323,7 +329,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     return records().stream()
         .filter(each -> each.getType() == LedgerRecord.Type.TYPE_SET_OFF)
         .flatMap(each -> BookingName.parse(each.getExchangeBooking()).stream())
-        .map(sender -> Exchanges.ref(sender.eventId(), sender.bookingId()));
+        .map(sender -> BookingRefs.of(sender.eventId(), sender.bookingId()));
   }
 
   /** Returns a purchase, followed by the other purchases that these members belong to. */
@@ -395,7 +401,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
   private Predicate<BookingRecord> membersOpenTo(Addressee to) {
     var own =
         PurchaseAddress.of(
-            to.user(), Exchanges.ref(job.getEventId(), job.getBookingId()), to.orderId());
+            to.user(), BookingRefs.of(job.getEventId(), job.getBookingId()), to.orderId());
     var key = User.bookingKey(own.getEventId(), own.getBookingId());
     return other -> to.user().hasSameEmail(PurchaseAddress.keyOf(to.user(), other), key);
   }

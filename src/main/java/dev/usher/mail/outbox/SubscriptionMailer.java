@@ -1,6 +1,6 @@
 package dev.usher.mail.outbox;
 
-import static dev.usher.mail.outbox.BookingLetters.PDF;
+import static dev.usher.mail.letter.BookingLetters.PDF;
 import static dev.usher.mail.outbox.JobMailer.TIMEOUT;
 
 import com.google.protobuf.ByteString;
@@ -10,7 +10,9 @@ import dev.usher.document.PapersReader;
 import dev.usher.document.Wording;
 import dev.usher.document.pdf.PdfPrinter;
 import dev.usher.document.pdf.PdfPrinter.Paper;
+import dev.usher.mail.letter.BookingLetters;
 import dev.usher.mail.letter.Letter;
+import dev.usher.mail.letter.RefundParagraphs;
 import dev.usher.mail.outbox.JobMailer.Addressee;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.RefundTrail;

@@ -16,11 +16,11 @@ public final class Additions {
 
   public static Optional<BookingRef> addedTo(BookingRecord booking) {
     var id = booking.getCounter().getAddedTo();
-    return id.isEmpty() ? Optional.empty() : Optional.of(Exchanges.ref(booking.getEventId(), id));
+    return id.isEmpty() ? Optional.empty() : Optional.of(BookingRefs.of(booking.getEventId(), id));
   }
 
   public static Stream<BookingRef> of(BookingRecord booking) {
     return booking.getCounter().getAdditionsList().stream()
-        .map(id -> Exchanges.ref(booking.getEventId(), id));
+        .map(id -> BookingRefs.of(booking.getEventId(), id));
   }
 }

@@ -40,7 +40,7 @@ public final class CancelledNights {
   }
 
   public static Refusal noRight(BookingRecord booking) {
-    var name = Exchanges.name(Exchanges.refOf(booking));
+    var name = BookingRefs.nameOf(booking);
     return Refusal.newBuilder()
         .setReason(ErrorReason.TICKET_CANCELLED.name())
         .setMessage(

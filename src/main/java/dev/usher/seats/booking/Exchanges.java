@@ -22,14 +22,6 @@ import java.util.stream.Collectors;
 public final class Exchanges {
   private Exchanges() {}
 
-  public static BookingRef ref(String eventId, String bookingId) {
-    return BookingRef.newBuilder().setEventId(eventId).setBookingId(bookingId).build();
-  }
-
-  public static BookingRef refOf(BookingRecordOrBuilder booking) {
-    return ref(booking.getEventId(), booking.getBookingId());
-  }
-
   /** Without ids unless an exchange has made the booking. */
   public static BookingRef oldBooking(BookingRecordOrBuilder booking) {
     return booking.hasOrder() && BookingStatus.hasTickets(booking)
@@ -48,10 +40,6 @@ public final class Exchanges {
     return Orders.isPart(booking)
         ? MoneyMovement.Method.METHOD_ORDER
         : MoneyMovement.Method.METHOD_EXCHANGE;
-  }
-
-  public static String name(BookingRef booking) {
-    return BookingName.of(booking.getEventId(), booking.getBookingId());
   }
 
   /** The numbers of the bookings that these exchanges have made, for a sentence. */
@@ -110,7 +98,7 @@ public final class Exchanges {
   /** The command by which the {@link #payer} takes over a refund. */
   public static AcceptHandBack handBack(BookingRecord booking, RefundRecord refund) {
     return AcceptHandBack.newBuilder()
-        .setNewBooking(refOf(booking))
+        .setNewBooking(BookingRefs.of(booking))
         .setRefundNumber(refund.getNumber())
         .setAmountMinor(refund.getAmountMinor())
         .setAsCredit(refund.getAsCredit())
@@ -148,8 +136,8 @@ public final class Exchanges {
   private static AcceptSetOff.Builder setOff(BookingRecord from, RefundRecord refund) {
     var to = BookingName.parse(refund.getSetOffTo()).orElseThrow();
     return AcceptSetOff.newBuilder()
-        .setBooking(ref(to.eventId(), to.bookingId()))
-        .setFrom(refOf(from))
+        .setBooking(BookingRefs.of(to.eventId(), to.bookingId()))
+        .setFrom(BookingRefs.of(from))
         .setRefundNumber(refund.getNumber())
         .setAmountMinor(refund.getAmountMinor())
         .setGivesBack(refund.getGivesBack());

@@ -59,7 +59,7 @@ public final class Orders {
   }
 
   public static BookingRef ref(String orderId) {
-    return Exchanges.ref(BookingName.ORDERS, orderId);
+    return BookingRefs.of(BookingName.ORDERS, orderId);
   }
 
   public static String name(String orderId) {

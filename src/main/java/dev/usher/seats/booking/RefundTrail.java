@@ -221,7 +221,7 @@ public record RefundTrail(BookingRecord booking, Optional<RefundTrail> payer) {
   }
 
   private boolean hasTakenOver(BookingRecord from, RefundRecord refund) {
-    return Exchanges.find(booking, Exchanges.refOf(from))
+    return Exchanges.find(booking, BookingRefs.of(from))
         .filter(each -> each.getRefundNumbersList().contains(refund.getNumber()))
         .isPresent();
   }

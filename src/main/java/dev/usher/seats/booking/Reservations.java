@@ -60,7 +60,7 @@ public final class Reservations {
   public static boolean isMadeBeforeCloseOf(BookingRecord first, BookingRecord reservation) {
     var keepingId = first.getCounter().getKeeping().getId();
     return reservation.getCreateTimeMillis() < closeTimeMs(first)
-        || Exchanges.refOf(reservation).equals(Exchanges.refOf(first))
+        || BookingRefs.of(reservation).equals(BookingRefs.of(first))
         || (!keepingId.isEmpty()
             && keepingId.equals(reservation.getCounter().getKeeping().getId()));
   }
@@ -203,6 +203,6 @@ public final class Reservations {
   }
 
   private static String nameOf(BookingRecord booking) {
-    return Exchanges.name(Exchanges.refOf(booking));
+    return BookingRefs.nameOf(booking);
   }
 }

@@ -37,7 +37,7 @@ public record VoucherStatus(VoucherRecord record, long reservedMinor, boolean is
         .setCurrency(source.getCurrency())
         .setInitialMinor(minor)
         .setOwnerId(hasOwner ? source.getUserId() : "")
-        .setSource(Exchanges.refOf(source));
+        .setSource(BookingRefs.of(source));
   }
 
   public long availableMinor() {

@@ -4,6 +4,7 @@ import dev.usher.error.ErrorReason;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
@@ -198,7 +199,7 @@ public final class Bookkeeper {
       carryOut(paid, cause.setType(Type.TYPE_ORDER));
     }
     if (booking.getCounter().hasOrigin() || booking.getOrder().hasOldTickets()) {
-      cause.setExchangeBooking(Exchanges.name(Exchanges.oldBooking(booking)));
+      cause.setExchangeBooking(BookingRefs.name(Exchanges.oldBooking(booking)));
     } else if (booking.getLinesList().stream().anyMatch(TicketLine::hasExchanged)) {
       cause.setExchangeBooking(Orders.name(booking.getOrderId()));
     }

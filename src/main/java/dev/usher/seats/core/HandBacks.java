@@ -2,6 +2,7 @@ package dev.usher.seats.core;
 
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
@@ -46,7 +47,7 @@ public final class HandBacks {
     }
     return Bookkeeper.addMoney(
             record, payer.hasOrder() ? Method.METHOD_ORDER : Method.METHOD_EXCHANGE, minor, "")
-        .setExchangeBooking(Exchanges.name(command.getNewBooking()));
+        .setExchangeBooking(BookingRefs.name(command.getNewBooking()));
   }
 
   public static long stillCarried(ExchangeRecord exchange) {

@@ -1,7 +1,7 @@
 package dev.usher.seats.core;
 
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.CounterMoney;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.proto.AcceptSetOff;
 import dev.usher.seats.proto.BookingRecord;
@@ -28,7 +28,7 @@ public final class SetOffs {
       refund
           .setState(State.STATE_DUE)
           .setMethod(Method.METHOD_SET_OFF)
-          .setSetOffTo(Exchanges.name(setOff.getTo()))
+          .setSetOffTo(BookingRefs.name(setOff.getTo()))
           .setForPayout(setOff.getForPayout());
     }
     RefundRules.balance(booking, timeMs, 0);
@@ -133,7 +133,7 @@ public final class SetOffs {
    */
   public static boolean giveBack(
       BookingRecord.Builder booking, long timeMs, AcceptSetOff recalled) {
-    var sender = Exchanges.name(recalled.getFrom());
+    var sender = BookingRefs.name(recalled.getFrom());
     long left =
         Math.min(recalled.getRecalledMinor(), recalled.getAmountMinor())
             - booking.getRefundsList().stream()

@@ -4,6 +4,7 @@ import dev.usher.error.ErrorReason;
 import dev.usher.replica.statemachine.ContentEtag;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
@@ -59,7 +60,7 @@ record SettleHandler(Bookkeeper books, TillMoney till, PayoutHandler payouts, Ma
     for (var setOff : command.getSetOffsList()) {
       if (setOff.getAmountMinor() <= 0
           || setOff.getAmountMinor() > left
-          || BookingName.parse(Exchanges.name(setOff.getTo())).isEmpty()) {
+          || BookingName.parse(BookingRefs.name(setOff.getTo())).isEmpty()) {
         return SeatCommandChecks.malformed("set_offs", "at most what the booking owes");
       }
       left -= setOff.getAmountMinor();
@@ -193,7 +194,7 @@ record SettleHandler(Bookkeeper books, TillMoney till, PayoutHandler payouts, Ma
 
   private static LedgerRecord.Builder recordOf(AcceptSetOff command) {
     return Bookkeeper.record(LedgerRecord.Type.TYPE_SET_OFF)
-        .setExchangeBooking(Exchanges.name(command.getFrom()));
+        .setExchangeBooking(BookingRefs.name(command.getFrom()));
   }
 
   private static ResourceKey keyOf(BookingRef booking) {

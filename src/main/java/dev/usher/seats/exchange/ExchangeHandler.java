@@ -4,6 +4,7 @@ import dev.usher.error.ErrorReason;
 import dev.usher.seats.ExchangeView;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.CancelledNights;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
@@ -100,7 +101,7 @@ record ExchangeHandler(
         booking,
         command,
         locked -> {
-          table.add(Exchanges.refOf(booking), command.getNewBooking(), timeMs);
+          table.add(BookingRefs.of(booking), command.getNewBooking(), timeMs);
           return SeatResults.done(books.put(index, timeMs, locked));
         });
   }
@@ -208,7 +209,7 @@ record ExchangeHandler(
   }
 
   private static Optional<Refusal> checkPaid(BookingRecord booking) {
-    var name = Exchanges.name(Exchanges.refOf(booking));
+    var name = BookingRefs.nameOf(booking);
     return Invoices.open(booking) == 0
         ? Optional.empty()
         : Optional.of(
@@ -220,7 +221,7 @@ record ExchangeHandler(
   }
 
   private static Refusal refundedElsewhere(BookingRecord booking) {
-    var name = Exchanges.name(Exchanges.refOf(booking));
+    var name = BookingRefs.nameOf(booking);
     return SeatResults.refusal(
         ErrorReason.TICKET_REFUNDED,
         "Money of "
@@ -242,7 +243,7 @@ record ExchangeHandler(
     if (carried < 0 || carried > lock.getValueMinor()) {
       return malformed("carried_minor", "at most the value of the locked tickets");
     }
-    table.remove(Exchanges.refOf(booking), lock.getNewBooking());
+    table.remove(BookingRefs.of(booking), lock.getNewBooking());
     var changed = booking.toBuilder();
     int position = booking.getExchangesList().indexOf(lock);
     BookingRecord ended;
@@ -266,7 +267,7 @@ record ExchangeHandler(
               ? Bookkeeper.byBuyer()
               : Bookkeeper.byStaff(LedgerRecord.newBuilder(), staff.build());
       Bookkeeper.addMoney(record, Method.METHOD_EXCHANGE, -carried, "")
-          .setExchangeBooking(Exchanges.name(lock.getNewBooking()));
+          .setExchangeBooking(BookingRefs.name(lock.getNewBooking()));
       ended =
           credits.returnExchanged(
               index, timeMs, changed.build(), lock.getSeatIdsList(), record, isOnline);
@@ -308,7 +309,7 @@ record ExchangeHandler(
     Bookkeeper.addMoney(
         record, refund.getMethod(), -refund.getAmountMinor(), refund.getVoucherId());
     if (refund.getMethod() == Method.METHOD_EXCHANGE) {
-      record.setExchangeBooking(Exchanges.name(Exchanges.oldBooking(booking)));
+      record.setExchangeBooking(BookingRefs.name(Exchanges.oldBooking(booking)));
     } else if (refund.getMethod() == Method.METHOD_SET_OFF) {
       record.setType(LedgerRecord.Type.TYPE_SET_OFF).setExchangeBooking(refund.getSetOffTo());
     }

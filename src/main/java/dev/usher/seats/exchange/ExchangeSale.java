@@ -2,7 +2,7 @@ package dev.usher.seats.exchange;
 
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.booking.Additions;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.core.SeatResults;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ExchangeOffer;
@@ -131,7 +131,7 @@ public final class ExchangeSale {
 
   /** Checks that tickets can be added to the purchase of a booking. */
   public static Optional<Refusal> checkAddition(BookingRecord old) {
-    var name = Exchanges.name(Exchanges.refOf(old));
+    var name = BookingRefs.nameOf(old);
     if (old.getState() != BookingRecord.State.STATE_CONFIRMED) {
       return Optional.of(
           SeatResults.refusal(

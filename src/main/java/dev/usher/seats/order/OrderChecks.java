@@ -2,8 +2,8 @@ package dev.usher.seats.order;
 
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.CounterMoney;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.booking.Subscriptions;
@@ -62,7 +62,7 @@ final class OrderChecks {
             terms.getPartsList(),
             part ->
                 part.getReservation() || part.hasRebooking()
-                    ? Exchanges.name(part.getBooking())
+                    ? BookingRefs.name(part.getBooking())
                     : part.getBooking().getEventId(),
             maxParts(terms))
         && areDistinct(terms.getGiftsList(), GiftRecord::getVoucherId, Orders.MAX_GIFTS)

@@ -1,6 +1,6 @@
 package dev.usher.seats.order;
 
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.core.BookingTable;
@@ -44,7 +44,7 @@ final class OrderTable {
     if (order.getOrder().getDelivered()) {
       undelivered.remove(order.getBookingId());
     } else if (Orders.isPaid(order)) {
-      undelivered.put(Exchanges.refOf(order));
+      undelivered.put(BookingRefs.of(order));
     }
   }
 

@@ -2,6 +2,7 @@ package dev.usher.seats.order;
 
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.ExchangeView;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
@@ -125,7 +126,7 @@ record RebookingHandler(
         .setEventId(booking.getEventId())
         .setBookingId(booking.getBookingId())
         .setStaff(StaffAction.getDefaultInstance());
-    var exchange = ExchangeCommand.newBuilder().setBooking(Exchanges.refOf(booking));
+    var exchange = ExchangeCommand.newBuilder().setBooking(BookingRefs.of(booking));
     exchange
         .getLockBuilder()
         .setPayLater(lock.getPart().getRebooking().getPayLater())
@@ -177,7 +178,7 @@ record RebookingHandler(
       locked.setLock(lock);
     } else {
       var order = Orders.ref(lock.getOrderId());
-      refunds.cancellations().locks().add(Exchanges.refOf(booking), order, timeMs);
+      refunds.cancellations().locks().add(BookingRefs.of(booking), order, timeMs);
       locked
           .addExchangesBuilder()
           .setNewBooking(order)
@@ -246,7 +247,7 @@ record RebookingHandler(
 
   private BookingRecord unlock(String orderId, BookingRecord locked) {
     var order = Orders.ref(orderId);
-    refunds.cancellations().locks().remove(Exchanges.refOf(locked), order);
+    refunds.cancellations().locks().remove(BookingRefs.of(locked), order);
     return locked.toBuilder()
         .clearLock()
         .clearExchanges()
@@ -307,7 +308,7 @@ record RebookingHandler(
    */
   private BookingRecord exchange(
       long index, long timeMs, BookingRecord old, Rebooking change, boolean isAwaited) {
-    var next = Exchanges.ref(old.getEventId(), change.getNewBookingId());
+    var next = BookingRefs.of(old.getEventId(), change.getNewBookingId());
     long valueMinor = TicketLines.left(Reservations.lines(old));
     long unpaidMinor = change.getPayLater() ? Math.min(valueMinor, Invoices.open(old)) : 0;
     long carriedMinor = Math.min(valueMinor - unpaidMinor, TicketLines.left(change.getLinesList()));
@@ -323,7 +324,7 @@ record RebookingHandler(
         .setStaffUserId(change.getStaffUserId());
     var returned =
         Bookkeeper.addMoney(cause(change), Method.METHOD_EXCHANGE, -carriedMinor, "")
-            .setExchangeBooking(Exchanges.name(next));
+            .setExchangeBooking(BookingRefs.name(next));
     giveUp(index, timeMs, given.build(), returned);
 
     var event = core.events().get(old.getEventId());
@@ -332,7 +333,7 @@ record RebookingHandler(
         .getCounterBuilder()
         .setSetsOff(change.getPayLater())
         .getOriginBuilder()
-        .setOldBooking(Exchanges.refOf(old))
+        .setOldBooking(BookingRefs.of(old))
         .setRebookings(Subscriptions.rebookings(old) + 1);
     event.seats().book(draft.getSeatIdsList(), next.getBookingId(), index);
     var sale = cause(change);

@@ -5,8 +5,8 @@ import static dev.usher.seats.promo.PromoCodeRules.refusal;
 import dev.usher.error.ErrorReason;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.statemachine.ContentEtag;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.core.GroupVersion;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.Done;
@@ -69,7 +69,7 @@ public final class PromoCodeTable {
         tables.declare(
             "reserved_uses",
             ReservedUses.parser(),
-            uses -> Exchanges.name(uses.getBooking()),
+            uses -> BookingRefs.name(uses.getBooking()),
             LIMIT);
     this.reservedSeats = reserved.sums(ReservedUses::getPromoId, ReservedUses::getCount);
     this.version = version;
@@ -149,7 +149,7 @@ public final class PromoCodeTable {
     if (!booking.getCounter().hasPromo()) {
       return;
     }
-    var ref = Exchanges.refOf(booking);
+    var ref = BookingRefs.of(booking);
     if (BookingStatus.isUnpaid(booking)) {
       reserved.put(
           ReservedUses.newBuilder()
@@ -158,7 +158,7 @@ public final class PromoCodeTable {
               .setCount(booking.getSeatIdsCount())
               .build());
     } else {
-      reserved.remove(Exchanges.name(ref));
+      reserved.remove(BookingRefs.name(ref));
     }
   }
 

@@ -2,6 +2,7 @@ package dev.usher.seats.purchase;
 
 import dev.usher.seats.booking.Additions;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
@@ -62,7 +63,7 @@ public final class Purchase {
   public static Optional<Purchase> alone(BookingRecord booking) {
     return isLinked(booking)
         ? Optional.empty()
-        : Optional.of(new Purchase(Map.of(Exchanges.refOf(booking), booking)));
+        : Optional.of(new Purchase(Map.of(BookingRefs.of(booking), booking)));
   }
 
   /** Whether the purchase of a booking or order may have further members. */
@@ -101,7 +102,7 @@ public final class Purchase {
 
   private static boolean hasLockedPayer(BookingRecord sold, Collection<BookingRecord> members) {
     return members.stream()
-        .flatMap(old -> Exchanges.find(old, Exchanges.refOf(sold)).stream())
+        .flatMap(old -> Exchanges.find(old, BookingRefs.of(sold)).stream())
         .anyMatch(ExchangeRecord::getLocked);
   }
 
@@ -110,7 +111,7 @@ public final class Purchase {
     var after = new LinkedHashMap<>(members);
     for (var sold : unfinishedExchanges(members.values())) {
       var old = Objects.requireNonNull(after.get(Exchanges.payer(sold))).toBuilder();
-      var exchange = Exchanges.find(old, Exchanges.refOf(sold)).orElseThrow();
+      var exchange = Exchanges.find(old, BookingRefs.of(sold)).orElseThrow();
       old.getExchangesBuilder(old.getExchangesList().indexOf(exchange))
           .clearLocked()
           .setCarriedMinor(Exchanges.carriedIn(sold));
@@ -118,7 +119,7 @@ public final class Purchase {
         old.setLines(old.getLinesList().indexOf(line), TicketLines.returned(line, false));
       }
       RefundRules.balance(old, sold.getCreateTimeMillis(), 0);
-      after.put(Exchanges.refOf(old), old.build());
+      after.put(BookingRefs.of(old), old.build());
     }
     return after;
   }
@@ -139,7 +140,7 @@ public final class Purchase {
   public static BookingRecord afterHandBacks(BookingRecord payer, BookingRecord from) {
     var after = payer.toBuilder();
     for (var refund : Exchanges.handBacks(from, RefundRecord.State.STATE_DUE)) {
-      Exchanges.find(after, Exchanges.refOf(from))
+      Exchanges.find(after, BookingRefs.of(from))
           .filter(exchange -> !exchange.getRefundNumbersList().contains(refund.getNumber()))
           .filter(exchange -> refund.getAmountMinor() <= HandBacks.stillCarried(exchange))
           .ifPresent(
@@ -203,7 +204,7 @@ public final class Purchase {
 
   /** Returns the name of the {@link #first} member, by which the API knows the purchase. */
   public String name() {
-    return Exchanges.name(Exchanges.refOf(first()));
+    return BookingRefs.nameOf(first());
   }
 
   /**
@@ -261,6 +262,6 @@ public final class Purchase {
 
   /** Says where a member's refunds will end up. */
   public RefundTrail expectedRefundsOf(BookingRecord member) {
-    return RefundTrail.of(expected.getOrDefault(Exchanges.refOf(member), member), expected);
+    return RefundTrail.of(expected.getOrDefault(BookingRefs.of(member), member), expected);
   }
 }

@@ -3,7 +3,7 @@ package dev.usher.seats.purchase;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 import java.time.Duration;
@@ -61,7 +61,7 @@ public final class PurchaseReader {
   public static CompletionStage<PurchaseReader> read(
       Collection<BookingRecord> members, SeatGroups seats, Duration timeout) {
     var purchases = new PurchaseReader(seats, timeout);
-    members.forEach(member -> purchases.named.add(Exchanges.refOf(member)));
+    members.forEach(member -> purchases.named.add(BookingRefs.of(member)));
     members.forEach(purchases::add);
     return purchases.readOn(MAX_STEPS);
   }
@@ -97,7 +97,7 @@ public final class PurchaseReader {
   }
 
   private void add(BookingRecord member) {
-    found.put(Exchanges.refOf(member), member);
+    found.put(BookingRefs.of(member), member);
     Purchase.parentOf(member).ifPresent(this::want);
     Purchase.childrenOf(member).forEach(this::want);
   }
@@ -140,7 +140,7 @@ public final class PurchaseReader {
 
   /** Returns the purchase of a member that was given. */
   public Purchase of(BookingRecord member) {
-    return find(Exchanges.refOf(member)).orElseThrow();
+    return find(BookingRefs.of(member)).orElseThrow();
   }
 
   /** Returns a member's purchase, which is the same object for all its members. */
@@ -166,7 +166,7 @@ public final class PurchaseReader {
     // All of the line is walked, since a payer that was read earlier may not name its member yet.
     while (!next.isEmpty() || !line.isEmpty()) {
       var payer = next.isEmpty() ? line.remove() : next.remove();
-      var ref = Exchanges.refOf(payer);
+      var ref = BookingRefs.of(payer);
       if (members.put(ref, payer) != null) {
         continue;
       }

@@ -1,7 +1,7 @@
 package dev.usher.seats.purchase;
 
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.CounterMoney;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
@@ -20,7 +20,7 @@ public final class SetOffPlan {
   private SetOffPlan(Collection<BookingRecord> members) {
     members.stream()
         .filter(member -> Invoices.open(member) > 0)
-        .forEach(debtor -> unpaid.put(Exchanges.refOf(debtor), Invoices.open(debtor)));
+        .forEach(debtor -> unpaid.put(BookingRefs.of(debtor), Invoices.open(debtor)));
   }
 
   /** Returns the commands by which what some members owe pays what others have open. */
@@ -45,7 +45,7 @@ public final class SetOffPlan {
             .or(() -> members.stream().filter(Invoices::takesPayments).findFirst())
             .orElse(members.getFirst());
     var plan = new SetOffPlan(members);
-    plan.unpaid.remove(Exchanges.refOf(taker));
+    plan.unpaid.remove(BookingRefs.of(taker));
     return commandFor(taker)
         .setReceivedMinor(minor)
         .addAllSetOffs(plan.divide(minor - Invoices.open(taker)));
@@ -69,7 +69,7 @@ public final class SetOffPlan {
                 commandFor(member)
                     .addSetOffs(
                         SettleBooking.SetOff.newBuilder()
-                            .setTo(Exchanges.refOf(owing.getFirst()))
+                            .setTo(BookingRefs.of(owing.getFirst()))
                             .setAmountMinor(CounterMoney.payableMinor(member))
                             .setForPayout(true))
                     .build())
@@ -79,7 +79,7 @@ public final class SetOffPlan {
   /** Begins a command that is refused once the member has changed. */
   public static SettleBooking.Builder commandFor(BookingRecord member) {
     return SettleBooking.newBuilder()
-        .setBooking(Exchanges.refOf(member))
+        .setBooking(BookingRefs.of(member))
         .setRevision(member.getRevision());
   }
 

@@ -1,6 +1,6 @@
 package dev.usher.seats.refund;
 
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.ExchangeLock;
 import dev.usher.seats.table.RowTable;
@@ -26,7 +26,7 @@ public final class ExchangeLocks {
   }
 
   public static String key(BookingRef oldBooking, BookingRef newBooking) {
-    return Exchanges.name(oldBooking) + " " + Exchanges.name(newBooking);
+    return BookingRefs.name(oldBooking) + " " + BookingRefs.name(newBooking);
   }
 
   public boolean isFull() {

@@ -1,7 +1,7 @@
 package dev.usher.seats.subscription;
 
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
@@ -96,7 +96,7 @@ public record SeriesHolder(
 
   /** An exchange names its new booking, or the order that has made it. */
   private static boolean isNamedBy(BookingRef next, BookingRecord booking) {
-    return Exchanges.refOf(booking).equals(next) || Orders.ref(booking.getOrderId()).equals(next);
+    return BookingRefs.of(booking).equals(next) || Orders.ref(booking.getOrderId()).equals(next);
   }
 
   /** Returns the date as it was sold, before all exchanges and changes that led to this booking. */

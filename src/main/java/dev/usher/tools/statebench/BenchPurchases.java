@@ -10,7 +10,7 @@ import dev.usher.booking.order.OrderQuote;
 import dev.usher.booking.order.OrderSaga;
 import dev.usher.booking.tender.SeatSteps;
 import dev.usher.seats.SeatLimits;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.CommitBooking;
@@ -171,7 +171,7 @@ final class BenchPurchases {
   void exchange(BookingRef old, Seats seats) {
     var lock = ExchangeCommand.newBuilder().setBooking(old);
     lock.getLockBuilder()
-        .setNewBooking(Exchanges.ref(eventId(seats.event()), id('c')))
+        .setNewBooking(BookingRefs.of(eventId(seats.event()), id('c')))
         .setStaffUserId(BenchReplica.STAFF)
         .setOrderDigest(DIGEST);
     var terms = SellTickets.newBuilder().setSeats(choice(BenchReplica.STAFF, seats)).build();
@@ -203,7 +203,7 @@ final class BenchPurchases {
   private BookingRef sell(SellTickets.Builder sale) {
     apply(SeatCommand.newBuilder().setSellTickets(sale));
     replica.countBookings(1);
-    return Exchanges.ref(sale.getSeats().getEventId(), sale.getBookingId());
+    return BookingRefs.of(sale.getSeats().getEventId(), sale.getBookingId());
   }
 
   private static CreateHold.Builder choice(String userId, Seats seats) {
@@ -220,7 +220,7 @@ final class BenchPurchases {
   private OrderPart.Builder part(CreateHold.Builder hold) {
     return OrderPart.newBuilder()
         .setHoldId(hold.getHoldId())
-        .setBooking(Exchanges.ref(hold.getEventId(), id('p')));
+        .setBooking(BookingRefs.of(hold.getEventId(), id('p')));
   }
 
   private StoredOrder begin(String userId, OrderTerms.Builder terms, List<String> voucherIds) {

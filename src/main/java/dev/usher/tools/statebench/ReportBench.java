@@ -15,7 +15,7 @@ import dev.usher.replica.ProposalOutcome;
 import dev.usher.seats.CounterView;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.booking.VoucherStatus;
@@ -229,13 +229,13 @@ final class ReportBench {
     var reservation = view.counter().reservations(new CounterView.Page("", "", 1)).getFirst();
     var voucher = view.orders().voucher(1).orElseThrow().record();
     return calls
-        .replace("$RESERVATION", Exchanges.name(Exchanges.refOf(reservation)))
+        .replace("$RESERVATION", BookingRefs.nameOf(reservation))
         .replace("$VOUCHER", VoucherStatus.name(voucher.getVoucherId()))
         .replace("$ORDER", Orders.name(date.getOrderId()))
         .replace("$SERIES", Subscriptions.name(date.getSeriesId()))
         .replace(
             "$EARLIER_SERIES", Subscriptions.name(earlier.isEmpty() ? date.getSeriesId() : earlier))
-        .replace("$SUBSCRIBED", Exchanges.name(Exchanges.refOf(date)))
+        .replace("$SUBSCRIBED", BookingRefs.nameOf(date))
         .replace("$SUBSCRIBER", "users/" + BenchReplica.id('u', 2));
   }
 

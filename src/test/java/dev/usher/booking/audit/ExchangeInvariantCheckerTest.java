@@ -3,7 +3,7 @@ package dev.usher.booking.audit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.booking.audit.BookingInvariantChecker.Difference;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.RefundRecord;
@@ -22,11 +22,11 @@ class ExchangeInvariantCheckerTest {
   void exchange() {
     old.addLinesBuilder().setSeatId("a-1").setReturned(true);
     old.addExchangesBuilder()
-        .setNewBooking(Exchanges.refOf(sold))
+        .setNewBooking(BookingRefs.of(sold))
         .addSeatIds("a-1")
         .setValueMinor(2500)
         .setCarriedMinor(2500);
-    sold.getCounterBuilder().getOriginBuilder().setOldBooking(Exchanges.refOf(old));
+    sold.getCounterBuilder().getOriginBuilder().setOldBooking(BookingRefs.of(old));
     sold.getCounterBuilder()
         .addPaymentsBuilder()
         .setMethod(Method.METHOD_EXCHANGE)

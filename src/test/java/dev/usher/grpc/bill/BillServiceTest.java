@@ -26,7 +26,7 @@ import dev.usher.grpc.testing.StaffScene;
 import dev.usher.mail.outbox.TestOutbox;
 import dev.usher.mail.transport.Mail;
 import dev.usher.seats.SeatGroups;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.proto.DeleteHold;
@@ -126,7 +126,7 @@ class BillServiceTest {
       terms
           .addPartsBuilder()
           .setReservation(true)
-          .setBooking(Exchanges.ref(name.eventId(), name.bookingId()))
+          .setBooking(BookingRefs.of(name.eventId(), name.bookingId()))
           .setAmountMinor(1250)
           .setSeatCount(1);
     }

@@ -15,7 +15,7 @@ import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.Interruption;
 import dev.usher.mail.outbox.TestOutbox;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.SubscriptionRow;
@@ -461,7 +461,7 @@ class StoredSubscriptionTest {
   void aSeatThatIsPaidAtOneDateStaysAgreedAfterAnErasure() {
     office.play("sell A a-1; reserve A a-2");
     var reserved = office.stored("A").stream().filter(Reservations::isOpen).toList();
-    var date = Exchanges.name(Exchanges.refOf(reserved.getLast()));
+    var date = BookingRefs.nameOf(reserved.getLast());
     office.scene.call(
         "clerk", "PayBooking", "name: '%s' $cash".formatted(date) + office.requestId());
     office.play("matinee A a-4 for a-1;" + SEASON + "; erase A");

@@ -14,8 +14,8 @@ import dev.usher.booking.recovery.SetOffRecovery;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.SubscriptionRow;
@@ -310,7 +310,7 @@ final class SubscriptionOffice {
         customers
             .flatMap(who -> stored(who).stream())
             .filter(Reservations::isOpen)
-            .map(each -> "'" + Exchanges.name(Exchanges.refOf(each)) + "'");
+            .map(each -> "'" + BookingRefs.nameOf(each) + "'");
     return clerk("SellOrder", "items { reservations: %s } $cash".formatted(names.toList()));
   }
 
@@ -353,7 +353,7 @@ final class SubscriptionOffice {
     return stored(who).stream()
         .filter(each -> seats.stream().allMatch(id -> each.getSeatIdsList().contains("hall-" + id)))
         .filter(each -> event.equals("events/" + each.getEventId()) && BookingStatus.hasSeats(each))
-        .map(each -> Exchanges.name(Exchanges.refOf(each)))
+        .map(each -> BookingRefs.nameOf(each))
         .collect(onlyElement());
   }
 

@@ -7,8 +7,8 @@ import dev.usher.PropertySeeds.DemandsCoverage;
 import dev.usher.api.booking.v1.Booking.Action;
 import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.ScannedTickets;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
@@ -169,7 +169,7 @@ class BookingStatusProperties {
               SeatCommand.newBuilder()
                   .setTakeCredit(
                       TakeCredit.newBuilder()
-                          .setBooking(Exchanges.refOf(booking))
+                          .setBooking(BookingRefs.of(booking))
                           .setUserId(reader)));
       case ACTION_CREDIT -> seats.map(seat -> TestCredits.credit(id, 0, seat));
       case ACTION_PAY -> Stream.of(TestCounter.pay(id, "new", OPEN_SHIFT));

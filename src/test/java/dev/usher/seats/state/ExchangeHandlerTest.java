@@ -19,6 +19,7 @@ import dev.usher.booking.exchange.ExchangeOrder;
 import dev.usher.booking.exchange.TestExchanges;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.outbox.MailRules;
@@ -45,9 +46,9 @@ class ExchangeHandlerTest {
   private static ExchangeOrder order(
       String oldId, String seatId, String newId, String... newSeats) {
     return TestExchanges.order(
-        Exchanges.ref(EVENT, oldId),
+        BookingRefs.of(EVENT, oldId),
         List.of(seatId),
-        Exchanges.ref(EVENT, newId),
+        BookingRefs.of(EVENT, newId),
         List.of(newSeats));
   }
 
@@ -65,9 +66,9 @@ class ExchangeHandlerTest {
     var command = SeatCommand.newBuilder();
     command
         .getExchangeBuilder()
-        .setBooking(Exchanges.ref(EVENT, oldId))
+        .setBooking(BookingRefs.of(EVENT, oldId))
         .getEndLockBuilder()
-        .setNewBooking(Exchanges.ref(EVENT, newId));
+        .setNewBooking(BookingRefs.of(EVENT, newId));
     return command;
   }
 
@@ -82,9 +83,9 @@ class ExchangeHandlerTest {
     var command = SeatCommand.newBuilder();
     command
         .getExchangeBuilder()
-        .setBooking(Exchanges.ref(EVENT, "old"))
+        .setBooking(BookingRefs.of(EVENT, "old"))
         .getAcceptHandBackBuilder()
-        .setNewBooking(Exchanges.ref(EVENT, "new"))
+        .setNewBooking(BookingRefs.of(EVENT, "new"))
         .setRefundNumber(number)
         .setAmountMinor(minor);
     return command;

@@ -18,6 +18,7 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
@@ -211,9 +212,9 @@ class ExchangeProperties {
     private void exchange(BookingRecord old, String seat, int choice) {
       var order =
           TestExchanges.order(
-              Exchanges.refOf(old),
+              BookingRefs.of(old),
               choice % 3 == 0 ? List.of() : List.of(seat),
-              Exchanges.ref(EVENTS.get(choice / 120), "x" + orders.size()),
+              BookingRefs.of(EVENTS.get(choice / 120), "x" + orders.size()),
               choice % 7 == 0
                   ? List.of(seatId(choice), seatId(choice + 1))
                   : List.of(seatId(choice)));

@@ -10,7 +10,7 @@ import static dev.usher.seats.state.SeatGroupStateFixture.writtenOff;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.seats.booking.BookingMoney;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.proto.BookingRecord;
@@ -311,7 +311,7 @@ class MoneyStatesTest {
 
   private static SeatCommand.Builder takeCredit() {
     var command = SeatCommand.newBuilder();
-    command.getTakeCreditBuilder().setBooking(Exchanges.ref(EVENT, "b"));
+    command.getTakeCreditBuilder().setBooking(BookingRefs.of(EVENT, "b"));
     return command;
   }
 
@@ -332,7 +332,7 @@ class MoneyStatesTest {
 
   private String spendGift() {
     var terms = OrderTerms.newBuilder();
-    terms.addPartsBuilder().setAmountMinor(SOME).setBooking(Exchanges.ref(EVENT, "part"));
+    terms.addPartsBuilder().setAmountMinor(SOME).setBooking(BookingRefs.of(EVENT, "part"));
     terms
         .addPrepaidBuilder()
         .setMethod(Method.METHOD_VOUCHER)

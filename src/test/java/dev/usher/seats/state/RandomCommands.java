@@ -9,6 +9,7 @@ import dev.usher.booking.exchange.TestExchanges;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Corrections;
 import dev.usher.seats.booking.CounterMoney;
@@ -869,17 +870,17 @@ final class RandomCommands {
         .flatMap(
             refund -> {
               var old = view.booking(oldRef.getEventId(), oldRef.getBookingId()).orElseThrow();
-              var exchange = Exchanges.find(old, Exchanges.refOf(booking)).orElseThrow();
+              var exchange = Exchanges.find(old, BookingRefs.of(booking)).orElseThrow();
               var command = SeatCommand.newBuilder();
               var step = command.getExchangeBuilder();
               if (exchange.getRefundNumbersList().contains(refund.getNumber())) {
-                step.setBooking(Exchanges.refOf(booking))
+                step.setBooking(BookingRefs.of(booking))
                     .getRecordHandBackBuilder()
                     .setRefundNumber(refund.getNumber());
               } else {
                 step.setBooking(oldRef)
                     .getAcceptHandBackBuilder()
-                    .setNewBooking(Exchanges.refOf(booking))
+                    .setNewBooking(BookingRefs.of(booking))
                     .setRefundNumber(refund.getNumber())
                     .setAmountMinor(refund.getAmountMinor())
                     .setAsCredit(refund.getAsCredit());

@@ -5,6 +5,7 @@ import static dev.usher.ticket.BookingName.ORDERS;
 
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
@@ -147,7 +148,7 @@ record RandomOrders(SeatGroupView view, Random random, RandomChoices choose) {
               terms
                   .setStaffUserId(hold.getAtCounter() ? hold.getUserId() : "")
                   .addPartsBuilder()
-                  .setBooking(Exchanges.ref(EVENT, "x-of-" + id))
+                  .setBooking(BookingRefs.of(EVENT, "x-of-" + id))
                   .setHoldId(hold.getHoldId())
                   .setAmountMinor(hold.getTotalMinor())
                   .setNoReturn(choose.oneIn(5));
@@ -180,7 +181,7 @@ record RandomOrders(SeatGroupView view, Random random, RandomChoices choose) {
                     .clearParts()
                     .addPartsBuilder()
                     .setReservation(true)
-                    .setBooking(Exchanges.refOf(reservation))
+                    .setBooking(BookingRefs.of(reservation))
                     .setAmountMinor(CounterMoney.paymentDue(reservation))
                     .setSeatCount(reservation.getSeatIdsCount());
               });
@@ -358,7 +359,7 @@ record RandomOrders(SeatGroupView view, Random random, RandomChoices choose) {
 
   private SeatCommand.Builder refund(BookingRecord booking, RefundRecord refund) {
     var command = SeatCommand.newBuilder();
-    var ref = Exchanges.refOf(booking);
+    var ref = BookingRefs.of(booking);
     if (refund.getMethod() == Method.METHOD_UNSPECIFIED) {
       return reversal(
           booking,
@@ -478,14 +479,14 @@ record RandomOrders(SeatGroupView view, Random random, RandomChoices choose) {
         .map(
             booking ->
                 SeatCommand.newBuilder()
-                    .setTakeCredit(TakeCredit.newBuilder().setBooking(Exchanges.refOf(booking))));
+                    .setTakeCredit(TakeCredit.newBuilder().setBooking(BookingRefs.of(booking))));
   }
 
   /** What recovery would pass on, or else any standing for any booking. */
   Optional<SeatCommand.Builder> passOn() {
     var steps = new ArrayList<PassOn.Builder>();
     for (var booking : view.toPassOn(name -> false, 10)) {
-      var self = Exchanges.refOf(booking);
+      var self = BookingRefs.of(booking);
       var standing = PaymentStandings.of(booking);
       for (var paid : PaymentStandings.uninformed(booking)) {
         var passed =
@@ -510,7 +511,7 @@ record RandomOrders(SeatGroupView view, Random random, RandomChoices choose) {
 
   private PassOn.Builder anyStanding(BookingRecord booking) {
     return PassOn.newBuilder()
-        .setBooking(Exchanges.refOf(booking))
+        .setBooking(BookingRefs.of(booking))
         .setPayerStanding(
             PaymentStanding.newBuilder()
                 .setVersion(random.nextInt(4))

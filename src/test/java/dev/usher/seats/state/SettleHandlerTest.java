@@ -3,8 +3,8 @@ package dev.usher.seats.state;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.booking.exchange.TestExchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.CounterMoney;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.ReversalRecord.State;
@@ -103,9 +103,9 @@ class SettleHandlerTest {
   void aRefundThatOldTicketsMayHaveTakenOverIsNotWrittenOff() {
     var order =
         TestExchanges.order(
-            Exchanges.refOf(group.booking("card")),
+            BookingRefs.of(group.booking("card")),
             List.of("a-1"),
-            Exchanges.ref(SeatGroupStateFixture.EVENT, "new"),
+            BookingRefs.of(SeatGroupStateFixture.EVENT, "new"),
             List.of("a-3"));
     var locked = group.done(SeatCommand.newBuilder().setExchange(order.lock())).getBooking();
     group.done(SeatCommand.newBuilder().setSellTickets(order.sale(locked)));

@@ -20,6 +20,7 @@ import dev.usher.error.ErrorReason;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.HoldRecord;
@@ -125,7 +126,10 @@ class WaitlistTest {
     group.done(join("ann", seats(1).setCategory("Stalls")));
     var order =
         TestExchanges.order(
-            Exchanges.ref(EVENT, "a"), List.of("a-3"), Exchanges.ref(EVENT, "new"), List.of("b-1"));
+            BookingRefs.of(EVENT, "a"),
+            List.of("a-3"),
+            BookingRefs.of(EVENT, "new"),
+            List.of("b-1"));
     var locked = group.done(SeatCommand.newBuilder().setExchange(order.lock())).getBooking();
     var sold = group.done(SeatCommand.newBuilder().setSellTickets(order.sale(locked))).getBooking();
     assertThat(offered("ann")).isEmpty();

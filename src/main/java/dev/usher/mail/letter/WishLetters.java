@@ -1,8 +1,7 @@
-package dev.usher.mail.outbox;
+package dev.usher.mail.letter;
 
 import dev.usher.document.Letterhead;
 import dev.usher.document.Wording;
-import dev.usher.mail.letter.Letter;
 import dev.usher.mail.letter.Letter.Fact;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.proto.MailJob;
@@ -18,10 +17,10 @@ import java.util.Optional;
  *
  * @param place 0 unless the wish waits
  */
-record WishLetters(SeatGroupView.Event event, WishRecord wish, int place) {
+public record WishLetters(SeatGroupView.Event event, WishRecord wish, int place) {
 
   /** A query for the event's seat group. Empty once the wish has left the list. */
-  static Optional<WishLetters> find(SeatGroupView view, MailJob job) {
+  public static Optional<WishLetters> find(SeatGroupView view, MailJob job) {
     var list = view.waitlist();
     return list.find(job.getEventId(), job.getBookingId())
         .map(
@@ -33,7 +32,7 @@ record WishLetters(SeatGroupView.Event event, WishRecord wish, int place) {
   }
 
   /** Empty if a later mail says more. */
-  Optional<Letter> write(
+  public Optional<Letter> write(
       MailJob job, Letterhead house, String language, ZoneId clusterZone, String link) {
     var words = house.wordsFor(language);
     var start = Instant.ofEpochMilli(event.startTimeMs()).atZone(event.zone(clusterZone));

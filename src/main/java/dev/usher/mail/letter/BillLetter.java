@@ -1,17 +1,16 @@
-package dev.usher.mail.outbox;
+package dev.usher.mail.letter;
 
 import dev.usher.auth.link.BookingLink;
 import dev.usher.document.BillPapers;
-import dev.usher.mail.letter.Letter;
 
 /**
  * Writes the one mail about several reservations, which for a renewal is the invitation, and the
  * reminder of a bill.
  */
-final class BillLetter {
+public final class BillLetter {
   private BillLetter() {}
 
-  static Letter write(BillPapers papers, BookingLink link, boolean isReminder) {
+  public static Letter write(BillPapers papers, BookingLink link, boolean isReminder) {
     var words = papers.words();
     var title = isReminder ? words.say("bill.reminder", papers.title()) : papers.title();
     var letter =

@@ -1,4 +1,4 @@
-package dev.usher.mail.outbox;
+package dev.usher.mail.letter;
 
 import static dev.usher.document.BookingPapers.join;
 
@@ -12,10 +12,10 @@ import dev.usher.document.InvoicePapers;
 import dev.usher.document.Wording;
 import dev.usher.document.pdf.PdfPrinter;
 import dev.usher.document.pdf.PdfPrinter.Paper;
-import dev.usher.mail.letter.Letter;
 import dev.usher.mail.letter.Letter.Fact;
 import dev.usher.seats.booking.Additions;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
@@ -36,8 +36,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Writes the mails about one booking. */
-final class BookingLetters {
-  static final String PDF = "application/pdf";
+public final class BookingLetters {
+  public static final String PDF = "application/pdf";
 
   private final BookingPapers papers;
   private final Wording words;
@@ -57,10 +57,11 @@ final class BookingLetters {
    *
    * @param invoices the invoice that goes with the receipts, if there is one
    */
-  record Accounts(RefundParagraphs refunds, BalanceWording balance, List<InvoicePapers> invoices) {}
+  public record Accounts(
+      RefundParagraphs refunds, BalanceWording balance, List<InvoicePapers> invoices) {}
 
   /** Where a subscriber can take another night for a cancelled one. */
-  enum MakeUp {
+  public enum MakeUp {
     NONE,
     AT_COUNTER,
     ALSO_ONLINE
@@ -69,7 +70,7 @@ final class BookingLetters {
   /**
    * @param picture the event's; may be empty
    */
-  BookingLetters(
+  public BookingLetters(
       BookingPapers papers,
       BookingLink link,
       PdfPrinter printer,
@@ -92,7 +93,7 @@ final class BookingLetters {
    * @param notice that of the job, while it exists
    * @param otherParty the address at the other end of a transfer; may be empty
    */
-  Optional<Letter> write(
+  public Optional<Letter> write(
       MailJob job, Optional<MailNotice> notice, String otherParty, MakeUp makeUp) {
     return switch (job.getKind()) {
       case KIND_TICKETS -> Optional.of(sold());
@@ -125,7 +126,7 @@ final class BookingLetters {
     };
   }
 
-  Letter sold() {
+  public Letter sold() {
     return papers.tickets().isEmpty() ? ticketsGone() : tickets();
   }
 
@@ -378,7 +379,8 @@ final class BookingLetters {
     if (!returned.isEmpty()) {
       withCalendar(letter);
       papers.booking().getExchangesList().stream()
-          .filter(each -> Exchanges.name(each.getNewBooking()).equals(credit.getExchangeBooking()))
+          .filter(
+              each -> BookingRefs.name(each.getNewBooking()).equals(credit.getExchangeBooking()))
           .forEach(
               each ->
                   letter.paragraph(

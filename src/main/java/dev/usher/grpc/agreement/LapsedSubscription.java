@@ -1,4 +1,4 @@
-package dev.usher.grpc.booking;
+package dev.usher.grpc.agreement;
 
 import static dev.usher.environment.Waiting.await;
 

@@ -1,4 +1,4 @@
-package dev.usher.grpc.booking;
+package dev.usher.grpc.balance;
 
 import static dev.usher.environment.Waiting.await;
 import static dev.usher.environment.Waiting.awaitAll;

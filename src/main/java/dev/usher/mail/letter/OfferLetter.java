@@ -1,11 +1,10 @@
-package dev.usher.mail.outbox;
+package dev.usher.mail.letter;
 
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.document.BookingPapers;
 import dev.usher.document.Letterhead;
 import dev.usher.document.SeatWording;
 import dev.usher.document.Wording;
-import dev.usher.mail.letter.Letter;
 import dev.usher.mail.letter.Letter.Fact;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.proto.HoldRecord;
@@ -22,9 +21,9 @@ import java.util.stream.Collectors;
  *
  * @param seats those of the hold
  */
-record OfferLetter(SeatGroupView.Event event, HoldRecord hold, List<PlanSeat> seats) {
+public record OfferLetter(SeatGroupView.Event event, HoldRecord hold, List<PlanSeat> seats) {
   /** A query for the event's seat group. Empty once the offer is booked or has ended. */
-  static Optional<OfferLetter> find(SeatGroupView view, MailJob job) {
+  public static Optional<OfferLetter> find(SeatGroupView view, MailJob job) {
     var eventId = job.getEventId();
     return view.hold(eventId, job.getBookingId())
         .map(
@@ -35,7 +34,7 @@ record OfferLetter(SeatGroupView.Event event, HoldRecord hold, List<PlanSeat> se
             });
   }
 
-  Letter write(Letterhead house, User reader, ZoneId clusterZone, String link) {
+  public Letter write(Letterhead house, User reader, ZoneId clusterZone, String link) {
     var words = house.wordsFor(reader.language());
     var zone = event.zone(clusterZone);
     var start = Instant.ofEpochMilli(event.startTimeMs()).atZone(zone);

@@ -1,6 +1,6 @@
-package dev.usher.mail.outbox;
+package dev.usher.mail.letter;
 
-import static dev.usher.mail.outbox.BookingLetters.PDF;
+import static dev.usher.mail.letter.BookingLetters.PDF;
 
 import com.google.common.base.Splitter;
 import com.google.protobuf.ByteString;
@@ -13,7 +13,6 @@ import dev.usher.document.VoucherPaper;
 import dev.usher.document.Wording;
 import dev.usher.document.pdf.PdfPrinter;
 import dev.usher.document.pdf.PdfPrinter.Paper;
-import dev.usher.mail.letter.Letter;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.LedgerRecord;
 import java.util.List;
@@ -22,19 +21,19 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Writes the one mail of a paid order, or the request to pay an open one. */
-final class OrderLetter {
+public final class OrderLetter {
   /** No further part is attached once the files are this large. Each PDF has the logo and fonts. */
   private static final int MAX_ATTACHED_BYTES = 3 << 20;
 
   /** The tickets that have paid for the order, and the record of their return. */
-  record OldBooking(BookingPapers papers, LedgerRecord returned, RefundParagraphs refunds) {}
+  public record OldBooking(BookingPapers papers, LedgerRecord returned, RefundParagraphs refunds) {}
 
   /**
    * @param printable the parts that can be attached, with their codes, by booking id
    * @param missing the records by which parts without a booking were refunded
    * @param withdrawal what the buyer of gifts must be told
    */
-  record Goods(
+  public record Goods(
       Map<String, BookingPapers> printable,
       List<VoucherPaper> gifts,
       List<VoucherPaper> spent,
@@ -49,12 +48,13 @@ final class OrderLetter {
   private final PdfPrinter printer;
   private final Letter letter;
 
-  OrderLetter(OrderPapers papers, RefundParagraphs refunds, PdfPrinter printer) {
+  public OrderLetter(OrderPapers papers, RefundParagraphs refunds, PdfPrinter printer) {
     this(papers, refunds, printer, begin(papers));
   }
 
   /** Continues a letter. */
-  OrderLetter(OrderPapers papers, RefundParagraphs refunds, PdfPrinter printer, Letter letter) {
+  public OrderLetter(
+      OrderPapers papers, RefundParagraphs refunds, PdfPrinter printer, Letter letter) {
     this.papers = papers;
     this.words = papers.words();
     this.refunds = refunds;
@@ -68,13 +68,13 @@ final class OrderLetter {
     return new Letter(papers.house(), papers.words(), subject).heading(subject);
   }
 
-  Letter open() {
+  public Letter open() {
     letter.paragraph(papers.paymentRequest()).paragraph(words.say("order.open.note"));
     papers.parts().forEach(this::describe);
     return end(Optional.empty());
   }
 
-  Letter delivered(Goods goods) {
+  public Letter delivered(Goods goods) {
     letter.paragraph(words.say("order.text")).paragraph(papers.balance().requestOrSurplus());
     for (var part : papers.parts()) {
       describe(part);
@@ -92,7 +92,7 @@ final class OrderLetter {
   }
 
   /** For an order of one part, after the letter of that booking: what else the order has. */
-  Letter besides(Goods goods) {
+  public Letter besides(Goods goods) {
     var terms = papers.order().terms();
     boolean hasMore =
         terms.getDonationMinor() > 0
@@ -137,7 +137,7 @@ final class OrderLetter {
     }
   }
 
-  static Letter addVoucher(Letter letter, VoucherPaper voucher, PdfPrinter printer) {
+  public static Letter addVoucher(Letter letter, VoucherPaper voucher, PdfPrinter printer) {
     return letter
         .subheading(voucher.title() + ": " + voucher.value())
         .quote(voucher.code())

@@ -1,8 +1,8 @@
-package dev.usher.mail.outbox;
+package dev.usher.mail.letter;
 
 import dev.usher.document.Wording;
-import dev.usher.mail.letter.Letter;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.FailedRefunds;
 import dev.usher.seats.booking.RefundTrail;
@@ -22,12 +22,12 @@ import java.util.stream.Collectors;
  *
  * @param links the reader's link to a booking or order; empty if that goes to another address
  */
-record RefundParagraphs(RefundTrail trail, Function<BookingRecord, Optional<String>> links) {
-  Letter addTo(Letter letter, Wording words, LedgerRecord record) {
+public record RefundParagraphs(RefundTrail trail, Function<BookingRecord, Optional<String>> links) {
+  public Letter addTo(Letter letter, Wording words, LedgerRecord record) {
     return addTo(letter, words, trail.of(record));
   }
 
-  Letter addTo(Letter letter, Wording words, List<Share> shares) {
+  public Letter addTo(Letter letter, Wording words, List<Share> shares) {
     letter.paragraph(
         shares.stream().map(share -> sentence(words, share)).collect(Collectors.joining(" ")));
     shares.stream()
@@ -49,7 +49,7 @@ record RefundParagraphs(RefundTrail trail, Function<BookingRecord, Optional<Stri
           case PROVIDER -> way == WayToPay.CARD ? "refund.card" : "refund.way";
           case SPENT_VOUCHER -> "refund.voucher";
           case CREDIT ->
-              isElsewhere(Exchanges.refOf(share.payer()))
+              isElsewhere(BookingRefs.of(share.payer()))
                   ? "refund.credit.elsewhere"
                   : "refund.credit";
           case COUNTER -> "refund.counter";

@@ -1,4 +1,4 @@
-package dev.usher.mail.outbox;
+package dev.usher.mail.letter;
 
 import dev.usher.document.BalanceWording;
 import dev.usher.document.BookingPapers;
@@ -6,9 +6,8 @@ import dev.usher.document.Letterhead;
 import dev.usher.document.VoucherPaper;
 import dev.usher.document.Wording;
 import dev.usher.document.pdf.PdfPrinter;
-import dev.usher.mail.letter.Letter;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.CounterMoney;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.FailedRefunds;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.RefundTrail;
@@ -23,15 +22,15 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Writes the mails about money of a booking or order that name no tickets. */
-record RefundLetters(
+public record RefundLetters(
     Letterhead house, Wording words, RefundParagraphs refunds, BalanceWording balance) {
   /** Empty if nothing is owed any more. */
-  Optional<Letter> owed() {
+  public Optional<Letter> owed() {
     var sums = new LinkedHashMap<List<?>, Share>();
     for (var share : refunds.trail().all()) {
       if (share.destination() == RefundTrail.Destination.OWED) {
         sums.merge(
-            List.of(Exchanges.refOf(share.payer()), FailedRefunds.isForLowBalance(share.refund())),
+            List.of(BookingRefs.of(share.payer()), FailedRefunds.isForLowBalance(share.refund())),
             share,
             Share::plus);
       }
@@ -44,7 +43,7 @@ record RefundLetters(
   /**
    * For a payment that came too late, a credit of a gift or the donation, or an explained refund.
    */
-  Letter ofOrder(LedgerRecord record) {
+  public Letter ofOrder(LedgerRecord record) {
     var trail = refunds.trail();
     if (record.getType() == LedgerRecord.Type.TYPE_LATE_PAYMENT) {
       return end(refunds.addTo(begin("late"), words, trail.all()));
@@ -61,7 +60,7 @@ record RefundLetters(
   }
 
   /** Confirms the money that these records move or take back, with the balance of today. */
-  Optional<Letter> settled(List<LedgerRecord> records) {
+  public Optional<Letter> settled(List<LedgerRecord> records) {
     var moved = records.stream().flatMap(record -> record.getMoneyList().stream()).toList();
     long minor = CounterMoney.sum(moved);
     if (minor == 0) {
@@ -80,7 +79,7 @@ record RefundLetters(
                 .paragraph(balance.summary())));
   }
 
-  static boolean isPayout(List<LedgerRecord> records) {
+  public static boolean isPayout(List<LedgerRecord> records) {
     return records.stream().anyMatch(each -> each.getType() == LedgerRecord.Type.TYPE_REFUND_MADE);
   }
 
@@ -115,7 +114,7 @@ record RefundLetters(
     return words.money(minor, refunds.trail().booking().getCurrency());
   }
 
-  Letter credit(VoucherPaper voucher, PdfPrinter printer) {
+  public Letter credit(VoucherPaper voucher, PdfPrinter printer) {
     return end(
         OrderLetter.addVoucher(begin("credit"), voucher, printer)
             .paragraph(words.say("voucher.use", house.shopUrl()))
@@ -140,7 +139,7 @@ record RefundLetters(
             .filter(
                 part ->
                     booking.getOrder().getDelivered() && booking.getOrder().getGiftsCount() == 0)
-            .orElse(Exchanges.refOf(booking));
+            .orElse(BookingRefs.of(booking));
     var heading = words.say(kind + ".heading");
     var subject =
         "%s: %s %s"

@@ -1,4 +1,4 @@
-package dev.usher.grpc.booking;
+package dev.usher.grpc.agreement;
 
 import static dev.usher.environment.Waiting.await;
 
@@ -10,8 +10,8 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.CustomerBill;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
-import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.BookingRecord;
@@ -32,7 +32,7 @@ public final class LateSales {
 
   /** Names the only booking that Settle can make of this lapsed reservation. */
   public static BookingRef bookingFor(BookingRecord lapsed) {
-    return Exchanges.ref(lapsed.getEventId(), ResourceIds.lateSaleId(lapsed.getBookingId()));
+    return BookingRefs.of(lapsed.getEventId(), ResourceIds.lateSaleId(lapsed.getBookingId()));
   }
 
   /** Returns the booking that Settle has made of the places, if it still has some of them. */
@@ -44,8 +44,7 @@ public final class LateSales {
   public static Optional<String> takenAgainBy(BookingRecord lapsed, CallContext call) {
     return call.readBooking(bookingFor(lapsed))
         .or(() -> call.read(lapsed.getEventId(), view -> reservedAgain(lapsed, view)))
-        .map(Exchanges::refOf)
-        .map(Exchanges::name);
+        .map(BookingRefs::nameOf);
   }
 
   private static Optional<BookingRecord> reservedAgain(BookingRecord lapsed, SeatGroupView view) {
@@ -75,7 +74,7 @@ public final class LateSales {
   /**
    * Says whether the buyer has a lapsed reservation's places again, or offers staff to settle it.
    */
-  static Booking addTo(Booking booking, BookingRecord record, CallContext call) {
+  public static Booking addTo(Booking booking, BookingRecord record, CallContext call) {
     if (booking.getStatus() != Booking.Status.STATUS_LAPSED) {
       return booking;
     }
@@ -99,7 +98,7 @@ public final class LateSales {
           .addAllLapsedWith(
               Stream.concat(own.stream(), restOfBasket(record, call).stream())
                   .filter(each -> !each.getEventId().equals(record.getEventId()))
-                  .map(each -> Exchanges.name(Exchanges.refOf(each)))
+                  .map(each -> BookingRefs.nameOf(each))
                   .toList());
     }
     return shown.build();

@@ -1,9 +1,8 @@
-package dev.usher.mail.outbox;
+package dev.usher.mail.letter;
 
 import dev.usher.document.BookingPapers;
 import dev.usher.document.OrderPapers;
 import dev.usher.document.Wording;
-import dev.usher.mail.letter.Letter;
 import dev.usher.seats.proto.MailJob;
 import dev.usher.seats.proto.MailNotice;
 import java.util.Optional;
@@ -11,11 +10,11 @@ import java.util.Optional;
 /**
  * Writes the notices about an event to a customer whose order of the counter waits for its payment.
  */
-record OpenOrderLetters(OrderPapers papers, String link) {
+public record OpenOrderLetters(OrderPapers papers, String link) {
   /**
    * @param notice that of the job, while it exists
    */
-  Optional<Letter> write(MailJob job, Optional<MailNotice> notice) {
+  public Optional<Letter> write(MailJob job, Optional<MailNotice> notice) {
     if (job.getKind() == MailJob.Kind.KIND_CANCELLED) {
       return papers.parts().stream()
           .filter(part -> part.event().hasCancellation())

@@ -1,4 +1,4 @@
-package dev.usher.grpc.booking;
+package dev.usher.grpc.balance;
 
 import com.google.protobuf.util.Timestamps;
 import com.google.type.Money;
@@ -8,6 +8,7 @@ import dev.usher.environment.Waiting;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.account.BookingAccess;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
@@ -75,7 +76,7 @@ public final class BalanceMessages {
   }
 
   /** Returns a purchase's balance as the caller who has opened one of its members may see it. */
-  static PurchaseBalance seenBy(
+  public static PurchaseBalance seenBy(
       Purchase purchase, BookingRecord opened, boolean withMembers, CallContext call) {
     var maySee = membersOpenTo(purchase, opened, call);
     if (!purchase.isVisible(maySee)) {
@@ -92,7 +93,7 @@ public final class BalanceMessages {
               member ->
                   message
                       .addMembersBuilder()
-                      .setName(Exchanges.name(Exchanges.refOf(member)))
+                      .setName(BookingRefs.nameOf(member))
                       .setNumber(BookingNumber.of(member.getEventId(), member.getBookingId())));
     }
     return message.build();
@@ -109,9 +110,9 @@ public final class BalanceMessages {
       var inScope = call.eventsInScope();
       return member -> inScope.test(member.getEventId());
     }
-    var openedRef = Exchanges.refOf(opened);
+    var openedRef = BookingRefs.of(opened);
     if (!call.has(Role.CUSTOMER)) {
-      return member -> Exchanges.refOf(member).equals(openedRef);
+      return member -> BookingRefs.of(member).equals(openedRef);
     }
     var owners = new HashSet<String>();
     for (var each = Optional.of(opened);
@@ -121,7 +122,7 @@ public final class BalanceMessages {
     }
     return member ->
         (owners.contains(member.getUserId()) || member.getUserId().equals(call.userId()))
-            && BookingAccess.reachesPayer(openedRef, Exchanges.refOf(member), call);
+            && BookingAccess.reachesPayer(openedRef, BookingRefs.of(member), call);
   }
 
   /**

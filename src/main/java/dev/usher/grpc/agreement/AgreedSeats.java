@@ -1,11 +1,11 @@
-package dev.usher.grpc.booking;
+package dev.usher.grpc.agreement;
 
 import static dev.usher.environment.Waiting.await;
 
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
-import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.SeriesRecord;
 import dev.usher.seats.proto.SubscriptionRow;
@@ -66,7 +66,7 @@ public record AgreedSeats(Map<String, BookingRecord> bookings) {
 
   public void requireNone() {
     for (var each : bookings.entrySet()) {
-      var name = Exchanges.name(Exchanges.refOf(each.getValue()));
+      var name = BookingRefs.nameOf(each.getValue());
       throw ApiErrors.of(
           ErrorReason.SEAT_UNAVAILABLE,
           "The seat %s is agreed with another subscriber. Change or decline the subscription of %s first."
