@@ -3,6 +3,7 @@ package dev.usher.node.operations;
 import dev.usher.backup.SalesClosure;
 import dev.usher.node.cluster.ClusteredSystem;
 import dev.usher.node.groups.ReplicatedGroups;
+import dev.usher.replica.peer.KnownNodes;
 import java.util.Optional;
 
 /** Whether this node serves clients. */
@@ -64,9 +65,10 @@ public final class Readiness {
   }
 
   public ShopState shopState() {
-    var reason = notReadyReason();
     return ShopState.of(
-        reason.isEmpty(), reason.equals(Optional.of(REMOVED)), replication.closure().state());
+        notReadyReason().isEmpty(),
+        replication.membershipStatus() == KnownNodes.MembershipStatus.REMOVED,
+        replication.closure().state());
   }
 
   /**
