@@ -168,9 +168,10 @@ lose_all_and_rebuild() {
   must rebuilt usher setup --agree-tos
   log_in rebuilt > /dev/null
   recipe rebuilt three-machines "When two or all three are lost" 2
-  # The payments that the clone's opening has dropped are still owed, and may be listed again.
+  # The payments that the clone's opening has dropped are still owed, and may be listed again. A lost payment names its
+  # seats, and a booking that is complete but may get a second receipt does not.
   require_output "The cluster is open" "the rebuilt house is closed"
-  if grep -q lear/ output; then fail "the rebuild has lost a sale: $(cat output)"; fi
+  if grep -q lear/stalls- output; then fail "the rebuild has lost a sale: $(cat output)"; fi
 }
 
 is_gone() { [ "$(curl -s -o /dev/null -w '%{http_code}' --max-time 5 "http://$(cat "$1.address")/ready")" = 410 ]; }
