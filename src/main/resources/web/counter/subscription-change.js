@@ -13,6 +13,7 @@ import {
 import { subscriptionPath } from '../office/subscription-rows.js';
 import { t } from '../office/subscription-words.js';
 import { bookingName, lastPart } from '../shared/ids.js';
+import { Note } from '../shared/parts.js';
 import { html, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { listSeries, SERIES } from '../shared/series.js';
@@ -23,6 +24,7 @@ import { api } from '../staff/api.js';
 import { Confirm, Dialog } from '../staff/dialog.js';
 import { Empty, Facts, Loaded, PageHeader } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
+import { when } from '../staff/words.js';
 import { UnlessUnanswered } from './frame.js';
 import { refundRows, useSurcharge, useWayFocus, withChange } from './money-form.js';
 import { Hall } from './series-page.js';
@@ -50,7 +52,10 @@ function LiveChange({ name }) {
     const [held, all] = await Promise.all([loadSubscription(name), listSeries(api)]);
     const { series, event } = held.subscription;
     // After the last date, its hall stands for the series.
-    const dates = held.events.length === 0 && event ? [await loadEvent(event)] : held.events;
+    const toCome = held.events.length === 0 && event ? [await loadEvent(event)] : held.events;
+    // A changed night keeps its seats if it must, so only the series' own dates decide.
+    const own = toCome.filter((each) => held.subscription.dates?.some((date) => date.event === each.name));
+    const dates = own.length > 0 ? own : toCome;
     return { ...held, dates, series: all.find((each) => each.name === series) };
   }, []);
   return html`<${Loaded} state=${state}>${(/** @type {Held} */ held) => html`<${Change} ...${held} reload=${state.reload} />`}<//>`;
@@ -117,7 +122,7 @@ function ChangeDialog(props) {
     setOutdated(OUTDATED.includes(error.reason));
     return namingDate(events)(error);
   };
-  const request = { name, choice, etag: subscription.etag, payLater: true, allowEnded: true };
+  const request = { name, choice, etag: subscription.etag, payLater: true, allowEnded: true, allowKeptNights: true };
   const preview = useLoaded(
     () => api(SERIES, 'ChangeSubscription', { ...request, validateOnly: true }).catch(refused),
     [],
@@ -151,10 +156,18 @@ function Confirmation({ name, subscription, events, dates, choice, seats, sums, 
     category: seats[i] ?? choice.bestAvailable?.category,
     kindDisplayName: kinds.find(({ kindId }) => kindId === id)?.displayName,
   }));
+  /** @type {(names: string[] | undefined, title: string, text: string) => unknown} */
+  const nights = (names, title, text) =>
+    names &&
+    html`<${Note} title=${title}>${events.filter((each) => names.includes(each.name ?? '')).map((each) => html`<p><b><bdi>${each.displayName}</bdi></b>, ${when(each.startTime, each.timeZone)}</p>`)}<p>${text}</p><//>`;
+  const kept = sums.keptNights?.filter((each) => !sums.shortNights?.includes(each)) ?? [];
   const head = html`<${Facts} rows=${[
     [t.before, html`<${Tickets} tickets=${subscription.tickets} />`],
     [t.after, html`<${Tickets} tickets=${next} />`],
-  ]} />`;
+  ]} />
+    ${nights(kept[0] ? kept : undefined, t.keptNights, t.keptNightsText)}
+    ${nights(sums.shortNights, t.shortNights, t.shortNightsText)}
+    ${nights(sums.endedNights, t.endedNights, t.endedNightsText)}`;
   const rows = [
     subscription.total && [t.oldSum, exactMoney(subscription.total)],
     events.length > 0 && [t.newSum, exactMoney(newTotal)],

@@ -108,7 +108,7 @@ function Booking({ shown, reload }) {
     <${PageHeader} title=${b.title(booking.number ?? '')} badge=${html`<${BookingBadge} booking=${booking} />`}
       back=${{ href: isAtCounter() ? `/counter/${event.name}` : `/office/${event.name}/bookings`, text: event.displayName }}
       text=${[start, event.venueDisplayName].filter(Boolean).join(' · ')}>
-      ${offers(booking, 'ACTION_RESERVE_AGAIN') && html`<button class="quiet" onClick=${open(ReserveAgainDialog)}>${reservationWords.again}</button>`}
+      ${!takenAgainBy && offers(booking, 'ACTION_RESERVE_AGAIN') && html`<button class="quiet" onClick=${open(ReserveAgainDialog)}>${reservationWords.again}</button>`}
       <${Verbs} of=${booking} ...${{ open, change, more }} giveBack=${canReturn && open(ReturnDialog)}
         print=${(can(booking, 'ACTION_PRINT') || isReserved) && html`<${PrintButton} booking=${booking} />`} />
     <//>

@@ -104,7 +104,7 @@ function Series({ all, series, dates }) {
         ]} />
       <//>
     </div>
-    ${series.sameSeat && others.length > 0 && hasRole('ORGANIZER', 'BOX_OFFICE') && html`<${Renewal} series=${series} others=${others} />`}
+    ${series.sameSeat && (others.length > 0 || series.renewedSeries) && hasRole('ORGANIZER', 'BOX_OFFICE') && html`<${Renewal} series=${series} others=${others} />`}
     ${hasRole('BOX_OFFICE') ? html`<${Subscribers} series=${series} />` : html`<${Card} title=${t.subscribers} text=${t.needsRole} />`}
     ${isDeleting && html`<${Confirm} isDanger title=${series.displayName} label=${s.delete} text=${t.deleteText} action=${remove} onClose=${() => setDeleting(false)} />`}`;
 }

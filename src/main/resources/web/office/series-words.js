@@ -36,7 +36,8 @@ export const t = ownWords({
     tooFew: 'Buyers cannot order this series',
     tooFewText:
       'Too few of its dates to come are on sale. Replace or remove those that are not, and check the prices. Subscriptions that are sold stay as they are.',
-    deleteText: 'Its tickets stay valid, but its subscribers can no longer be listed or renewed.',
+    deleteText:
+      'Its tickets stay valid, and a renewal that has begun goes on. Otherwise its subscribers can no longer be listed or renewed.',
     subscribers: 'Subscribers',
     noSubscribers: 'Nobody has this subscription yet.',
     needsRole: 'Only the box office sees who they are.',
@@ -73,6 +74,8 @@ export const t = ownWords({
     noAddress: 'Neither an email nor a postal address',
     noAddressText: 'Nothing is printed for these subscribers. Add an address, or ask them by telephone.',
     check: 'Check',
+    nextSeason: 'Next season',
+    notice: 'Has given notice',
     unsure: 'Seats unsure',
     unsureText:
       'These subscriptions are from an older version of Usher, and their tickets differ between the dates. Open each, and confirm or correct its seats with Change.',
@@ -124,7 +127,8 @@ export const t = ownWords({
     tooFew: 'Diese Reihe lässt sich nicht bestellen',
     tooFewText:
       'Zu wenige ihrer kommenden Termine sind im Verkauf. Ersetzen oder entfernen Sie die betroffenen Termine und prüfen Sie die Preise. Verkaufte Abos bleiben, wie sie sind.',
-    deleteText: 'Die Karten bleiben gültig, aber die Abos lassen sich nicht mehr auflisten oder verlängern.',
+    deleteText:
+      'Die Karten bleiben gültig, und eine begonnene Verlängerung läuft weiter. Sonst lassen sich die Abos nicht mehr auflisten oder verlängern.',
     subscribers: 'Abonnenten',
     noSubscribers: 'Noch hat niemand dieses Abo.',
     needsRole: 'Nur die Kasse sieht die Namen.',
@@ -161,6 +165,8 @@ export const t = ownWords({
     noAddress: 'Weder E-Mail-Adresse noch Anschrift',
     noAddressText: 'Für diese Abonnenten wird nichts gedruckt. Tragen Sie eine Adresse ein, oder rufen Sie an.',
     check: 'Prüfen',
+    nextSeason: 'Nächste Spielzeit',
+    notice: 'Gekündigt',
     unsure: 'Plätze unsicher',
     unsureText:
       'Diese Abos stammen aus einer älteren Version von Usher, und ihre Karten unterscheiden sich zwischen den Terminen. Öffnen Sie jedes, und bestätigen oder berichtigen Sie die Plätze mit „Ändern“.',

@@ -84,6 +84,9 @@ export function Subscribers({ series, renewed }) {
     ...(unsure.length > 0
       ? [{ title: t.check, cell: (/** @type {SubscriberJson} */ each) => each.unsure && t.unsure }]
       : []),
+    ...(all?.some((each) => each.notice)
+      ? [{ title: t.nextSeason, cell: (/** @type {SubscriberJson} */ each) => each.notice && t.notice }]
+      : []),
   ];
   /** @param {SubscriberJson} subscriber */
   const stageText = (subscriber) => Reflect.get(t.stages, stageOf(subscriber));
@@ -229,6 +232,9 @@ export function Renewal({ series, others }) {
     requestId.current = newRequestId();
     setRunning((await listSeries(api)).find(({ name }) => name === series.name) ?? series);
   };
+  const earlier = others.map(({ name, displayName }) => [name, displayName]);
+  if (series.renewedSeries && !others.some(({ name }) => name === series.renewedSeries))
+    earlier.push([series.renewedSeries, lastPart(series.renewedSeries)]);
   const { renewEndTime: deadline, renewBlockEndTime: blockEnd = deadline } = running;
   const time = (at = '') => dateAndTime(at, houseZone());
   const state =
@@ -237,7 +243,7 @@ export function Renewal({ series, others }) {
     <${Card} title=${t.renewal} text=${state || t.renewalText}>
       <${Form} action=${renew} label=${values.reserve ? t.invite : t.renew} labels=${t.labels}>
         <div class="field-row">
-          <${SelectField} label=${t.labels.renewedSeries} required options=${[['', ''], ...others.map(({ name, displayName }) => [name, displayName])]} ...${field('renewedSeries')} />
+          <${SelectField} label=${t.labels.renewedSeries} required options=${[['', ''], ...earlier]} ...${field('renewedSeries')} />
           <${TimeField} label=${t.labels.renewEndTime} required zone=${houseZone()} ...${field('renewEndTime')} />
         </div>
         ${isClerk && html`<${CheckField} label=${t.labels.reserve} hint=${t.reserveHint} ...${field('reserve')} />`}

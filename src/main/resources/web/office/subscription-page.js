@@ -5,7 +5,7 @@ import { PrintButton } from '../counter/print.js';
 import { send } from '../counter/till.js';
 import { t as counterWords } from '../counter/words.js';
 import { offers } from '../shared/booking-status.js';
-import { bookingName } from '../shared/ids.js';
+import { bookingName, newRequestId } from '../shared/ids.js';
 import { Note } from '../shared/parts.js';
 import { html, useState } from '../shared/preact.js';
 import { SERIES } from '../shared/series.js';
@@ -15,12 +15,11 @@ import { api } from '../staff/api.js';
 import { inArea, isAtCounter } from '../staff/area.js';
 import { Confirm, useDialogs } from '../staff/dialog.js';
 import { Badge, Card, Facts, Loaded, PageHeader } from '../staff/layout.js';
-import { Table } from '../staff/table.js';
 import { when } from '../staff/words.js';
+import { AgreedDates } from './agreed-dates.js';
 import { exactMoney } from './amounts.js';
 import { BalanceBar, StandingBadge } from './balance-parts.js';
-import { bookingColumns, bookingPath, EventName, isOrder, nameOf } from './booking-parts.js';
-import { b } from './booking-words.js';
+import { isOrder, nameOf } from './booking-parts.js';
 import { customerPath } from './customer-field.js';
 import { o } from './order-words.js';
 import { REPORTS } from './report-parts.js';
@@ -28,17 +27,16 @@ import { eventOf, subscriptionPath } from './subscription-rows.js';
 import { t } from './subscription-words.js';
 import { Verbs } from './verbs.js';
 
-/** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { Subscription_TicketJson, SubscriptionJson } from '@api/order/v1/series_service_pb.js' */
 /** @import { PersonJson } from '@api/report/v1/report_service_pb.js' */
 /** @import { CallError } from '../shared/rpc.js' */
-/** @import { Column } from '../staff/table.js' */
 
 /**
  * `name` is that of a booking. `events` are the dates to come, or those that a change would give back.
+ * `allEvents` also has the dates that are over, cancelled or changed.
  *
- * @typedef {{ name: string, subscription: SubscriptionJson, events: EventJson[], buyer: PersonJson }} Held
+ * @typedef {{ name: string, subscription: SubscriptionJson, events: EventJson[], allEvents: EventJson[], buyer: PersonJson }} Held
  */
 
 /** Successors can form a ring if a move was taken back. */
@@ -47,18 +45,26 @@ const MAX_SUCCESSORS = 5;
 /** A reservation that was paid online or settled late leads to the subscription that it has become. @type {(name: string, hops?: number) => Promise<Held>} */
 export async function loadSubscription(name, hops = 0) {
   const [subscription, { booking, buyer = {} }] = await Promise.all([
-    api(SERIES, 'GetSubscription', { name, allowEnded: true }),
+    api(SERIES, 'GetSubscription', { name, allowEnded: true, allowKeptNights: true }),
     api(REPORTS, 'GetBookingHistory', { name }),
   ]);
-  const successor =
-    booking?.counter?.successor ?? (subscription.state === 'STATE_ENDED' && booking?.counter?.takenAgainBy);
+  const isReplaced = subscription.state === 'STATE_ENDED' && booking?.status === 'STATUS_LAPSED';
+  const successor = isReplaced
+    ? (await api('booking.BookingService', 'GetBooking', { name })).counter?.takenAgainBy
+    : booking?.counter?.successor;
   if (!subscription.bookings && successor && hops < MAX_SUCCESSORS) return loadSubscription(successor, hops + 1);
   const names = new Set(subscription.bookings?.map(eventOf) ?? subscription.reinstatedEvents);
-  return { name, subscription, events: await Promise.all([...names].map(loadEvent)), buyer };
+  const others = subscription.dates?.flatMap(({ event, bookings = [] }) => [event, ...bookings.map(eventOf)]) ?? [];
+  const allEvents = await Promise.all([...new Set([...names, ...others])].map(loadEvent));
+  return { name, subscription, events: allEvents.slice(0, names.size), allEvents, buyer };
 }
 
 /** @type {(name?: string) => Promise<EventJson>} */
 export const loadEvent = (name) => api('catalog.CatalogService', 'GetEvent', { name });
+
+/** Counts the agreed dates to come, over however many nights a party has split. @param {SubscriptionJson} subscription */
+const countToCome = ({ dates = [], bookings = [] }) =>
+  dates.filter((date) => date.bookings?.some(({ name }) => bookings.some((each) => each.name === name))).length;
 
 /** Says where a seat is agreed, if that is why it was refused. @param {{ error?: Partial<CallError> }} props */
 export const AgreedElsewhere = ({ error }) =>
@@ -92,9 +98,9 @@ function LiveSubscription({ name }) {
 
 /** @param {Held & { reload: () => void }} props */
 function Subscription({ reload, ...shown }) {
-  const { name, subscription, events, buyer } = shown;
+  const { name, subscription, events, allEvents, buyer } = shown;
   const { bookings = [], reserved, total, balance, purchases = [], state = '', unsure, tickets } = subscription;
-  const { renewalBooking } = subscription;
+  const { renewalBooking, notice, canGiveNotice } = subscription;
   const [first] = bookings;
   const mayChange = offers(subscription, 'ACTION_EXCHANGE');
   const mayDecline = offers(subscription, 'ACTION_TAKE_BACK');
@@ -108,29 +114,20 @@ function Subscription({ reload, ...shown }) {
   const print = reserved ? { booking: first } : { all: bookings.map((each) => each.name) };
   const isReplaced = arrival === '#changed' && first && mayChange && !reserved;
   const payingOrder = bookings.find(({ counter }) => counter?.payingOrder)?.counter?.payingOrder;
-  const columns = bookingColumns();
-  /** @type {Column<{ booking?: BookingJson }>[]} */
-  const dateColumns = [
-    {
-      title: b.event,
-      cell: ({ booking }) => html`<${EventName} event=${events.find((each) => each.name === eventOf(booking))} />`,
-    },
-    { ...columns.number, isMinor: true },
-    { title: b.tickets, kind: 'number', cell: ({ booking }) => booking?.seats?.length },
-    columns.total,
-  ];
   const customer = html`<bdi>${nameOf(buyer)}</bdi>`;
   const orders = purchases.filter(isOrder).map((order) => html`<p><a href=${inArea(order)}>${o.show}</a></p>`);
   return html`
     <${PageHeader} title=${t.title(subscription.displayName)} badge=${html`${!first && html`<${Badge}>${Reflect.get(t.states, state)}<//>`}<${StandingBadge} balance=${state === 'STATE_LAPSED' && !balance?.toSettle ? undefined : balance} />`}
       back=${isAtCounter() && { href: '/counter/bookings', text: counterWords.bookings }}>
       <${Verbs} of=${subscription} open=${open} change=${mayChange && `${subscriptionPath(name)}/change`} giveBack=${mayDecline && open(DeclineDialog)} giveBackLabel=${t.decline}
+        more=${[canGiveNotice && [notice ? t.withdrawNotice : t.giveNotice, open(NoticeDialog)]]}
         print=${offers(subscription, 'ACTION_PRINT') && !isReplaced && html`<${PrintButton} ...${print} />`} />
     <//>
     <div class="stack subscription-page">
       <${BalanceBar} balance=${balance} />
       ${payingOrder && html`<${Note} title=${counterWords.beingPaid}><a href=${inArea(payingOrder)}>${o.show}</a><//>`}
       ${renewalBooking && html`<${Note} title=${subscription.renewalOpen ? t.invited : t.renewed}><a href=${subscriptionPath(renewalBooking)}>${t.showRenewal}</a><//>`}
+      ${notice && html`<${Note} title=${t.notice}><p>${t.noticeText}</p><//>`}
       ${unsure && html`<${Note} title=${t.unsure}><p>${t.unsureText}</p><//>`}
       ${isReplaced && html`<${Card} title=${t.printNew} text=${t.printNewText}><${PrintButton} ...${print} /><//>`}
       <${Card}>
@@ -140,12 +137,12 @@ function Subscription({ reload, ...shown }) {
             buyer.user && !buyer.erased ? html`<a href=${customerPath(buyer.user)}>${customer}</a>` : customer,
           ],
           [t.seats, tickets && html`<${Tickets} tickets=${tickets} />`],
-          [t.sum, total && html`<b>${exactMoney(total)}</b> · ${t.dates(events.length)}`],
+          [t.sum, total && html`<b>${exactMoney(total)}</b> · ${t.dates(countToCome(subscription))}`],
           [o.order, orders.length > 0 && orders],
         ]} />
       <//>
-      <${Card} title=${t.toCome}>
-        <${Table} label=${t.toCome} rows=${bookings.map((booking) => ({ booking }))} columns=${dateColumns} href=${bookingPath} empty=${`${Reflect.get(t.noDates, state) ?? ''} ${late ? t.canSettle : mayChange && state !== 'STATE_SOLD' ? t.canReturn : ''}`} />
+      <${Card} title=${t.allDates} text=${!first && `${(!notice && Reflect.get(t.noDates, state)) || ''} ${late ? t.canSettle : mayChange && state !== 'STATE_SOLD' ? t.canReturn : ''}`.trim()}>
+        ${subscription.dates && html`<${AgreedDates} dates=${subscription.dates} events=${allEvents} />`}
       <//>
     </div>
     ${dialog}`;
@@ -163,8 +160,26 @@ function DeclineDialog({ name, subscription, events, buyer, reload, onDone, onCl
     onDone(t.declined);
   };
   const ends = reserved ? t.endsReserved : t.endsSold;
-  const head = html`<div><p><b><bdi>${nameOf(buyer)}</bdi></b> · <bdi>${displayName}</bdi>${total && ` · ${t.dates(events.length)}`}</p><${Tickets} tickets=${tickets} /></div>`;
+  const head = html`<div><p><b><bdi>${nameOf(buyer)}</bdi></b> · <bdi>${displayName}</bdi>${total && ` · ${t.dates(countToCome(subscription))}`}</p><${Tickets} tickets=${tickets} /></div>`;
   return html`
     <${Confirm} isDanger title=${t.declineTitle} label=${t.decline} text="${total ? ends : t.endsOver} ${renewalOpen ? t.endsInvitation : t.undo}"
       sums=${total && [[reserved ? t.dropped : t.refund, exactMoney(total)]]} ...${{ head, action }} onClose=${isRefused ? reload : onClose} texts=${problems()} />`;
+}
+
+/** @param {Held & { reload: () => void, onDone: (text: string) => void, onClose: () => void }} props */
+function NoticeDialog({ name, subscription, buyer, reload, onDone, onClose }) {
+  const { displayName, etag, notice: withdraw, renewalOpen } = subscription;
+  const [requestId] = useState(newRequestId);
+  const [isRefused, setRefused] = useState(false);
+  const action = async () => {
+    await api(SERIES, 'GiveNotice', { name, etag, withdraw, requestId }).catch((error) => {
+      setRefused(true);
+      throw error;
+    });
+    onDone(withdraw ? t.noticeWithdrawn : t.noticeGiven);
+  };
+  const title = withdraw ? t.withdrawNotice : t.giveNotice;
+  const text = withdraw ? t.withdrawText : `${t.noticeText} ${renewalOpen ? t.endsInvitation : ''}`;
+  const head = html`<p><b><bdi>${nameOf(buyer)}</bdi></b> · <bdi>${displayName}</bdi></p>`;
+  return html`<${Confirm} label=${title} ...${{ title, text, head, action }} onClose=${isRefused ? reload : onClose} texts=${{ ...problems(), NOT_RESERVED: t.problems.ETAG_MISMATCH }} />`;
 }

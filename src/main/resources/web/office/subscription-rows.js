@@ -19,7 +19,7 @@ export const subscriptionPath = (name) => inArea(`${name}/subscription`);
 /** @param {Row} row */
 export const rowPath = ({ booking, dateCount }) => (dateCount ? subscriptionPath : inArea)(booking?.name);
 
-/** @param {BookingJson} [booking] */
+/** @param {Pick<BookingJson, 'name'>} [booking] */
 export const eventOf = (booking) => booking?.name?.split('/bookings/')[0] ?? '';
 
 /**

@@ -274,7 +274,7 @@ class ArchitectureTest {
               .toList()) {
         assertThat(
                 Files.readAllLines(file).stream()
-                    .filter(line -> line.matches("[^*]*ClusterVersion\\.V[2-9].*")))
+                    .filter(line -> line.matches("[^*]*ClusterVersion\\.V([2-9]|1\\d).*")))
             .as(file.toString())
             .isEmpty();
       }

@@ -177,6 +177,15 @@ public enum ClusterFeature {
   WHOLE_REFUNDS(ClusterVersion.V9),
   /** A refund keeps how much of it a write-off has left out. */
   SHORT_WRITE_OFFS(ClusterVersion.V9),
+  /**
+   * A ticket names the agreed seat and date that it stands for, a lapsed reservation what has taken
+   * it again, and a subscription whom it renews.
+   */
+  STORED_LINKS(ClusterVersion.V10),
+  /** A subscriber can give notice for the next season. */
+  NOTICES(ClusterVersion.V10),
+  /** The subscriptions of a deleted series stay while another series renews it. */
+  RENEWALS_OF_DELETED_SERIES(ClusterVersion.V10),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

@@ -21,9 +21,10 @@ public final class ClusterVersion {
   public static final int V7 = 7;
   public static final int V8 = 8;
   public static final int V9 = 9;
+  public static final int V10 = 10;
 
   /** The newest version that this program supports. */
-  public static final int NEWEST = V9;
+  public static final int NEWEST = V10;
 
   private ClusterVersion() {}
 }

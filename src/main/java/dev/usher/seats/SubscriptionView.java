@@ -1,6 +1,7 @@
 package dev.usher.seats;
 
 import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.proto.SeriesRecord;
 import dev.usher.seats.proto.SubscriptionRow;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +14,14 @@ public interface SubscriptionView {
   List<SubscriptionRow> ofHolder(String seriesId, String userId);
 
   List<SubscriptionRow> ofSeries(String seriesId);
+
+  List<SubscriptionRow> ofUser(String userId);
+
+  /**
+   * Returns a series whose subscribers another one can renew. A deleted series is found while one
+   * renews it, but has only its id and the dates of its subscriptions.
+   */
+  Optional<SeriesRecord> toRenew(String seriesId);
 
   /** Returns the refusal if the table cannot take that many new rows. */
   Optional<Refusal> checkRoom(int count);

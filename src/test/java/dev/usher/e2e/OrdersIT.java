@@ -574,7 +574,7 @@ class OrdersIT {
       page.getByText("Show booking").first().click();
       page.locator("p > a[href$='/subscription']").click();
       page.locator(".page-header a[href$='/subscription/change']").click();
-      assertThat(chooseBest(page, "stalls")).contains("Surcharge", "€20.00", "are replaced");
+      assertThat(chooseBest(page, "stalls")).contains("Surcharge", "€20.00", "gets new tickets");
       click(page, "Pay later");
       page.locator("dialog .primary").click();
       page.getByText("Print the new tickets").waitFor();

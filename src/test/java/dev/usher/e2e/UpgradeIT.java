@@ -176,6 +176,9 @@ class UpgradeIT {
       Authentication mixedAuthentication = new Authentication(sales);
       Chat mixedChat = new Chat(sales);
       subscribers.ifPresent(UpgradedSubscribers::add);
+      // A changed night stays in its subscription from cluster version 8 on.
+      var changing = subscribers.filter(any -> Collections.min(oldVersions) >= ClusterVersion.V8);
+      changing.ifPresent(UpgradedSubscribers::changeNight);
       sales.assertReplicasAgree();
       assertThat(versions()).hasSize(1).isEqualTo(oldVersions);
 
@@ -192,6 +195,7 @@ class UpgradeIT {
       bookWithTheOldCommandLine(sales);
       awaitEntries(ENTRIES_OF_A_SNAPSHOT);
       subscribers.ifPresent(all -> all.awaitRows(one));
+      changing.ifPresent(UpgradedSubscribers::changeSeat);
       sales.assertReplicasAgree();
       sales.stop();
       assertThat(sales.failures()).isEmpty();

@@ -1,5 +1,6 @@
 package dev.usher.e2e;
 
+import static com.google.common.collect.MoreCollectors.onlyElement;
 import static dev.usher.grpc.testing.TextClient.euros;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -39,7 +40,7 @@ final class UpgradedSubscribers {
         "venue_id: 'box' venue { display_name: 'Box' } seating_plan: 'section,row,seat,category%s'",
         "\\nBox,A,1,box\\nBox,A,2,box\\nBox,A,3,box\\nBox,A,4,box");
     var prices = "prices { category: 'box' price %s }".formatted(euros(30));
-    for (var id : List.of("lear", "tosca")) {
+    for (var id : List.of("lear", "matinee", "tosca")) {
       staff.call(
           "CreateEvent",
           "event_id: '%s' event { display_name: 'Play' venue: 'venues/box' start_time { seconds: %s"
@@ -65,6 +66,38 @@ final class UpgradedSubscribers {
             + " 'subscriber%1$s@example.org' }",
         count);
     assertAllHaveTheirSeats();
+  }
+
+  private String firstSubscriber() {
+    return clerk
+        .call("ListSubscribers", "name: 'series/box'")
+        .path("subscribers")
+        .valueStream()
+        .filter(each -> each.at("/seatIds/0").asText().equals("box-a-1"))
+        .collect(onlyElement())
+        .required("booking")
+        .asText();
+  }
+
+  /** The first subscriber takes the matinee in place of the first date, on another seat. */
+  void changeNight() {
+    clerk.call(
+        "ExchangeTickets",
+        "name: '%s' new_event: 'events/matinee' choice { seats: 'events/matinee/seats/box-a-3' }"
+            + " waive: true reason: 'Away'",
+        firstSubscriber());
+  }
+
+  /** The first subscriber takes the last seat, and the ticket for the matinee follows. */
+  void changeSeat() {
+    var name = firstSubscriber();
+    var event = clerk.call("GetSubscription", "name: '%s'", name).required("event").asText();
+    var changed =
+        clerk.call(
+            "ChangeSubscription", "name: '%s' choice { seats: '%s/seats/box-a-4' }", name, event);
+    assertThat(changed.at("/subscription/bookings"))
+        .map(date -> date.at("/seats/0").asText())
+        .containsExactly("events/matinee/seats/box-a-4", "events/tosca/seats/box-a-4");
   }
 
   /** Waits until a node has stored every subscription, whichever release has sold it. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.usher.grpc.testing.TextClient;
+import dev.usher.replica.ClusterVersion;
 import dev.usher.tools.scenario.Poll;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +22,7 @@ final class SampleNights {
   private final ObjectNode told;
   private final String id;
   private final String series;
+  private final boolean takesNotices;
 
   /**
    * @param told this season's part of the report, which starts with only an {@code id}
@@ -31,11 +33,12 @@ final class SampleNights {
     manager = sale.client(SampleCustomers.MANAGER);
     id = told.required("id").asText();
     series = "series/mondays-" + id;
+    takesNotices = sale.hasVersion(ClusterVersion.V10);
   }
 
   /**
    * Ann changes her first night and makes up for the second, which Ben has yet to do. Cem declines
-   * and takes that back, and Dee joins after the cancellation.
+   * and takes that back, and Dee joins after the cancellation and gives notice.
    */
   void make() {
     publishSeries();
@@ -61,6 +64,9 @@ final class SampleNights {
     var madeUp = makeUp("Ann", "a-1");
     sellTo("Dee", "a-5", "dates_left: true", cash);
     awaitSetOffs(matinee(2));
+    if (takesNotices) {
+      manager.call("GiveNotice", "name: '%s'", booking("Dee", 1));
+    }
 
     record("toMakeUp", booking("Ben", 2));
     record("changedNight", changed);
@@ -71,12 +77,20 @@ final class SampleNights {
     }
   }
 
-  /** Ben makes up for his cancelled night, which his refund pays. */
+  /**
+   * Ben makes up for his cancelled night, which his refund pays. Ann gets a further seat, and then
+   * gives her first one up: both of her changed nights follow.
+   */
   void assertUsable() {
     var madeUp = manager.call("GetBooking", "name: '%s'", makeUp("Ben", "a-2"));
 
     assertThat(madeUp.at("/total/units").asInt()).as("the share").isEqualTo(20);
     assertThat(madeUp.at("/balance/standing").asText()).isEqualTo("STANDING_PAID");
+
+    var ann = booking("Ann", 1);
+    assertThat(SampleSubscriptions.change(manager, ann, "a-1", "a-6"))
+        .containsExactly("a-1=20 a-6=20", "a-1=20 a-6=20");
+    assertThat(SampleSubscriptions.change(manager, ann, "a-6")).containsExactly("a-6=20", "a-6=20");
   }
 
   private void publishSeries() {

@@ -237,7 +237,10 @@ final class SampleOrders {
     return answer;
   }
 
-  /** Spends the vouchers, pays what is open, scans the imported ticket and renews the series. */
+  /**
+   * Spends the vouchers, pays what is open, scans the imported ticket, renews the series and
+   * changes the subscription.
+   */
   void assertUsable(JsonNode told) {
     var event = told.path("event").asText();
     var order =
@@ -267,6 +270,12 @@ final class SampleOrders {
             told.get("series"),
             SampleSale.FAR_AHEAD.minus(Duration.ofDays(1)).getEpochSecond());
     assertThat(renewed.path("keptCount").asInt()).as("seats kept for subscribers").isOne();
+
+    var listed = clerk.call("ListSubscribers", "name: %s", told.get("series"));
+    assertThat(
+            SampleSubscriptions.change(clerk, listed.at("/subscribers/0/booking").asText(), "b-8"))
+        .hasSize(2)
+        .allMatch(date -> date.matches("b-8=\\d+"));
   }
 
   /** An order that is overdue by now must end instead. */

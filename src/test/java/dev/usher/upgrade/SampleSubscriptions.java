@@ -172,16 +172,44 @@ final class SampleSubscriptions {
     return told;
   }
 
-  /** Pays Sam's renewal, changes his seat once more, and declines what Rae has left. */
+  /**
+   * Pays Sam's renewal, changes his seat once more, and declines what Rae has left. Joe's matinee
+   * follows him to another seat, and one of Kim's party leaves.
+   */
   void assertUsable() {
     payRenewal("Sam", 80);
     var changed = changeSeat("Sam", "a-5").path("subscription");
     assertThat(changed.path("tickets").findValuesAsText("seatId")).containsExactly("stalls-a-5");
     assertThat(changed.at("/total/units").asInt()).as("three shares").isEqualTo(3 * 20);
 
+    assertThat(change(manager, booking("Joe", 3), "b-5"))
+        .containsExactly("b-5=15", "b-5=20", "b-5=20");
+    assertThat(change(manager, booking("Kim", 3), "a-1")).hasSize(3).containsOnly("a-1=20");
+
     decline("Rae");
     var order = manager.call("GetOrder", "name: %s", person("Rae").get("order"));
     assertThat(order.at("/refundPending/units").asInt()).as(order.toString()).isEqualTo(2 * 3 * 20);
+  }
+
+  /** Gives a subscription other seats, and returns each date's seats with their prices in euros. */
+  static List<String> change(TextClient clerk, String booking, String... seatIds) {
+    var event = clerk.call("GetSubscription", "name: '%s'", booking).required("event").asText();
+    var seats = Stream.of(seatIds).map(id -> seat(event, id)).collect(Collectors.joining(" "));
+    return clerk
+        .call("ChangeSubscription", "name: '%s' choice { %s } pay_later: true", booking, seats)
+        .requiredAt("/subscription/bookings")
+        .valueStream()
+        .map(
+            date ->
+                date.path("lines").findValues("sold").stream()
+                    .map(
+                        sold ->
+                            sold.path("seat").asText().replaceFirst(".*stalls-", "")
+                                + "="
+                                + sold.at("/price/units").asText())
+                    .sorted()
+                    .collect(Collectors.joining(" ")))
+        .toList();
   }
 
   private void publishSeries(String name, int firstDate, int lastDate) {

@@ -15,8 +15,8 @@ import java.util.List;
  * What staff ask of an exchange.
  *
  * @param lock locks the old tickets
- * @param terms the new seats, the tender and its shift, and whether a shortfall is waived; the rest
- *     of the sale follows from the lock
+ * @param terms the new seats, the tender and its shift, whether a shortfall is waived, and the
+ *     links of all old tickets; the rest of the sale follows from the lock
  */
 public record ExchangeOrder(ExchangeCommand lock, SellTickets terms) {
   public BookingRef oldBooking() {
@@ -34,6 +34,10 @@ public record ExchangeOrder(ExchangeCommand lock, SellTickets terms) {
     var exchange = Exchanges.find(locked, newBooking()).orElseThrow();
     var sale = toBuyerOf(locked);
     sale.getExchangeBuilder().addAllLines(Exchanges.lines(locked, exchange));
+    sale.clearReplaced();
+    terms.getReplacedList().stream()
+        .filter(link -> exchange.getSeatIdsList().contains(link.getSeatId()))
+        .forEach(sale::addReplaced);
     if (exchange.getTraced()) {
       sale.getExchangeBuilder()
           .setPayLater(true)

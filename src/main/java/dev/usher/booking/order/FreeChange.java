@@ -3,12 +3,15 @@ package dev.usher.booking.order;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.ReturnRight;
 import dev.usher.seats.booking.Subscriptions;
+import dev.usher.seats.booking.TicketLinks;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.SeatShare;
 import dev.usher.seats.proto.SeriesRecord;
+import dev.usher.seats.proto.StandsFor;
 import dev.usher.seats.proto.TicketLine;
+import dev.usher.seats.proto.TicketLink;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -23,7 +26,12 @@ public final class FreeChange {
   /**
    * @param run empty for an event without one
    */
-  public record Ticket(String run, String eventId, String category, TicketLine line) {}
+  public record Ticket(String run, String eventId, String category, TicketLine line) {
+    /** Returns the ticket's seat, category and kind, without what it stands for. */
+    public TicketLink asLink() {
+      return TicketLinks.of(line, category, StandsFor.getDefaultInstance());
+    }
+  }
 
   private final List<Ticket> unused;
 

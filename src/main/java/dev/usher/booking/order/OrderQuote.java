@@ -11,6 +11,7 @@ import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Subscriptions;
+import dev.usher.seats.booking.TicketLinks;
 import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
@@ -55,6 +56,11 @@ public final class OrderQuote {
 
   /** The reserved dates of subscriptions that the order takes over from a duplicate of its user. */
   private final List<BookingRecord> takenOver = new ArrayList<>();
+
+  /** The tickets that the order takes in exchange, and their booking. */
+  private List<FreeChange.Ticket> given = List.of();
+
+  private BookingRecord old = BookingRecord.getDefaultInstance();
 
   private OrderQuote(Basket basket) {
     this.basket = basket;
@@ -103,7 +109,31 @@ public final class OrderQuote {
             found
                 .or(quote::checkMoney)
                 .map(why -> CompletableFuture.completedStage(basket.refused(why)))
-                .orElseGet(() -> quote.withSubscriptions(log)));
+                .orElseGet(
+                    () ->
+                        quote.passLinksOn(log).thenCompose(done -> quote.withSubscriptions(log))));
+  }
+
+  /** Lets the new tickets stand for what a subscriber's old ones did. */
+  private CompletionStage<Void> passLinksOn(SeatSteps log) {
+    return new SubscriptionReader(log.seats(), log.timeout())
+        .links(old, given.stream().map(FreeChange.Ticket::asLink).toList())
+        .thenAccept(
+            replaced -> {
+              if (replaced.isEmpty()) {
+                return;
+              }
+              var next = singles.stream().flatMap(each -> each.tickets().stream());
+              var links =
+                  TicketLinks.passOn(replaced, next.map(FreeChange.Ticket::asLink).toList())
+                      .iterator();
+              for (var single : singles) {
+                var part = single.part();
+                for (var line : single.hold().getLinesList()) {
+                  part.addLinks(TicketLinks.inPart(part, line.getSeatId(), links.next()));
+                }
+              }
+            });
   }
 
   /** Adds the rows that the order writes once it is paid or kept. */
@@ -233,7 +263,7 @@ public final class OrderQuote {
     if (found.hasRefusal()) {
       return Optional.of(found.getRefusal());
     }
-    var old = found.getDone().getBooking();
+    old = found.getDone().getBooking();
     var exchange = Exchanges.find(old, Orders.ref(basket.orderId())).orElseThrow();
     terms
         .getOldTicketsBuilder()
@@ -249,7 +279,9 @@ public final class OrderQuote {
       part.getExchangedBuilder()
           .setSeriesId(part.getSeriesId().isEmpty() ? Subscriptions.seriesOf(old) : "");
     }
-    var change = new FreeChange(old, Exchanges.lines(old, exchange), withoutFreeChange, view);
+    var lines = Exchanges.lines(old, exchange);
+    given = FreeChange.tickets(old.getEventId(), lines, view);
+    var change = new FreeChange(old, lines, withoutFreeChange, view);
     for (var single : singles) {
       var part = single.part().addAllShares(change.take(single.tickets()));
       part.setAmountMinor(TicketLines.left(Subscriptions.linesOf(part.build(), single.hold())));

@@ -2,6 +2,7 @@ package dev.usher.booking.order;
 
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.Subscriptions;
+import dev.usher.seats.booking.TicketLinks;
 import dev.usher.seats.price.TicketPrice;
 import dev.usher.seats.proto.HoldRecord;
 import dev.usher.seats.proto.OrderPart;
@@ -96,8 +97,12 @@ final class SubscriptionPrice {
     return Optional.empty();
   }
 
-  /** Returns the dates and seats that an order agrees, once {@link #apply} has priced them. */
-  static SubscriptionRow.Builder row(List<Evening> held) {
+  /**
+   * Returns the dates and seats that an order agrees, once {@link #apply} has priced them.
+   *
+   * @param links whether the seats get keys, which the tickets of the parts then name
+   */
+  static SubscriptionRow.Builder row(String orderId, List<Evening> held, boolean links) {
     var dates = held.stream().sorted(Comparator.comparingLong(Evening::startMs)).toList();
     boolean isFixed = dates.stream().map(date -> date.places(true)).distinct().count() == 1;
     var row = SubscriptionRow.newBuilder();
@@ -113,8 +118,21 @@ final class SubscriptionPrice {
               .setKindId(ticket.kindId())
               .setCategory(ticket.category());
       dates.forEach(date -> seat.addSharesMinor(date.part().getShares(place).getAmountMinor()));
+      if (links) {
+        seat.setKey(TicketLinks.newKey(orderId, String.valueOf(place)));
+        dates.forEach(date -> link(date.part(), place, seat.getKey()));
+      }
     }
     return row;
+  }
+
+  private static void link(OrderPart.Builder part, int place, long key) {
+    var share = part.getShares(place);
+    part.addLinksBuilder()
+        .setSeatId(share.getSeatId())
+        .getStandsForBuilder()
+        .setSeatKey(key)
+        .setShareMinor(share.getAmountMinor());
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.usher.booking.order;
 
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.SubscriptionRow;
@@ -11,10 +12,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Works out the subscriptions that an order stores for its user. It only reads. */
+/** Works out the subscriptions that an order stores for its user. */
 record SubscriptionSale(Basket basket, SubscriptionReader reader) {
   /**
-   * Returns what the order writes.
+   * Returns what the order writes, and links the tickets of its parts to these rows.
    *
    * @param sold the priced holds of each series
    * @param takenOver the reserved dates that the order pays for a duplicate of its user
@@ -38,7 +39,8 @@ record SubscriptionSale(Basket basket, SubscriptionReader reader) {
   private SubscriptionRow row(List<SubscriptionPrice.Evening> dates) {
     var wanted = basket.wanted();
     var row =
-        SubscriptionPrice.row(dates)
+        SubscriptionPrice.row(
+                basket.orderId(), dates, ClusterFeature.STORED_LINKS.isOn(reader.seats().all()))
             .setId(basket.orderId())
             .setKeepingId(wanted.hasKeeping() ? basket.orderId() : "")
             .setNoCustomer(wanted.getNoCustomer());

@@ -74,9 +74,7 @@ public record SubscriptionUpgrade(SeatGroups seats) implements RecoveryTask<Seri
 
   /** A subscription whose tickets were all given back leaves nothing to remember. */
   private static boolean needsRows(SeriesHolder holder) {
-    return holder.isGuessed()
-        && holder.rows().stream()
-            .anyMatch(row -> holder.standing(row) != SeriesHolder.Standing.ENDED);
+    return holder.isGuessed() && !holder.hasEnded();
   }
 
   private CompletionStage<Boolean> store(SeriesRecord series, List<SeriesHolder> holders) {

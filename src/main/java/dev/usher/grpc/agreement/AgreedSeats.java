@@ -26,7 +26,7 @@ import java.util.function.Predicate;
  */
 public record AgreedSeats(Map<String, BookingRecord> bookings) {
   /**
-   * Finds which of these seats somebody has for one of these dates.
+   * Finds which of these seats somebody has for one of these dates, and has not given notice for.
    *
    * @param exceptUserId a holder whose own seats do not count
    */
@@ -39,6 +39,7 @@ public record AgreedSeats(Map<String, BookingRecord> bookings) {
     Predicate<SubscriptionRow> meets =
         row ->
             !row.getDeclined()
+                && !row.getNotice()
                 && !row.getUserId().equals(exceptUserId)
                 && !Collections.disjoint(row.getEventIdsList(), eventIds)
                 && row.getSeatsList().stream().anyMatch(seat -> seatIds.contains(seat.getSeatId()));

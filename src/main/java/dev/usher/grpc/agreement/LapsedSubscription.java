@@ -3,12 +3,16 @@ package dev.usher.grpc.agreement;
 import static dev.usher.environment.Waiting.await;
 
 import dev.usher.grpc.CallContext;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
+import dev.usher.seats.booking.TicketLinks;
 import dev.usher.seats.proto.AgreedSeat;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.OrderTerms;
 import dev.usher.seats.proto.SeriesRecord;
+import dev.usher.seats.proto.TicketLine;
 import dev.usher.seats.subscription.SeriesHolder;
 import dev.usher.seats.subscription.SubscriptionReader;
 import dev.usher.ticket.BookingName;
@@ -91,14 +95,27 @@ public record LapsedSubscription(
     for (var row : holder.rowsOf(named)) {
       var write = terms.getSubscriptionWriteBuilder();
       var next =
-          row.toBuilder()
-              .setId(orderId + "-" + write.getRowsCount())
-              .setKeepingId(terms.hasKeeping() ? orderId : "");
+          (storesLinks(call) ? SeriesHolder.withKeys(row) : row)
+              .toBuilder()
+                  .setId(orderId + "-" + write.getRowsCount())
+                  .setKeepingId(terms.hasKeeping() ? orderId : "");
       next.getSeatsBuilderList().forEach(AgreedSeat.Builder::clearTaken);
       if (!terms.getRenewedUserId().isEmpty()) {
         next.clearRenewedUserIds().addRenewedUserIds(terms.getRenewedUserId());
       }
       buyer.add(next.build(), write);
+    }
+  }
+
+  private static boolean storesLinks(CallContext call) {
+    return ClusterFeature.STORED_LINKS.isOn(call.seats().all());
+  }
+
+  /** Lets the ticket for a seat of an order's part stand for what a lapsed one did. */
+  public void link(
+      BookingRecord date, TicketLine old, OrderPart.Builder part, String seatId, CallContext call) {
+    if (storesLinks(call)) {
+      part.addLinks(TicketLinks.inPart(part, seatId, holder.standsFor(date, old)));
     }
   }
 

@@ -14,18 +14,20 @@ import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
+import dev.usher.seats.booking.TakenAgain;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
-import java.util.Collections;
+import dev.usher.upgrade.OlderLapses;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Finds out what has become of a lapsed reservation's places, and whether Settle can sell them. */
 public final class LateSales {
-  /** Of a customer's bookings in one group, only the newest are searched for the same places. */
+  /** Of a customer's bookings in one group, only the newest are searched for older links. */
   private static final int BOOKINGS_READ = 200;
 
   private LateSales() {}
@@ -40,35 +42,37 @@ public final class LateSales {
     return call.readBooking(bookingFor(lapsed)).filter(BookingStatus::hasSeats);
   }
 
-  /** Names the late sale, or else the customer's later reservation of any of the same places. */
+  /** Names the late sale, or else the reservation that has taken a lapsed one again. */
   public static Optional<String> takenAgainBy(BookingRecord lapsed, CallContext call) {
     return call.readBooking(bookingFor(lapsed))
-        .or(() -> call.read(lapsed.getEventId(), view -> reservedAgain(lapsed, view)))
+        .or(() -> call.read(lapsed.getEventId(), view -> successorsOf(lapsed, view).current()))
         .map(BookingRefs::nameOf);
   }
 
-  private static Optional<BookingRecord> reservedAgain(BookingRecord lapsed, SeatGroupView view) {
-    return view.bookingsOf(UserBookingsQuery.newest(lapsed.getUserId(), BOOKINGS_READ)).stream()
-        .filter(
-            each ->
-                each.getEventId().equals(lapsed.getEventId())
-                    && BookingStatus.hasSeats(each)
-                    && each.getCounter().getPayByMillis() != 0
-                    && each.getCreateTimeMillis() >= Reservations.closeTimeMs(lapsed)
-                    && !Collections.disjoint(places(each, view), places(lapsed, view)))
-        .findFirst();
+  /** Reads the reservation again, since it may have got a successor meanwhile. */
+  private static TakenAgain successorsOf(BookingRecord lapsed, SeatGroupView view) {
+    var eventId = lapsed.getEventId();
+    var stored = view.booking(eventId, lapsed.getBookingId()).orElse(lapsed);
+    if (!OlderLapses.isOlder(stored)) {
+      return TakenAgain.of(stored, id -> view.booking(eventId, id));
+    }
+    var later =
+        view.bookingsOf(UserBookingsQuery.newest(lapsed.getUserId(), BOOKINGS_READ)).stream()
+            .filter(BookingStatus::hasSeats)
+            .filter(each -> each.getCreateTimeMillis() >= Reservations.closeTimeMs(lapsed));
+    UnaryOperator<String> placeOf =
+        id ->
+            view.seat(eventId, id)
+                .map(SeatGroupView.Seat::standingAreaId)
+                .filter(area -> !area.isEmpty())
+                .orElse(id);
+    return new TakenAgain(
+        stored, OlderLapses.takenAgainBy(stored, later, placeOf).stream().toList());
   }
 
-  /** Returns the ids of a booking's numbered seats and standing areas. */
-  private static List<String> places(BookingRecord booking, SeatGroupView view) {
-    return booking.getSeatIdsList().stream()
-        .map(
-            id ->
-                view.seat(booking.getEventId(), id)
-                    .map(SeatGroupView.Seat::standingAreaId)
-                    .filter(area -> !area.isEmpty())
-                    .orElse(id))
-        .toList();
+  /** Returns the id by which a command names the reservation; empty while it cannot do so yet. */
+  public static String idToLink(BookingRecord lapsed, CallContext call) {
+    return ClusterFeature.STORED_LINKS.isOn(call.seats().all()) ? lapsed.getBookingId() : "";
   }
 
   /**

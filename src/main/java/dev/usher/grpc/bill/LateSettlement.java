@@ -20,6 +20,7 @@ import dev.usher.grpc.order.Bills;
 import dev.usher.grpc.order.CounterOrderRpcHandler;
 import dev.usher.grpc.order.OrderReads;
 import dev.usher.grpc.order.TillOrTransfer;
+import dev.usher.grpc.party.Successor;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Subscriptions;
@@ -242,7 +243,9 @@ final class LateSettlement {
   private void addParts(BasketRequest items) {
     try {
       reservations.forEach(each -> items.wanted().addParts(atAgreedPrices(each, hold(each))));
-      reservations.forEach(each -> each.passContactOn(LateSales.bookingFor(each.old())));
+      for (var each : reservations) {
+        new Successor(each.old(), call).passOn(LateSales.bookingFor(each.old()));
+      }
       subscriptions.forEach(each -> each.addTo(items.wanted(), items.orderId(), call));
       var buyer = call.readDirectory(view -> view.user(first.getUserId()));
       buyer.ifPresent(user -> Bills.passAddressOn(user, items, call));
@@ -277,14 +280,19 @@ final class LateSettlement {
             .equals(reservation.lines().stream().map(TicketLine::getKindId).toList());
   }
 
-  private static OrderPart atAgreedPrices(LapsedReservation reservation, HoldRecord hold) {
-    var part = partOf(reservation);
+  private OrderPart atAgreedPrices(LapsedReservation reservation, HoldRecord hold) {
+    var old = reservation.old();
+    var part = partOf(reservation).setLapsedId(LateSales.idToLink(old, call));
     var agreed = reservation.lines().iterator();
     for (var today : hold.getLinesList()) {
+      var line = agreed.next();
       part.addSharesBuilder()
           .setSeatId(today.getSeatId())
           .setListedMinor(today.getPriceMinor())
-          .setAmountMinor(agreed.next().getPriceMinor());
+          .setAmountMinor(line.getPriceMinor());
+      subscriptions.stream()
+          .filter(each -> each.dates().contains(old))
+          .forEach(each -> each.link(old, line, part, today.getSeatId(), call));
     }
     return part.build();
   }

@@ -28,11 +28,14 @@ import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.account.BookingAccess.UserBooking;
 import dev.usher.grpc.agreement.LateSales;
+import dev.usher.grpc.party.Successor;
 import dev.usher.grpc.payment.PaymentChoice;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.BookingRefs;
+import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.PaymentAttempt;
@@ -99,8 +102,10 @@ public final class BookingRpcHandler {
         call.read(name.eventId(), view -> view.booking(name.eventId(), name.id()))
             .filter(booking -> booking.getUserId().equals(call.userId()))
             .orElseThrow(() -> ApiErrors.notFound(in.getName()));
-    ReservationLinks.passAddressOn(
-        call.user().orElseThrow(), reservation, name.eventId(), request.order().bookingId(), call);
+    if (Reservations.isOpen(reservation)) {
+      new Successor(reservation, call)
+          .passAddressOn(BookingRefs.of(name.eventId(), request.order().bookingId()));
+    }
     var result = place(request, order.build(), call);
     return toBooking(result, request.order());
   }

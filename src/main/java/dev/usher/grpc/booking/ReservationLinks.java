@@ -6,12 +6,10 @@ import dev.usher.auth.link.LinkSigner;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.proto.BookingRecord;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -91,19 +89,6 @@ public final class ReservationLinks {
                     .getOnlinePaymentBuilder()
                     .setLink(signer.bookingLink(customer, paying).pathAndFragment()));
     return shown.build();
-  }
-
-  /** If an open reservation has an address of its own, gives it to the booking that will follow. */
-  public static void passAddressOn(
-      User customer,
-      BookingRecord reservation,
-      String eventId,
-      String bookingId,
-      CallContext call) {
-    customer
-        .passAddressOn(keyOf(reservation), List.of(User.bookingKey(eventId, bookingId)))
-        .filter(any -> Reservations.isOpen(reservation))
-        .ifPresent(command -> call.propose("", Bytes.EMPTY, command));
   }
 
   private static String keyOf(BookingRecord booking) {

@@ -26,4 +26,12 @@ public final class VisibleSeries {
         .filter(series -> isVisible(series, call))
         .orElseThrow(() -> ApiErrors.notFound(name));
   }
+
+  /** As {@link #find}, but also finds a deleted series while another one renews it. */
+  public static SeriesRecord findToRenew(String name, String field, CallContext call) {
+    var id = ResourceNames.parse(name, "series", field, call.fields());
+    return call.read(BookingName.ORDERS, view -> view.orders().subscriptions().toRenew(id))
+        .filter(series -> isVisible(series, call))
+        .orElseThrow(() -> ApiErrors.notFound(name));
+  }
 }

@@ -2,19 +2,17 @@ package dev.usher.grpc.counter;
 
 import dev.usher.api.counter.v1.ReserveTicketsRequest;
 import dev.usher.api.counter.v1.SeatChoice;
-import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.agreement.LateSales;
-import dev.usher.raft.Bytes;
+import dev.usher.grpc.party.Successor;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.price.TicketPrice;
 import dev.usher.seats.proto.BookingRecord;
-import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SellTickets;
 import dev.usher.seats.proto.TicketLine;
@@ -148,34 +146,13 @@ public record LapsedReservation(
     return choice.build();
   }
 
-  /** Gives the sale the old buyer, and stores the contact and the address for its booking. */
+  /** Gives the sale the old buyer, and passes on what its booking inherits. */
   SeatCommand.Builder complete(SellTickets.Builder sale) {
     call.check();
     CounterSaleRpcHandler.withDigest(sale.setUserId(old.getUserId()))
-        .setNoCustomer(call.readDirectory(view -> view.user(old.getUserId())).isEmpty());
-    passContactOn(BookingRefs.of(old.getEventId(), sale.getBookingId()));
+        .setNoCustomer(call.readDirectory(view -> view.user(old.getUserId())).isEmpty())
+        .setLapsedId(LateSales.idToLink(old, call));
+    new Successor(old, call).passOn(BookingRefs.of(old.getEventId(), sale.getBookingId()));
     return SeatCommand.newBuilder().setSellTickets(sale);
-  }
-
-  /** Stores the telephone number, the note and the address for a booking that is yet to be made. */
-  public void passContactOn(BookingRef next) {
-    var eventId = old.getEventId();
-    var buyer = call.readDirectory(view -> view.user(old.getUserId()));
-    if (buyer.isEmpty() || call.readBooking(next).isPresent()) {
-      return;
-    }
-    var sale =
-        SellTickets.newBuilder().setUserId(old.getUserId()).setBookingId(next.getBookingId());
-    sale.getSeatsBuilder().setEventId(eventId);
-    ReservationFields.store(
-        call.readDirectory(view -> view.reservationContact(eventId, old.getBookingId())),
-        sale.build(),
-        call);
-    buyer
-        .get()
-        .passAddressOn(
-            User.bookingKey(eventId, old.getBookingId()),
-            List.of(User.bookingKey(eventId, next.getBookingId())))
-        .ifPresent(command -> call.propose("", Bytes.EMPTY, command));
   }
 }

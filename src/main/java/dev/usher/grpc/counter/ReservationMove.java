@@ -5,7 +5,7 @@ import dev.usher.booking.order.FreeChange;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
-import dev.usher.grpc.booking.ReservationLinks;
+import dev.usher.grpc.party.Successor;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
@@ -51,7 +51,8 @@ record ReservationMove(BookingRecord old, ChangeReservation change, CallContext 
         () -> call.read(eventId, view -> view.booking(eventId, bookingId).isPresent());
     if (!isMade.getAsBoolean()) {
       try {
-        prepare(sale);
+        requireOpen(old, change.getRevision());
+        new Successor(old, call).passOn(BookingRefs.of(eventId, bookingId));
         if (staysInSubscription(old, eventId, call)) {
           sale = asDateOfSubscription(sale.toBuilder()).build();
         }
@@ -96,7 +97,8 @@ record ReservationMove(BookingRecord old, ChangeReservation change, CallContext 
             < call.readStale(eventId, view -> view.event(eventId)).orElseThrow().startTimeMs()) {
       sale.setPayByMillis(deadlineMs);
     }
-    return sale.setSeriesId(old.getSeriesId());
+    return sale.setSeriesId(old.getSeriesId())
+        .addAllReplaced(new Successor(old, call).links(Reservations.lines(old)));
   }
 
   /** The seats and prices that a move of this reservation would have. */
@@ -148,18 +150,6 @@ record ReservationMove(BookingRecord old, ChangeReservation change, CallContext 
     return call.read(eventId, view -> view.event(eventId))
         .filter(event -> event.currency().equals(old.getCurrency()))
         .isPresent();
-  }
-
-  private void prepare(SellTickets sale) {
-    requireOpen(old, change.getRevision());
-    var contact =
-        call.readDirectory(view -> view.reservationContact(old.getEventId(), old.getBookingId()));
-    ReservationFields.store(contact, sale, call);
-    var customer = call.readDirectory(view -> view.user(old.getUserId()));
-    if (customer.isPresent()) {
-      ReservationLinks.passAddressOn(
-          customer.get(), old, sale.getSeats().getEventId(), sale.getBookingId(), call);
-    }
   }
 
   private BookingRecord finish(BookingRecord next) {

@@ -9,13 +9,11 @@ import dev.usher.api.exchange.v1.ExchangeSums;
 import dev.usher.api.exchange.v1.ExchangeTicketsRequest;
 import dev.usher.api.exchange.v1.ExchangeTicketsResponse;
 import dev.usher.api.exchange.v1.MoveTicketRequest;
-import dev.usher.auth.link.PurchaseAddress;
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.ResourceIds;
 import dev.usher.booking.exchange.ExchangeOrder;
 import dev.usher.booking.exchange.ExchangeSaga;
 import dev.usher.booking.order.FreeChange;
-import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.environment.Environment;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
@@ -32,8 +30,7 @@ import dev.usher.grpc.booking.TicketCodeService;
 import dev.usher.grpc.booking.TicketKinds;
 import dev.usher.grpc.counter.NewInvoice;
 import dev.usher.grpc.counter.TillPayment;
-import dev.usher.grpc.ledger.ReceiptBuyers;
-import dev.usher.raft.Bytes;
+import dev.usher.grpc.party.Successor;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
@@ -86,8 +83,8 @@ public record ExchangeRpcHandler(
             .map(paid -> TillPayment.parse(paid.getTender(), call.fields()));
     call.check();
     payment.ifPresent(paid -> terms.addAllPayments(paid.payments()).setShift(paid.findShift(call)));
-    call.readBooking(lock.getBooking())
-        .ifPresent(old -> passTermsOn(old, terms.getExchangeBuilder(), call));
+    var old = call.readBooking(lock.getBooking());
+    old.ifPresent(found -> passTermsOn(found, terms.getExchangeBuilder(), call));
     var spelled = SeatRequests.spell(terms.getSeats().toBuilder(), call);
     var order = new ExchangeOrder(lock, terms.setSeats(spelled).build());
     if (in.getAdd()) {
@@ -103,8 +100,12 @@ public record ExchangeRpcHandler(
     if (in.getValidateOnly()) {
       return preview(order, call);
     }
-    passAddress(order, call);
-    ReceiptBuyers.passOn(order.oldBooking(), order.newBooking(), call);
+    if (old.isPresent()) {
+      var successor = new Successor(old.get(), call);
+      successor.passOn(order.newBooking());
+      var links = successor.links(old.get().getLinesList());
+      order = new ExchangeOrder(lock, order.terms().toBuilder().addAllReplaced(links).build());
+    }
     return run(order, call);
   }
 
@@ -185,8 +186,7 @@ public record ExchangeRpcHandler(
       var price = quote(command, call);
       return response.setSums(withRefund(sums(price, eventId, old, 0), price, old, call)).build();
     }
-    passAddress(order, call);
-    ReceiptBuyers.passOn(order.oldBooking(), order.newBooking(), call);
+    new Successor(old, call).passOn(order.newBooking());
     var sold =
         call.propose("", SeatCommand.newBuilder().setSellTickets(command).build()).getBooking();
     var joined = ApiErrors.readBack(() -> call.readBooking(order.oldBooking())).orElse(old);
@@ -211,21 +211,6 @@ public record ExchangeRpcHandler(
     if (!seriesId.isEmpty() && ClusterFeature.EXCHANGE_MARKS.isOn(call.seats().all())) {
       offer.getMarkBuilder().setSeriesId(seriesId);
     }
-  }
-
-  /**
-   * The new booking goes where the old one does, also if its guest has given another address since.
-   */
-  private void passAddress(ExchangeOrder order, CallContext call) {
-    var old = order.oldBooking();
-    var next = order.newBooking();
-    var booking = call.readBooking(old);
-    var to = List.of(User.bookingKey(next.getEventId(), next.getBookingId()));
-    call.readDirectory(view -> booking.map(BookingRecord::getUserId).flatMap(view::user))
-        // After a repeated request the new booking may have been redirected since.
-        .filter(user -> user.isAtOwnAddress(to.getFirst()))
-        .flatMap(user -> user.passAddressOn(PurchaseAddress.keyOf(user, booking.orElseThrow()), to))
-        .ifPresent(command -> call.propose("", Bytes.EMPTY, command));
   }
 
   private static ExchangeCommand parseLock(ExchangeTicketsRequest in, CallContext call) {

@@ -2,6 +2,7 @@ package dev.usher.grpc.imports;
 
 import static dev.usher.environment.Waiting.await;
 
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
@@ -118,9 +119,13 @@ final class EventImport {
     if (response.getImported()) {
       var subscriptions = subscriptions(lines, fresh.values());
       people.ifPresent(found -> found.all().store(found.byId().values()));
-      fresh.replaceAll((eventId, some) -> some.isEmpty() ? some : book(eventId, asBookings(some)));
       var importId = PastImports.idOf(response.getImportName());
+      var toBook = fresh.entrySet().stream().filter(date -> !date.getValue().isEmpty()).toList();
+      Consumer<Map.Entry<String, List<SoldLine>>> booking =
+          date -> date.setValue(book(date.getKey(), asBookings(date.getValue()), subscriptions));
+      toBook.stream().limit(1).forEach(booking);
       subscriptions.ifPresent(all -> all.store(importId, line -> !refused.contains(line.source())));
+      toBook.stream().skip(1).forEach(booking);
     }
     return summary(fresh.values(), lines.size() - refused.size());
   }
@@ -207,19 +212,24 @@ final class EventImport {
       return Optional.empty();
     }
     var userIds = new IdentityHashMap<SoldTicket, String>();
-    for (var ofDate : fresh) {
-      for (var booking : asBookings(ofDate)) {
+    Set<SoldTicket> getTickets = Sets.newIdentityHashSet();
+    fresh.forEach(ofDate -> ofDate.forEach(line -> getTickets.add(line.source())));
+    var taken = lines.stream().filter(line -> !refused.contains(line.source())).toList();
+    // The user of a line that is booked now is the one of its booking.
+    for (var some : Iterables.concat(List.of(taken), fresh)) {
+      for (var booking : asBookings(some)) {
         var userId = userId("", booking.getFirst());
         booking.forEach(line -> userIds.put(line.source(), userId));
       }
     }
     var byUser =
-        lines.stream()
-            .filter(line -> userIds.containsKey(line.source()))
+        taken.stream()
             .collect(
                 Collectors.groupingBy(
                     line -> userIds.get(line.source()), LinkedHashMap::new, Collectors.toList()));
-    return Optional.of(ImportedSubscriptions.prepare(dates, byUser, call));
+    return Optional.of(
+        ImportedSubscriptions.prepare(
+            dates, byUser, line -> getTickets.contains(line.source()), call));
   }
 
   private LinkSigner signer() {
@@ -362,14 +372,19 @@ final class EventImport {
     return List.copyOf(Maps.filterKeys(byKey, admits::test).values());
   }
 
-  private List<SoldLine> book(String eventId, List<List<SoldLine>> bookings) {
-    var command = command(eventId, bookings);
+  private List<SoldLine> book(
+      String eventId,
+      List<List<SoldLine>> bookings,
+      Optional<ImportedSubscriptions> subscriptions) {
+    var command = command(eventId, bookings).toBuilder();
+    subscriptions.ifPresent(all -> all.link(command.getImportBookingsBuilder()));
     for (int i = 0; i < bookings.size(); i++) {
       buyers.add(
           command.getImportBookings().getBookings(i).getUserId(), bookings.get(i).getFirst());
     }
     buyers.store();
-    return keepNew(eventId, bookings, call.propose("", command).getFatesList(), line -> false);
+    return keepNew(
+        eventId, bookings, call.propose("", command.build()).getFatesList(), line -> false);
   }
 
   private ImportTicketsResponse summary(Collection<List<SoldLine>> byDate, int validCount) {

@@ -1,6 +1,5 @@
 package dev.usher.grpc.order;
 
-import static dev.usher.environment.Waiting.await;
 
 import dev.usher.booking.ResourceIds;
 import dev.usher.booking.order.Basket;
@@ -24,10 +23,7 @@ record BillQuote(CustomerBill bill, Basket basket) {
    */
   OpenOrder price(CallContext call) {
     var priced =
-        await(
-            OrderQuote.of(
-                basket.keptExtras() ? basket.with(withExtras(call)) : basket,
-                OrderReads.saga(call).log()));
+        OrderReads.priceInLog(basket.keptExtras() ? basket.with(withExtras(call)) : basket, call);
     if (priced.hasRefusal()) {
       return priced;
     }

@@ -3,7 +3,6 @@ package dev.usher.grpc.order;
 import static dev.usher.environment.Waiting.await;
 
 import dev.usher.booking.order.Basket;
-import dev.usher.booking.order.OrderQuote;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.Contact;
 import dev.usher.directory.proto.DirectoryCommand;
@@ -178,7 +177,7 @@ public final class Bills {
    */
   public static void keep(Basket basket, CallContext call) {
     var saga = OrderReads.saga(call);
-    var priced = await(OrderQuote.of(basket, saga.log())).toBuilder();
+    var priced = OrderReads.priceInLog(basket, call).toBuilder();
     if (!priced.hasRefusal()) {
       var terms = priced.getTermsBuilder();
       terms

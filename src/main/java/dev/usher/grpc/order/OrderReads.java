@@ -14,6 +14,7 @@ import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.account.BookingAccess;
+import dev.usher.grpc.agreement.RenewedSubscribers;
 import dev.usher.grpc.booking.BookingRpcHandler;
 import dev.usher.grpc.booking.TicketKinds;
 import dev.usher.seats.SeatGroupView;
@@ -136,7 +137,13 @@ public record OrderReads(VoucherLookup vouchers, InstantSource clock) {
     }
     return basket.wanted().getPartsList().stream().anyMatch(OrderPart::getReservation)
         ? new BillQuote(Bills.ofOrder(basket, call), basket).price(call)
-        : await(OrderQuote.of(basket, saga(call).log()));
+        : priceInLog(basket, call);
+  }
+
+  /** Prices a basket by what the seat groups have, and decides whom its subscriptions renew. */
+  static OpenOrder priceInLog(Basket basket, CallContext call) {
+    var priced = await(OrderQuote.of(basket, saga(call).log()));
+    return RenewedSubscribers.addTo(priced, basket.orderId(), call);
   }
 
   public Order quote(Basket basket, CallContext call) {

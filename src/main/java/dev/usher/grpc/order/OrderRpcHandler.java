@@ -33,7 +33,7 @@ import dev.usher.grpc.booking.BuyerRules;
 import dev.usher.grpc.booking.HolderViews;
 import dev.usher.grpc.booking.MakeUps;
 import dev.usher.grpc.booking.OfferedActions;
-import dev.usher.grpc.ledger.ReceiptBuyers;
+import dev.usher.grpc.party.Successor;
 import dev.usher.grpc.payment.PaymentChoice;
 import dev.usher.payment.HouseWays;
 import dev.usher.replica.ClusterFeature;
@@ -51,6 +51,7 @@ import dev.usher.seats.proto.OrderTerms;
 import dev.usher.seats.proto.PayOrderAtCounter;
 import dev.usher.ticket.BookingName;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -294,32 +295,33 @@ public final class OrderRpcHandler {
             call,
             () -> {
               Bills.giveAddress(in.getEmail(), basket, call);
-              passReceiptBuyerOn(basket.wanted(), call);
+              passOnFromOldTickets(basket, call);
               return place(basket, payment, bySetOff, call);
             });
     var order = answer(id, result, call);
-    return call.isByLink() ? ApiErrors.readBack(() -> withNewAddress(id, call)) : order;
+    return call.isByLink() || basket.wanted().hasOldTickets()
+        ? ApiErrors.readBack(() -> withNewAddress(id, call))
+        : order;
   }
 
   /** The saga has not checked yet whose the old tickets are, so a stranger may have named them. */
-  private static void passReceiptBuyerOn(OrderTerms terms, CallContext call) {
+  private static void passOnFromOldTickets(Basket basket, CallContext call) {
+    var terms = basket.wanted();
     if (!terms.hasOldTickets()) {
       return;
     }
     var old = terms.getOldTickets();
     var ownerId = old.getOwnerId().isEmpty() ? call.userId() : old.getOwnerId();
-    if (call.readBooking(old.getBooking())
+    var next = new ArrayList<>(List.of(Orders.ref(basket.orderId())));
+    terms.getPartsList().forEach(part -> next.add(part.getBooking()));
+    call.readBooking(old.getBooking())
         .filter(booking -> booking.getUserId().equals(ownerId))
-        .isPresent()) {
-      terms
-          .getPartsList()
-          .forEach(part -> ReceiptBuyers.passOn(old.getBooking(), part.getBooking(), call));
-    }
+        .ifPresent(booking -> new Successor(booking, call).passOn(call.userId(), next));
   }
 
   /**
    * Returns the order's message with the buyer's record read anew. The order may have got the
-   * address of its reservations since the call first read that record.
+   * address of its reservations or old tickets since the call first read that record.
    */
   private Order withNewAddress(String id, CallContext call) {
     var stored = await(OrderReads.saga(call).read(id)).orElseThrow();

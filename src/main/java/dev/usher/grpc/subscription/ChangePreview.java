@@ -2,27 +2,23 @@ package dev.usher.grpc.subscription;
 
 import static dev.usher.environment.Waiting.await;
 
+import com.google.common.collect.Lists;
 import dev.usher.api.order.v1.SubscriptionChange;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
+import dev.usher.grpc.ResourceNames;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.ledger.TicketLines;
-import dev.usher.seats.proto.BookingRecord;
-import dev.usher.seats.proto.TicketLine;
 import dev.usher.seats.purchase.Purchase;
 import dev.usher.seats.purchase.PurchaseReader;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
-/**
- * Says what a change of a subscription would cost.
- *
- * @param changes the new tickets of each booking that changes
- */
-record ChangePreview(HeldSubscription held, Map<BookingRecord, List<TicketLine>> changes) {
+/** Says what a change of a subscription would cost. */
+record ChangePreview(HeldSubscription held, SubscriptionPlan plan) {
   SubscriptionChange sums() {
+    var changes = plan.bookings();
     long total = held.totalMinor();
     long payment = 0;
     long refund = 0;
@@ -38,12 +34,24 @@ record ChangePreview(HeldSubscription held, Map<BookingRecord, List<TicketLine>>
         .setNewTotal(MoneyCodec.toProto(total, currency))
         .setPayment(MoneyCodec.toProto(payment, currency))
         .setRefund(MoneyCodec.toProto(refund, currency))
+        .addAllKeptNights(Lists.transform(plan.keptEventIds(), ResourceNames::event))
+        .addAllShortNights(Lists.transform(plan.shortEventIds(), ResourceNames::event))
+        .addAllEndedNights(endedNights())
         .setKeepsTickets(changes.isEmpty())
         .build();
   }
 
+  private List<String> endedNights() {
+    return held.dates().stream()
+        .filter(
+            date -> date.bookings().stream().map(plan.bookings()::get).allMatch(List.of()::equals))
+        .map(date -> ResourceNames.event(date.eventId()))
+        .toList();
+  }
+
   /** Returns the sums with what waiting refunds pay. Each pays only within its own purchase. */
   SubscriptionChange withRefund(CallContext call) {
+    var changes = plan.bookings();
     var purchases = await(PurchaseReader.read(changes.keySet(), call.seats(), call.timeout()));
     var dues = new HashMap<Purchase, Long>();
     changes.forEach(

@@ -2,6 +2,7 @@ package dev.usher.grpc.subscription;
 
 import static dev.usher.environment.Waiting.await;
 
+import com.google.common.collect.Maps;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.agreement.LapsedSubscription;
 import dev.usher.replica.ClusterFeature;
@@ -15,6 +16,7 @@ import dev.usher.seats.proto.TicketLine;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -86,14 +88,16 @@ record ChangedNights(LapsedSubscription lapsed) {
 
   /** Gives the order's parts the agreed prices, and lets it store the agreement for its user. */
   void addTo(OrderTerms.Builder terms, String orderId, String userId, CallContext call) {
-    var tickets = tickets();
+    var dates = Maps.uniqueIndex(lapsed.dates(), BookingRecord::getEventId);
     for (var part : terms.getPartsBuilderList()) {
+      var date = Objects.requireNonNull(dates.get(part.getBooking().getEventId()));
       part.setNoReturn(true);
-      for (var line : tickets.getOrDefault(part.getBooking().getEventId(), List.of())) {
+      for (var line : linesOf(date)) {
         part.addSharesBuilder()
             .setSeatId(line.getSeatId())
             .setListedMinor(line.getPriceMinor())
             .setAmountMinor(line.getPriceMinor());
+        lapsed.link(date, line, part, line.getSeatId(), call);
       }
     }
     var buyer = await(HeldSubscription.reader(call).holder(lapsed.holder().seriesId(), userId));

@@ -22,6 +22,7 @@ import dev.usher.seats.proto.AgreedSeat;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.OrderTerms;
 import dev.usher.seats.proto.SeriesRecord;
+import dev.usher.seats.proto.StandsFor;
 import dev.usher.seats.proto.SubscriptionRow;
 import dev.usher.seats.proto.TicketLine;
 import dev.usher.seats.purchase.Purchase;
@@ -33,6 +34,7 @@ import dev.usher.ticket.BookingName;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -56,13 +58,18 @@ record HeldSubscription(
     List<HeldSubscription.Date> dates,
     List<HeldSubscription.Date> ended) {
 
-  /** A ticket, and the booking that has it. */
-  record Ticket(BookingRecord booking, TicketLine line, String category) {
+  /** A ticket, the booking that has it, and the agreed seat and date that it stands for. */
+  record Ticket(BookingRecord booking, TicketLine line, String category, StandsFor link) {
     String seatId() {
       return line.getSeatId();
     }
+
+    boolean has(String otherCategory, String kindId) {
+      return category.equals(otherCategory) && line.getKindId().equals(kindId);
+    }
   }
 
+  /** The tickets at one event, which is an agreed date or a night that one was changed to. */
   record Date(SeatGroupView.Event event, List<Ticket> tickets) {
     List<BookingRecord> bookings() {
       return tickets.stream().map(Ticket::booking).distinct().toList();
@@ -93,7 +100,8 @@ record HeldSubscription(
         toCome(
             own.stream()
                 .filter(each -> BookingStatus.hasSeats(each) && each.getRedemptionsCount() == 0),
-            (bookings, view) -> bookings.stream().flatMap(each -> ticketsOf(each, view)).toList(),
+            (bookings, view) ->
+                bookings.stream().flatMap(each -> ticketsOf(holder, each, view)).toList(),
             call);
     var held = new HeldSubscription(series, named, holder, rows, dates, List.of());
     return dates.isEmpty() && rows.stream().noneMatch(holder::counts)
@@ -106,6 +114,10 @@ record HeldSubscription(
   }
 
   /** Returns the subscription's bookings, also the past and the returned ones. */
+  List<BookingRecord> allBookings() {
+    return bookingsOf(holder, named);
+  }
+
   private static List<BookingRecord> bookingsOf(SeriesHolder holder, BookingRecord named) {
     var key = Subscriptions.keyOf(named);
     return holder.bookings().stream()
@@ -142,28 +154,48 @@ record HeldSubscription(
    * which a reservation was moved takes the place of its date.
    */
   private List<Date> endedDates(CallContext call) {
-    return toCome(
-        bookingsOf(holder, named).stream()
+    var last =
+        allBookings().stream()
             .filter(each -> each.getState() == BookingRecord.State.STATE_CANCELLED)
-            .filter(each -> !each.getCounter().hasSuccessor()),
+            .filter(each -> !each.getCounter().hasSuccessor())
+            .toList();
+    var moved =
+        last.stream()
+            .filter(each -> !eventIds().contains(each.getEventId()))
+            .flatMap(each -> reservedAt(each).map(line -> holder.standsFor(each, line)))
+            .map(StandsFor::getEventId)
+            .collect(Collectors.toSet());
+    return toCome(
+        last.stream().filter(each -> !moved.contains(each.getEventId()) || !isAgreed(each)),
         (bookings, view) ->
-            eventIds().contains(bookings.getLast().getEventId())
+            isAgreed(bookings.getLast())
                 ? agreedAt(bookings.getLast())
                 : reservedAt(bookings.getLast(), view),
         call);
   }
 
-  private List<Ticket> reservedAt(BookingRecord night, SeatGroupView view) {
+  private boolean isAgreed(BookingRecord date) {
+    return eventIds().contains(date.getEventId());
+  }
+
+  private Stream<TicketLine> reservedAt(BookingRecord night) {
     return night.getLinesList().stream()
-        .filter(line -> !rows.isEmpty() && night.getCounter().hasKeeping())
+        .filter(line -> !rows.isEmpty() && night.getCounter().hasKeeping());
+  }
+
+  private List<Ticket> reservedAt(BookingRecord night, SeatGroupView view) {
+    return reservedAt(night)
         .map(
             line ->
-                TicketLine.newBuilder()
-                    .setSeatId(line.getSeatId())
-                    .setKindId(line.getKindId())
-                    .setPriceMinor(line.getPriceMinor())
-                    .build())
-        .map(line -> new Ticket(night, line, categoryOf(night.getEventId(), line, view)))
+                new Ticket(
+                    night,
+                    TicketLine.newBuilder()
+                        .setSeatId(line.getSeatId())
+                        .setKindId(line.getKindId())
+                        .setPriceMinor(line.getPriceMinor())
+                        .build(),
+                    categoryOf(night.getEventId(), line, view),
+                    holder.standsFor(night, line)))
         .toList();
   }
 
@@ -171,11 +203,16 @@ record HeldSubscription(
     var tickets = new ArrayList<Ticket>();
     for (var row : rows) {
       int at = row.getEventIdsList().indexOf(date.getEventId());
-      for (var seat : at < 0 ? List.<AgreedSeat>of() : row.getSeatsList()) {
+      for (var seat : at < 0 ? List.<AgreedSeat>of() : holder.seatsOf(row)) {
+        long share = seat.getSharesMinor(at);
         var line = TicketLine.newBuilder().setSeatId(seat.getSeatId()).setKindId(seat.getKindId());
+        var link = StandsFor.newBuilder().setEventId(date.getEventId()).setSeatKey(seat.getKey());
         tickets.add(
             new Ticket(
-                date, line.setPriceMinor(seat.getSharesMinor(at)).build(), seat.getCategory()));
+                date,
+                line.setPriceMinor(share).build(),
+                seat.getCategory(),
+                link.setShareMinor(share).build()));
       }
     }
     return tickets;
@@ -183,16 +220,23 @@ record HeldSubscription(
 
   /** Reads the purchases that have dates of this subscription. */
   List<Purchase> purchases(CallContext call) {
-    var all = bookingsOf(holder, named);
+    var all = allBookings();
     return all.stream()
         .map(await(PurchaseReader.read(all, call.seats(), call.timeout()))::of)
         .distinct()
         .toList();
   }
 
-  private static Stream<Ticket> ticketsOf(BookingRecord booking, SeatGroupView view) {
+  private static Stream<Ticket> ticketsOf(
+      SeriesHolder holder, BookingRecord booking, SeatGroupView view) {
     return Reservations.lines(booking).stream()
-        .map(line -> new Ticket(booking, line, categoryOf(booking.getEventId(), line, view)));
+        .map(
+            line ->
+                new Ticket(
+                    booking,
+                    line,
+                    categoryOf(booking.getEventId(), line, view),
+                    holder.standsFor(booking, line)));
   }
 
   static String categoryOf(String eventId, TicketLine line, SeatGroupView view) {
@@ -204,22 +248,34 @@ record HeldSubscription(
    * date to come that has as many stand for them.
    */
   List<AgreedSeat> seats() {
+    var seen = new HashSet<String>();
+    return allSeats().stream()
+        .filter(seat -> seat.getSeatId().isEmpty() || seen.add(seat.getSeatId()))
+        .toList();
+  }
+
+  /** As {@link #seats}, but a seat that was bought twice, for different dates, is there twice. */
+  List<AgreedSeat> allSeats() {
     var agreed = rows.stream().flatMap(row -> holder.seatsOf(row).stream()).toList();
     if (hasFixedSeats() || dates.isEmpty()) {
-      var seen = new HashSet<String>();
-      return agreed.stream()
-          .filter(seat -> seat.getSeatId().isEmpty() || seen.add(seat.getSeatId()))
-          .toList();
+      return agreed;
     }
-    return shownDate().tickets().stream()
-        .map(
-            ticket ->
-                AgreedSeat.newBuilder()
-                    .setSeatId(ticket.seatId())
-                    .setKindId(ticket.line().getKindId())
-                    .setCategory(ticket.category())
-                    .build())
-        .toList();
+    var keys = agreed.stream().map(AgreedSeat::getKey).collect(Collectors.toSet());
+    var shown = new LinkedHashMap<Long, AgreedSeat>();
+    for (var ticket : shownDate().tickets()) {
+      long key = ticket.link().getSeatKey();
+      if (rows.isEmpty() ? key != 0 : keys.contains(key)) {
+        shown.putIfAbsent(
+            key,
+            AgreedSeat.newBuilder()
+                .setKey(key)
+                .setSeatId(ticket.seatId())
+                .setKindId(ticket.line().getKindId())
+                .setCategory(ticket.category())
+                .build());
+      }
+    }
+    return List.copyOf(shown.values());
   }
 
   private boolean hasFixedSeats() {
@@ -287,7 +343,9 @@ record HeldSubscription(
   List<String> eventIds() {
     var ids =
         rows.isEmpty()
-            ? dates.stream().map(Date::eventId)
+            ? dates.stream()
+                .flatMap(date -> date.tickets().stream())
+                .map(ticket -> ticket.link().getEventId())
             : rows.stream().flatMap(row -> row.getEventIdsList().stream());
     return ids.distinct().toList();
   }
@@ -297,9 +355,30 @@ record HeldSubscription(
     return dates.isEmpty() ? ended : dates;
   }
 
+  /**
+   * Returns the dates at which new seats must be free.
+   *
+   * @param keepsNights whether a changed night may keep its seats instead
+   */
+  List<Date> decidingDates(boolean keepsNights) {
+    var own = changingDates().stream().filter(date -> eventIds().contains(date.eventId())).toList();
+    return keepsNights && !own.isEmpty() ? own : changingDates();
+  }
+
   /** Returns the event at which a change names its seats. */
-  String choiceEventId() {
-    return changingDates().isEmpty() ? homeEventId() : changingDates().getFirst().eventId();
+  String choiceEventId(boolean keepsNights) {
+    return changingDates().isEmpty()
+        ? homeEventId()
+        : decidingDates(keepsNights).getFirst().eventId();
+  }
+
+  /** Whether the subscription counts, so that there is a renewal to give notice of. */
+  boolean isRunning() {
+    return rows.stream().anyMatch(holder::counts);
+  }
+
+  boolean hasNotice() {
+    return isRunning() && rows.stream().allMatch(SubscriptionRow::getNotice);
   }
 
   Subscription.State state() {

@@ -11,10 +11,8 @@ import dev.usher.api.order.v1.ListNightsRequest;
 import dev.usher.api.order.v1.ListNightsResponse;
 import dev.usher.api.order.v1.Night;
 import dev.usher.api.order.v1.Order;
-import dev.usher.auth.link.PurchaseAddress;
 import dev.usher.booking.ResourceIds;
 import dev.usher.booking.order.FreeChange;
-import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
@@ -27,7 +25,6 @@ import dev.usher.grpc.order.OrderReads;
 import dev.usher.grpc.order.OrderRpcHandler;
 import dev.usher.grpc.party.Destination;
 import dev.usher.grpc.party.Party;
-import dev.usher.raft.Bytes;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.booking.BookingMoney;
@@ -277,7 +274,7 @@ record NightChanges(BuyerRules buyers, OrderReads reads, OrderRpcHandler orders)
     hold.setUserId(owner.userId());
     try {
       if (await(OrderReads.saga(call).read(orderId)).isEmpty()) {
-        begin(old, dueMinor, hold, orderId, owner, call);
+        begin(old, dueMinor, hold, call);
       }
       return orders.create(order.build(), dueMinor > 0, owner.withRequest(order.build()));
     } catch (ApiErrors.CallException error) {
@@ -289,17 +286,8 @@ record NightChanges(BuyerRules buyers, OrderReads reads, OrderRpcHandler orders)
     }
   }
 
-  /**
-   * Holds the new seats within the limits of the calling account, and gives the order and its
-   * booking the email address of the old booking.
-   */
-  private void begin(
-      Old old,
-      long dueMinor,
-      CreateHold.Builder hold,
-      String orderId,
-      CallContext owner,
-      CallContext call) {
+  /** Holds the new seats within the limits of the calling account. */
+  private void begin(Old old, long dueMinor, CreateHold.Builder hold, CallContext call) {
     var block = BookingMoney.ticketBlock(old.booking());
     if (block.isPresent()) {
       var name = ResourceNames.booking(old.booking().getEventId(), old.booking().getBookingId());
@@ -323,12 +311,5 @@ record NightChanges(BuyerRules buyers, OrderReads reads, OrderRpcHandler orders)
             ApiErrors.requireApplied(
                 await(buyers.turns().hold("", marked, call.timeout())),
                 call.seats().groupOf(eventId).leader()));
-    var purchases =
-        List.of(
-            User.bookingKey(BookingName.ORDERS, orderId),
-            User.bookingKey(eventId, ResourceIds.partId(orderId, eventId)));
-    var user = owner.user().orElseThrow();
-    user.passAddressOn(PurchaseAddress.keyOf(user, old.booking()), purchases)
-        .ifPresent(command -> call.propose("", Bytes.EMPTY, command));
   }
 }

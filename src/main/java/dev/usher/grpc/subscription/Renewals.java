@@ -1,14 +1,11 @@
 package dev.usher.grpc.subscription;
 
-import static dev.usher.environment.Waiting.await;
-
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
 import dev.usher.api.order.v1.Subscriber.Renewal;
-import dev.usher.auth.link.PurchaseAddress;
 import dev.usher.directory.AccountDirectoryView;
-import dev.usher.directory.Contact;
 import dev.usher.grpc.CallContext;
+import dev.usher.grpc.agreement.RenewedSubscribers;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Reservations;
@@ -107,49 +104,21 @@ final class Renewals {
       for (var row : holder.rows()) {
         var next = new Next(holder, row);
         if (next.is(Standing.PENDING)) {
-          row.getRenewedUserIdsList()
+          row.getRenewedUserIdsList().stream()
+              .filter(id -> !row.getKeepingId().isEmpty())
               .forEach(id -> renewals.pendingIds.put(id, row.getKeepingId()));
         } else {
-          renewedBy(next, formerBySeat, subscribers.keySet(), call)
+          var formers =
+              RenewedSubscribers.seatIds(row).stream()
+                  .map(formerBySeat::get)
+                  .filter(Objects::nonNull)
+                  .toList();
+          RenewedSubscribers.of(holder, row, formers, subscribers::containsKey, call)
               .forEach(id -> renewals.bySubscriber.put(id, next));
         }
       }
     }
     return renewals;
-  }
-
-  /**
-   * Returns the subscribers whose subscription a new one renews. An invitation names its
-   * subscriber. Any other sale renews for the same person's earlier seats, or else for its own
-   * user: a customer renews for its duplicates, and a guest may come back with an account.
-   */
-  private static List<String> renewedBy(
-      Next next,
-      Map<String, SeriesHolder> formerBySeat,
-      Set<String> subscribers,
-      CallContext call) {
-    if (next.row().getRenewedUserIdsCount() > 0) {
-      return next.row().getRenewedUserIdsList();
-    }
-    var userId = next.holder().userId();
-    var booking = next.bookings().getFirst();
-    var directory = call.directory().replica();
-    var ids =
-        next.row().getSeatsList().stream()
-            .map(seat -> formerBySeat.get(seat.getSeatId()))
-            .filter(Objects::nonNull)
-            .map(SeriesHolder::firstBooking)
-            .distinct()
-            .filter(former -> await(directory.readStale(view -> mayRenew(view, booking, former))))
-            .map(BookingRecord::getUserId)
-            .toList();
-    if (!ids.isEmpty()) {
-      return ids;
-    }
-    // Before cluster version 9, an invitation did not name the duplicate that it was made for.
-    return subscribers.contains(userId) || !booking.getCounter().getKeeping().getRenewal()
-        ? List.of(userId)
-        : await(directory.readStale(view -> List.copyOf(view.idsOfCustomer(userId))));
   }
 
   /** Returns the dates of the series that are not cancelled. */
@@ -180,10 +149,11 @@ final class Renewals {
     var lapsed =
         all.stream()
             .max(Comparator.comparingLong(Next::createTimeMs))
-            .filter(newest -> counting.isEmpty() && newest.is(Standing.LAPSED));
+            .filter(newest -> counting.isEmpty() && newest.is(Standing.LAPSED))
+            .filter(newest -> !former.hasGivenNotice());
     var agreed = new TreeMap<String, String>();
     Stream.concat(counting.stream(), lapsed.stream()).forEach(each -> agreed.putAll(each.kinds()));
-    var kinds = lapsed.isPresent() ? agreed : former.kindsBySeat(former.sold());
+    var kinds = lapsed.isPresent() ? agreed : former.kindsBySeat(former.toRenew());
     if (!all.isEmpty()) {
       kinds.keySet().retainAll(agreed.keySet());
     }
@@ -204,7 +174,7 @@ final class Renewals {
     boolean isFree =
         nights.isPresent() || (!kinds.isEmpty() && available.containsAll(kinds.keySet()));
     Renewal status;
-    if (all.isEmpty()) {
+    if (all.isEmpty() && !former.hasGivenNotice()) {
       status = isFree ? Renewal.RENEWAL_NOT_INVITED : Renewal.RENEWAL_SEAT_TAKEN;
     } else if (counting.isEmpty()) {
       status = Renewal.RENEWAL_ENDED;
@@ -228,22 +198,5 @@ final class Renewals {
         pendingIds.getOrDefault(former.userId(), ""),
         nights,
         isFree);
-  }
-
-  /**
-   * Whether two bookings are of one customer, or were made for one address. The counter makes a new
-   * guest for each sale that names only an address.
-   */
-  private static boolean mayRenew(
-      AccountDirectoryView view, BookingRecord next, BookingRecord former) {
-    var address = addressOf(view, former);
-    return view.idsOfCustomer(next.getUserId()).contains(former.getUserId())
-        || (!address.isEmpty() && address.equals(addressOf(view, next)));
-  }
-
-  private static String addressOf(AccountDirectoryView view, BookingRecord booking) {
-    return PurchaseAddress.contactOf(view, booking.getUserId(), booking)
-        .map(Contact::email)
-        .orElse("");
   }
 }

@@ -125,7 +125,11 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
     var old =
         call.read(
             BookingName.ORDERS,
-            view -> view.orders().series(oldId).orElse(SeriesRecord.getDefaultInstance()));
+            view ->
+                view.orders()
+                    .subscriptions()
+                    .toRenew(oldId)
+                    .orElse(SeriesRecord.getDefaultInstance()));
     var userIds =
         old.getEventIdsList().stream()
             .flatMap(id -> ownBookings(id, call))
@@ -134,8 +138,10 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
             .distinct()
             .toList();
     return await(HeldSubscription.reader(call).holders(oldId, userIds)).stream()
-        .filter(holder -> !holder.seatIds().isEmpty())
-        .map(holder -> new Renewable(BookingRefs.nameOf(holder.firstBooking()), holder.seatIds()))
+        .filter(holder -> !holder.seatIdsToRenew().isEmpty())
+        .map(
+            holder ->
+                new Renewable(BookingRefs.nameOf(holder.firstBooking()), holder.seatIdsToRenew()))
         .toList();
   }
 

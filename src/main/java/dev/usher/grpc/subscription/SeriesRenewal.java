@@ -12,19 +12,19 @@ import dev.usher.api.order.v1.RenewSeriesResponse;
 import dev.usher.auth.Role;
 import dev.usher.booking.ResourceIds;
 import dev.usher.booking.order.Basket;
-import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.error.ErrorReason;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Paginator;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.agreement.LateSales;
 import dev.usher.grpc.catalog.VisibleSeries;
 import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.grpc.order.Bills;
 import dev.usher.grpc.order.CounterOrderRpcHandler;
 import dev.usher.grpc.order.OrderReads;
-import dev.usher.raft.Bytes;
+import dev.usher.grpc.party.Successor;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
@@ -32,10 +32,12 @@ import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
+import dev.usher.seats.booking.TakenAgain;
 import dev.usher.seats.proto.BlockSeats;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateHold;
 import dev.usher.seats.proto.Keeping;
+import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.OrderTerms;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatSelection;
@@ -129,7 +131,7 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
     boolean storesTerms = ClusterFeature.RENEWAL_TERMS.isOn(call.seats().all());
     ApiErrors.requireSupported(storesTerms || text.isEmpty());
     var series = VisibleSeries.find(in.getName(), "name", call);
-    var old = VisibleSeries.find(in.getRenewedSeries(), "renewed_series", call);
+    var old = VisibleSeries.findToRenew(in.getRenewedSeries(), "renewed_series", call);
     var renewal = new SeriesRenewal(series, endMs, call);
     long graceMs = renewal.check(old, in.getReserve());
 
@@ -253,7 +255,7 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
         }
       }
     } else {
-      subscribers.values().forEach(former -> seats.addAll(former.seatIds()));
+      subscribers.values().forEach(former -> seats.addAll(former.seatIdsToRenew()));
     }
     return new Seats(seats, held, series.getRenewedSeriesId().isEmpty());
   }
@@ -466,6 +468,7 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
       terms
           .addPartsBuilder()
           .setHoldId(holdId)
+          .setLapsedId(lapsedAt(eventId, subscriber.progress()))
           .setBooking(BookingRefs.of(eventId, ResourceIds.partId(id, eventId)));
       holds.add(
           CreateHold.newBuilder()
@@ -481,7 +484,7 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
     try {
       // An interrupted call may have locked the holds, which are then refused.
       if (await(OrderReads.saga(call).read(id)).isEmpty()) {
-        passAddressOn(to, subscriber.former().firstBooking(), terms.build(), call);
+        passOn(subscriber.former(), to, terms, call);
         call.proposeAll(
             holds.stream()
                 .map(hold -> SeatCommand.newBuilder().setHoldAtCounter(hold).build())
@@ -498,6 +501,16 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
     }
   }
 
+  /** Returns the id of the lapsed reservation that an invitation repeats at an event, if any. */
+  private String lapsedAt(String eventId, Renewals.Progress progress) {
+    return progress.bookings().stream()
+        .filter(each -> each.getEventId().equals(eventId) && each.getCounter().getLapsed())
+        .filter(each -> TakenAgain.idsOf(each).isEmpty())
+        .findFirst()
+        .map(lapsed -> LateSales.idToLink(lapsed, call))
+        .orElse("");
+  }
+
   /** Returns the same tickets, as yet without prices, for each event of the series. */
   private Map<String, List<TicketLine>> atAllDates(Map<String, String> kinds) {
     var lines = new ArrayList<TicketLine>();
@@ -511,19 +524,11 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
     return Maps.toMap(series.getEventIdsList(), eventId -> lines);
   }
 
-  /** A subscription that has an address of its own is renewed at that address. */
-  private static void passAddressOn(
-      Subscribers.Recipient to, BookingRecord old, OrderTerms terms, CallContext call) {
-    var next =
-        terms.getPartsList().stream()
-            .map(
-                part ->
-                    User.bookingKey(
-                        part.getBooking().getEventId(), part.getBooking().getBookingId()))
-            .toList();
-    to.user()
-        .passAddressOn(User.bookingKey(old.getEventId(), old.getBookingId()), next)
-        .ifPresent(command -> call.propose("", Bytes.EMPTY, command));
+  /** An address that somebody has typed to pay a letter was given for that order only. */
+  private static void passOn(
+      SeriesHolder former, Subscribers.Recipient to, OrderTerms.Builder terms, CallContext call) {
+    new Successor(former.firstBooking().toBuilder().clearOrderId().build(), call)
+        .passOn(to.user().userId(), Lists.transform(terms.getPartsList(), OrderPart::getBooking));
   }
 
   /** The kind that the seat had, unless the new series has no price for it. */

@@ -98,19 +98,33 @@ public final class SeriesRpcHandler {
 
   private static Empty delete(DeleteSeriesRequest in, CallContext call) {
     var series = VisibleSeries.find(in.getName(), "name", call);
-    boolean isOver =
-        call.readAllStale(
-                view ->
-                    series.getEventIdsList().stream()
-                        .flatMap(id -> view.event(id).stream())
-                        .filter(event -> HeldSubscription.isToCome(event, view))
-                        .toList())
-            .isEmpty();
     var command = SetSeries.newBuilder().setSeries(series).setDeletes(true);
+    boolean isRenewed =
+        call.read(BookingName.ORDERS, view -> view.orders().allSeries()).stream()
+            .anyMatch(each -> each.getRenewedSeriesId().equals(series.getSeriesId()));
     command.setDropsSubscriptions(
-        isOver && ClusterFeature.STORED_SUBSCRIPTIONS.isOn(call.seats().all()));
+        !isRenewed
+            && isOver(series, call)
+            && ClusterFeature.STORED_SUBSCRIPTIONS.isOn(call.seats().all()));
+    command.setDropsRenewed(
+        ClusterFeature.RENEWALS_OF_DELETED_SERIES.isOn(call.seats().all())
+            && call.readStale(
+                    BookingName.ORDERS,
+                    view -> view.orders().subscriptions().toRenew(series.getRenewedSeriesId()))
+                .filter(renewed -> isOver(renewed, call))
+                .isPresent());
     propose("", command, call);
     return Empty.getDefaultInstance();
+  }
+
+  private static boolean isOver(SeriesRecord series, CallContext call) {
+    return call.readAllStale(
+            view ->
+                series.getEventIdsList().stream()
+                    .flatMap(id -> view.event(id).stream())
+                    .filter(event -> HeldSubscription.isToCome(event, view))
+                    .toList())
+        .isEmpty();
   }
 
   private static List<SeatGroupView.Event> publishedEvents(

@@ -70,7 +70,7 @@ final class Subscribers {
   static ListSubscribersResponse list(ListSubscribersRequest in, CallContext call) {
     var pages = new Paginator("ListSubscribers " + in.getName(), PAGE_SIZE, PAGE_SIZE);
     var window = pages.window(in.getPageSize(), in.getPageToken(), call.fields());
-    var all = of(VisibleSeries.find(in.getName(), "name", call), call);
+    var all = of(VisibleSeries.findToRenew(in.getName(), "name", call), call);
     var renewals =
         Optional.of(in.getRenewingSeries())
             .filter(name -> !name.isEmpty())
@@ -96,6 +96,7 @@ final class Subscribers {
               .addSubscribersBuilder()
               .setUser(ResourceNames.user(own.getKey()))
               .addAllSeatIds(holder.seatIds())
+              .setNotice(holder.hasGivenNotice())
               .setUnsure(holder.sold().stream().anyMatch(SubscriptionRow::getUnsure))
               .setBooking(BookingRefs.nameOf(holder.firstBooking()));
       contacts.next().ifPresent(subscriber::setContact);

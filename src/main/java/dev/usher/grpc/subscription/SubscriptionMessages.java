@@ -3,6 +3,7 @@ package dev.usher.grpc.subscription;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.SeatMap;
 import dev.usher.api.order.v1.Subscription;
+import dev.usher.auth.Role;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
@@ -11,6 +12,7 @@ import dev.usher.grpc.balance.BalanceMessages;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.grpc.booking.OfferedActions;
 import dev.usher.grpc.order.OrderProtoMapper;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Subscriptions;
@@ -25,8 +27,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Makes the API's message of a subscription. */
-record SubscriptionMessages(HeldSubscription held, CallContext call) {
+/**
+ * Makes the API's message of a subscription.
+ *
+ * @param keepsNights whether a change may leave a changed night its seats
+ */
+record SubscriptionMessages(HeldSubscription held, boolean keepsNights, CallContext call) {
   /**
    * @param allowEnded as in the request
    */
@@ -42,6 +48,13 @@ record SubscriptionMessages(HeldSubscription held, CallContext call) {
     boolean isShown = allowEnded || !held.dates().isEmpty();
     var next = NextSubscription.of(held, call);
     next.ifPresent(found -> shown.setRenewalBooking(found.name()).setRenewalOpen(found.isOpen()));
+    shown
+        .setNotice(held.hasNotice())
+        .setCanGiveNotice(
+            call.has(Role.BOX_OFFICE)
+                && NextSubscription.allowsNotice(held, next)
+                && ClusterFeature.NOTICES.isOn(call.seats().all()))
+        .addAllDates(new AgreedDates(held, call).toProto());
     // Without a date to change, only the renewal is left to decide, and it has been made.
     boolean isPassedOn = next.isPresent() && held.changingDates().isEmpty();
     shown.addAllActions(
@@ -64,7 +77,7 @@ record SubscriptionMessages(HeldSubscription held, CallContext call) {
       shown.setTotal(MoneyCodec.toProto(held.totalMinor(), held.currency()));
     }
     if (held.canChange()) {
-      shown.setMap(map()).setEvent(ResourceNames.event(held.choiceEventId()));
+      shown.setMap(map()).setEvent(ResourceNames.event(held.choiceEventId(keepsNights)));
     }
     return shown
         .addAllTickets(call.readStale(held.homeEventId(), this::tickets))
@@ -130,7 +143,7 @@ record SubscriptionMessages(HeldSubscription held, CallContext call) {
       return hall.mapOf(open);
     }
     var halls =
-        held.changingDates().stream()
+        held.decidingDates(keepsNights).stream()
             .map(date -> SeriesHolds.Hall.read(date.eventId(), call))
             .toList();
     // The seats of a lapsed invitation are still blocked for it.

@@ -2,18 +2,21 @@ package dev.usher.grpc.subscription;
 
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
+import com.google.rpc.Code;
 import dev.usher.booking.order.OrderSaga;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.agreement.RenewedSubscribers;
+import dev.usher.grpc.booking.SeatRequests;
 import dev.usher.grpc.subscription.HeldSubscription.Date;
 import dev.usher.grpc.subscription.HeldSubscription.Ticket;
-import dev.usher.seats.SeatGroupView;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
+import dev.usher.seats.booking.TicketLinks;
 import dev.usher.seats.ledger.TicketLines;
-import dev.usher.seats.price.TicketPrice;
 import dev.usher.seats.proto.AgreedSeat;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreateHold;
@@ -22,82 +25,105 @@ import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SubscriptionRow;
 import dev.usher.seats.proto.TicketLine;
 import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
- * Works out what is agreed after a change of a subscription, and which tickets each booking then
- * has at which prices. It only reads.
+ * A change, a decline or a notice: what is agreed afterwards, and which tickets each booking then
+ * has at which prices. Working it out only reads.
+ *
+ * @param bookings the new tickets of each booking that changes, in the order of the dates
+ * @param rows replace all rows of the subscription
+ * @param keptEventIds the changed nights that keep their seats
+ * @param shortEventIds those of them at which a further seat gets no ticket
  */
-final class SubscriptionPlan {
-  private final HeldSubscription held;
-  private final CreateHold wanted;
-  private final CallContext call;
-
-  /** The events over which the series' price is split, by their start. */
-  private final List<SeatGroupView.Event> evenings = new ArrayList<>();
-
-  /** Maps the event of each date to the evening whose share of the price it has. */
-  private final Map<String, SeatGroupView.Event> eveningOf = new HashMap<>();
-
-  /**
-   * A change or a decline.
-   *
-   * @param bookings the new tickets of each booking that changes, in the order of the dates
-   * @param row what is agreed from now on
-   */
-  record Change(Map<BookingRecord, List<TicketLine>> bookings, SubscriptionRow row) {}
-
-  private SubscriptionPlan(HeldSubscription held, CreateHold wanted, CallContext call) {
-    this.held = held;
-    this.wanted = wanted;
-    this.call = call;
-    findEvenings();
-  }
+record SubscriptionPlan(
+    Map<BookingRecord, List<TicketLine>> bookings,
+    List<SubscriptionRow> rows,
+    List<String> keptEventIds,
+    List<String> shortEventIds) {
 
   /**
    * @param wanted the seats and kinds that replace the agreed ones
+   * @param keepsNights whether a changed night keeps its seats if it cannot have the new ones
    */
-  static Change of(HeldSubscription held, CreateHold wanted, CallContext call) {
-    var plan = new SubscriptionPlan(held, wanted, call);
+  static SubscriptionPlan change(
+      HeldSubscription held,
+      CreateHold wanted,
+      boolean keepsNights,
+      String orderId,
+      CallContext call) {
+    var terms =
+        new NightPlan.Terms(
+            held,
+            new SeatChange(held, seatsOf(wanted, held, call), orderId),
+            new AgreedShares(held, call),
+            Optional.of(wanted).filter(CreateHold::hasBest).map(CreateHold::getBest));
     var changes = new LinkedHashMap<BookingRecord, List<TicketLine>>();
-    held.changingDates().forEach(date -> changes.putAll(plan.change(date)));
-    var row = rowOf(held).addAllSeats(plan.agree(changes)).build();
-    changes
-        .entrySet()
-        .removeIf(
-            each -> places(each.getValue()).equals(places(Reservations.lines(each.getKey()))));
+    var tickets = new ArrayList<Ticket>();
+    var kept = new ArrayList<String>();
+    var lacking = new ArrayList<String>();
+    boolean links = storesLinks(call);
+    for (var date : held.changingDates()) {
+      var night = plan(terms, date, keepsNights, call);
+      tickets.addAll(night.tickets());
+      if (night.keepsSeats()) {
+        kept.add(date.eventId());
+      }
+      if (night.isShort()) {
+        lacking.add(date.eventId());
+      }
+      for (var booking : date.bookings()) {
+        var next = ticketsOf(booking, night.tickets());
+        var before = terms.reinstates() ? List.<Ticket>of() : ticketsOf(booking, date.tickets());
+        if (!places(next, links).equals(places(before, links))) {
+          changes.put(
+              booking, Lists.newArrayList(Lists.transform(next, each -> line(each, date, links))));
+        }
+      }
+    }
     setOff(changes);
-    return new Change(changes, row);
+    var row = rowOf(held, call);
+    terms.seats().seats().forEach(seat -> row.addSeats(agree(seat, tickets, terms, links)));
+    return new SubscriptionPlan(changes, List.of(row.build()), kept, lacking);
   }
 
   /**
    * The row of a declined subscription keeps its seats and shares, so that a change can undo it.
    */
-  static Change decline(HeldSubscription held) {
+  static SubscriptionPlan decline(HeldSubscription held, CallContext call) {
     var ended = new LinkedHashMap<BookingRecord, List<TicketLine>>();
     held.bookings().forEach(booking -> ended.put(booking, List.of()));
-    var row = rowOf(held).setDeclined(true);
+    var row = rowOf(held, call).setDeclined(true);
     for (var old : held.rows()) {
       for (var seat : held.holder().seatsOf(old)) {
         var kept = row.addSeatsBuilder().mergeFrom(seat).clearSharesMinor();
-        held.eventIds().forEach(id -> kept.addSharesMinor(shareOf(old, seat, id).orElse(0L)));
+        kept.setKey(storesLinks(call) ? seat.getKey() : 0);
+        for (var id : held.eventIds()) {
+          int at = old.getEventIdsList().indexOf(id);
+          kept.addSharesMinor(at < 0 ? 0 : seat.getSharesMinor(at));
+        }
       }
     }
-    return new Change(ended, row.build());
+    return new SubscriptionPlan(ended, List.of(row.build()), List.of(), List.of());
+  }
+
+  /** Gives notice or takes it back, and changes nothing else. */
+  static SubscriptionPlan notice(HeldSubscription held, boolean isGiven) {
+    var rows = held.rows().stream().map(row -> row.toBuilder().setNotice(isGiven).build());
+    return new SubscriptionPlan(Map.of(), rows.toList(), List.of(), List.of());
+  }
+
+  private static boolean storesLinks(CallContext call) {
+    return ClusterFeature.STORED_LINKS.isOn(call.seats().all());
   }
 
   /** Returns the one row, as yet without seats, that replaces all rows of the subscription. */
-  private static SubscriptionRow.Builder rowOf(HeldSubscription held) {
+  private static SubscriptionRow.Builder rowOf(HeldSubscription held, CallContext call) {
     var named = held.named();
     var keepingId = Subscriptions.isUnsold(named) ? named.getCounter().getKeeping().getId() : "";
     var row =
@@ -109,7 +135,16 @@ final class SubscriptionPlan {
                 .setKeepingId(keepingId)
                 .setNoCustomer(named.getCounter().getNoCustomer())
             : held.rows().getFirst().toBuilder();
-    var renewed = held.rows().stream().flatMap(each -> each.getRenewedUserIdsList().stream());
+    var renewed =
+        held.rows().stream()
+            .map(
+                each ->
+                    storesLinks(call)
+                        ? RenewedSubscribers.beforeChange(held.holder(), each, call)
+                        : each.getRenewedUserIdsList())
+            .flatMap(List::stream);
+    // After the last date, a change is only about the renewal, and so takes a notice back.
+    row.setNotice(held.hasNotice() && !held.changingDates().isEmpty());
     return row.clearSeats()
         .clearDeclined()
         .clearUnsure()
@@ -119,90 +154,99 @@ final class SubscriptionPlan {
         .addAllRenewedUserIds(renewed.distinct().toList());
   }
 
-  private static Optional<Long> shareOf(SubscriptionRow row, AgreedSeat seat, String eventId) {
-    int at = row.getEventIdsList().indexOf(eventId);
-    return at < 0 ? Optional.empty() : Optional.of(seat.getSharesMinor(at));
-  }
-
-  /** Returns the newly agreed seats. A seat of an agreed category and kind keeps its shares. */
-  private List<AgreedSeat> agree(Map<BookingRecord, List<TicketLine>> tickets) {
-    record Old(SubscriptionRow row, AgreedSeat seat) {}
-    var unused = new ArrayList<Old>();
-    held.rows().forEach(row -> row.getSeatsList().forEach(seat -> unused.add(new Old(row, seat))));
-    var lines = wantedLines(tickets);
+  /** Returns the wanted seats with their categories and kinds. The best available have no ids. */
+  private static List<AgreedSeat> seatsOf(
+      CreateHold wanted, HeldSubscription held, CallContext call) {
     var seats = new ArrayList<AgreedSeat>();
-    for (var line : lines) {
-      var category = categoryOf(line);
-      var same =
-          unused.stream()
-              .filter(old -> old.seat().getCategory().equals(category))
-              .filter(old -> old.seat().getKindId().equals(line.getKindId()))
-              .max(
-                  Comparator.comparing((Old old) -> old.seat().getSeatId().equals(line.getSeatId()))
-                      .thenComparing(old -> !places(lines).containsKey(old.seat().getSeatId())));
-      same.ifPresent(unused::remove);
-      var seat =
+    for (int i = 0; i < SeatRequests.count(wanted); i++) {
+      var seatId = wanted.hasBest() ? "" : wanted.getSeatIds(i);
+      seats.add(
           AgreedSeat.newBuilder()
-              .setSeatId(wanted.hasBest() ? "" : line.getSeatId())
-              .setKindId(line.getKindId())
-              .setCategory(category);
-      for (var id : held.eventIds()) {
-        seat.addSharesMinor(
-            same.flatMap(old -> shareOf(old.row(), old.seat(), id))
-                .orElseGet(() -> newShare(id, category, line, tickets.isEmpty())));
-      }
-      seats.add(seat.build());
+              .setSeatId(seatId)
+              .setKindId(wanted.getKindIdsCount() == 0 ? "" : wanted.getKindIds(i))
+              .setCategory(
+                  wanted.hasBest()
+                      ? wanted.getBest().getCategory()
+                      : categoryOf(seatId, wanted.getEventId(), held.homeEventId(), call))
+              .build());
     }
     return seats;
   }
 
-  /**
-   * Returns the wanted seats with their kinds. For the best seats, the first date has found them.
-   */
-  private List<TicketLine> wantedLines(Map<BookingRecord, List<TicketLine>> tickets) {
-    if (wanted.hasBest()) {
-      return tickets.entrySet().stream()
-          .filter(each -> each.getKey().getEventId().equals(wanted.getEventId()))
-          .flatMap(each -> each.getValue().stream())
-          .toList();
-    }
-    return namedLines();
-  }
-
-  private List<TicketLine> namedLines() {
-    return IntStream.range(0, wanted.getSeatIdsCount())
-        .mapToObj(
-            i ->
-                TicketLine.newBuilder()
-                    .setSeatId(wanted.getSeatIds(i))
-                    .setKindId(wanted.getKindIdsCount() == 0 ? "" : wanted.getKindIds(i))
-                    .build())
-        .toList();
-  }
-
-  private String categoryOf(TicketLine line) {
-    var id = wanted.getEventId();
-    return call.readStale(id, view -> view.seat(id, line.getSeatId()))
-        .or(
-            () ->
-                call.readStale(
-                    held.homeEventId(), view -> view.seat(held.homeEventId(), line.getSeatId())))
-        .orElseThrow(() -> ApiErrors.notFound(ResourceNames.seat(id, line.getSeatId())))
+  private static String categoryOf(String seatId, String eventId, String homeId, CallContext call) {
+    return call.readStale(eventId, view -> view.seat(eventId, seatId))
+        .or(() -> call.readStale(homeId, view -> view.seat(homeId, seatId)))
+        .orElseThrow(() -> ApiErrors.notFound(ResourceNames.seat(eventId, seatId)))
         .category();
   }
 
+  private static NightPlan plan(
+      NightPlan.Terms terms, Date date, boolean keepsNights, CallContext call) {
+    try {
+      return new NightPlan(terms, date, false, call);
+    } catch (ApiErrors.CallException refused) {
+      if (!keepsNights || refused.reason().code() == Code.UNAVAILABLE) {
+        throw refused;
+      }
+      return new NightPlan(terms, date, true, call);
+    }
+  }
+
+  private static List<Ticket> ticketsOf(BookingRecord booking, List<Ticket> tickets) {
+    return tickets.stream().filter(each -> each.booking().equals(booking)).toList();
+  }
+
+  /** Returns what makes tickets differ, so that their booking has to be replaced. */
+  private static Set<List<?>> places(List<Ticket> tickets, boolean links) {
+    return tickets.stream()
+        .map(
+            each ->
+                List.of(
+                    each.seatId(), each.line().getKindId(), links ? each.link().getSeatKey() : 0L))
+        .collect(Collectors.toSet());
+  }
+
+  private static TicketLine line(Ticket ticket, Date date, boolean links) {
+    // A credit has lowered the price for good.
+    var line =
+        ticket.line().toBuilder()
+            .setPriceMinor(TicketLines.left(ticket.line()))
+            .setFeeMinor(TicketLines.feeLeft(ticket.line()))
+            .clearFeeCreditedMinor();
+    // An imported ticket has no VAT, but the new booking is a sale of this house.
+    if (ticket.booking().getCounter().getImported() && date.event().priceList().hasVatRate()) {
+      line.setVatRate(date.event().priceList().getVatRate());
+    }
+    if (links) {
+      line.setStandsFor(TicketLinks.stored(date.eventId(), ticket.link()));
+    }
+    return line.clearCreditedMinor().clearOldCodeDigest().build();
+  }
+
   /**
-   * Returns a new seat's share at an agreed date; 0 if the series has no price for it there.
+   * Adds the shares to a new seat. Without a wanted category, it has that of its first ticket.
    *
-   * @param needsPrice whether to refuse such a seat, because no date's ticket has checked it
+   * @param tickets all that are to come after the change
    */
-  private long newShare(String eventId, String category, TicketLine line, boolean needsPrice) {
-    var evening = evenings.stream().filter(each -> each.eventId().equals(eventId)).findFirst();
-    boolean isSold = Subscriptions.priceOf(held.series(), category, line.getKindId()).isPresent();
-    return evening
-        .filter(any -> isSold || needsPrice)
-        .map(each -> share(each, category, line, eventId))
-        .orElse(0L);
+  private static AgreedSeat agree(
+      AgreedSeat wanted, List<Ticket> tickets, NightPlan.Terms terms, boolean links) {
+    var first =
+        tickets.stream().filter(each -> each.link().getSeatKey() == wanted.getKey()).findFirst();
+    var seat =
+        wanted.getCategory().isEmpty() && first.isPresent()
+            ? wanted.toBuilder().setCategory(first.get().category()).build()
+            : wanted;
+    var agreed = seat.toBuilder().setKey(links ? seat.getKey() : 0);
+    for (var id : terms.held().eventIds()) {
+      var share = terms.shares().of(seat, id, 0);
+      // Tickets that have this category and kind already need no price in the series.
+      if (share.isEmpty() && first.isEmpty()) {
+        throw refusal(
+            id, Subscriptions.notSold(seat.getSeatId(), seat.getCategory(), seat.getKindId()));
+      }
+      agreed.addSharesMinor(share.or(() -> terms.shares().ofOld(seat.getKey(), id)).orElse(0L));
+    }
+    return agreed.build();
   }
 
   /** Moves shares between paid dates, so that none asks for money while another gives some back. */
@@ -238,238 +282,6 @@ final class SubscriptionPlan {
       lines.set(i, line.toBuilder().setPriceMinor(line.getPriceMinor() + share).build());
       left -= share;
     }
-  }
-
-  private static Map<String, String> places(List<TicketLine> lines) {
-    return lines.stream().collect(Collectors.toMap(TicketLine::getSeatId, TicketLine::getKindId));
-  }
-
-  /**
-   * Finds the events over which the price is split. Another night of a production has the share of
-   * the series' night. Dates that are over or cancelled keep their shares, so a change costs only
-   * what is left of the season.
-   */
-  private void findEvenings() {
-    var ids = held.series().getEventIdsList();
-    var byStart = Comparator.comparingLong(SeatGroupView.Event::startTimeMs);
-    var unclaimed =
-        new ArrayList<>(
-            call.readAll(
-                view -> ids.stream().flatMap(id -> view.event(id).stream()).toList(),
-                Comparator.comparing(
-                        (SeatGroupView.Event each) -> !held.eventIds().contains(each.eventId()))
-                    .thenComparingInt(each -> ids.indexOf(each.eventId()))));
-    var all = List.copyOf(unclaimed);
-    var own = held.changingDates().stream().map(Date::event).toList();
-    unclaimed.removeIf(
-        each -> own.stream().anyMatch(date -> date.eventId().equals(each.eventId())));
-    for (var event : own) {
-      var run = ids.contains(event.eventId()) ? "" : event.row().getRun();
-      Predicate<SeatGroupView.Event> isOfRun =
-          each -> !run.isEmpty() && each.row().getRun().equals(run);
-      var evening =
-          unclaimed.stream()
-              .filter(isOfRun)
-              .findFirst()
-              .or(() -> all.stream().filter(isOfRun).findFirst())
-              .orElse(event);
-      unclaimed.remove(evening);
-      eveningOf.put(event.eventId(), evening);
-      if (evenings.stream().noneMatch(each -> each.eventId().equals(evening.eventId()))) {
-        evenings.add(evening);
-      }
-    }
-    int missing = Math.max(0, Subscriptions.dateCount(held.series()) - evenings.size());
-    evenings.addAll(unclaimed.stream().limit(missing).toList());
-    evenings.sort(byStart);
-  }
-
-  private Map<BookingRecord, List<TicketLine>> change(Date date) {
-    var dropped = new ArrayList<Ticket>();
-    var added = CreateHold.newBuilder().setEventId(date.event().eventId());
-    if (held.dates().isEmpty()) {
-      dropped.addAll(date.tickets());
-      added.mergeFrom(wanted).setEventId(date.eventId());
-    } else if (wanted.hasBest()) {
-      chooseBest(date, dropped, added);
-    } else {
-      chooseNamed(date, dropped, added);
-    }
-    var lines = new LinkedHashMap<BookingRecord, List<TicketLine>>();
-    date.bookings().forEach(booking -> lines.put(booking, new ArrayList<>()));
-    var all = new ArrayList<>(date.tickets());
-    all.removeAll(dropped);
-    all.addAll(price(date, dropped, added.build()));
-    for (var ticket : all) {
-      // A credit has lowered the price for good.
-      var line =
-          ticket.line().toBuilder()
-              .setPriceMinor(TicketLines.left(ticket.line()))
-              .setFeeMinor(TicketLines.feeLeft(ticket.line()))
-              .clearFeeCreditedMinor();
-      // An imported ticket has no VAT, but the new booking is a sale of this house.
-      if (ticket.booking().getCounter().getImported() && date.event().priceList().hasVatRate()) {
-        line.setVatRate(date.event().priceList().getVatRate());
-      }
-      Objects.requireNonNull(lines.get(ticket.booking()))
-          .add(line.clearCreditedMinor().clearOldCodeDigest().build());
-    }
-    return lines;
-  }
-
-  /**
-   * Chooses a date's seats for a request of the best available ones. The subscriber keeps the
-   * present seats of the wanted category if there are enough; otherwise all seats are chosen anew.
-   */
-  private void chooseBest(Date date, List<Ticket> dropped, CreateHold.Builder added) {
-    var best = wanted.getBest();
-    var own =
-        date.tickets().stream()
-            .filter(
-                each -> best.getCategory().isEmpty() || each.category().equals(best.getCategory()))
-            .sorted(Comparator.comparing(each -> each.line().getKindId()))
-            .map(Ticket::seatId)
-            .toList();
-    dropped.addAll(date.tickets());
-    added.addAllKindIds(wanted.getKindIdsList().stream().sorted().toList());
-    if (own.size() < best.getCount()) {
-      added.setBest(best);
-    } else {
-      added.addAllSeatIds(own.subList(0, best.getCount()));
-    }
-  }
-
-  /**
-   * Changes only what differs from the agreed seats, so a date keeps what is special about it. A
-   * seat that replaces another follows that one's tickets, and a further seat comes once for each
-   * evening.
-   */
-  private void chooseNamed(Date date, List<Ticket> dropped, CreateHold.Builder added) {
-    var agreed = held.seats();
-    var agreedIds = agreed.stream().map(AgreedSeat::getSeatId).toList();
-    var kinds = new LinkedHashMap<String, String>();
-    namedLines().forEach(line -> kinds.put(line.getSeatId(), line.getKindId()));
-    var further = new ArrayList<>(kinds.keySet());
-    further.removeAll(agreedIds);
-    var others = new ArrayList<>(date.tickets());
-    others.removeIf(each -> agreedIds.contains(each.seatId()));
-    var next = new LinkedHashMap<String, String>();
-    for (var seat : agreed) {
-      var kindId = kinds.get(seat.getSeatId());
-      var successor =
-          further.stream()
-              .filter(any -> kindId == null)
-              .max(Comparator.comparing(id -> seat.getKindId().equals(kinds.get(id))));
-      successor.ifPresent(further::remove);
-      var own =
-          date.tickets().stream()
-              .filter(each -> each.seatId().equals(seat.getSeatId()))
-              .findFirst()
-              .or(() -> takeStandIn(seat, others));
-      if (own.isPresent() && !seat.getKindId().equals(kindId)) {
-        dropped.add(own.get());
-        if (kindId != null) {
-          next.put(own.get().seatId(), kindId);
-        }
-        successor.ifPresent(id -> next.put(id, kinds.get(id)));
-      }
-    }
-    if (isMainNight(date)) {
-      further.forEach(id -> next.put(id, kinds.get(id)));
-    }
-    others.stream().filter(each -> next.containsKey(each.seatId())).forEach(dropped::add);
-    added.addAllSeatIds(next.keySet()).addAllKindIds(next.values());
-  }
-
-  /** A party that has split over two nights of one evening grows at the series' own night. */
-  private boolean isMainNight(Date date) {
-    var evening = Objects.requireNonNull(eveningOf.get(date.eventId())).eventId();
-    var nights =
-        held.dates().stream()
-            .map(Date::eventId)
-            .filter(id -> Objects.requireNonNull(eveningOf.get(id)).eventId().equals(evening))
-            .toList();
-    return date.eventId().equals(nights.contains(evening) ? evening : nights.getFirst());
-  }
-
-  /** The ticket that a date has in place of an agreed seat, preferably of the same kind. */
-  private static Optional<Ticket> takeStandIn(AgreedSeat agreed, List<Ticket> others) {
-    var found =
-        others.stream()
-            .max(Comparator.comparing(each -> each.line().getKindId().equals(agreed.getKindId())));
-    found.ifPresent(others::remove);
-    return found;
-  }
-
-  /**
-   * Prices a date's new tickets. A dropped ticket passes its price and its booking to a new one of
-   * its category and kind.
-   */
-  private List<Ticket> price(Date date, List<Ticket> dropped, CreateHold added) {
-    if (added.getSeatIdsCount() == 0 && !added.hasBest()) {
-      return List.of();
-    }
-    var eventId = added.getEventId();
-    var ownIds =
-        held.dates().isEmpty() ? List.<String>of() : dropped.stream().map(Ticket::seatId).toList();
-    var quote =
-        call.read(
-            eventId, view -> view.counter().quote(added, ownIds, view.revision(), view.timeMs()));
-    if (quote.hasRefusal()) {
-      throw refusal(eventId, quote.getRefusal());
-    }
-    var unused = new ArrayList<>(dropped);
-    var tickets = new ArrayList<Ticket>();
-    for (var line : quote.getDone().getHold().getLinesList()) {
-      var category =
-          call.readStale(eventId, view -> HeldSubscription.categoryOf(eventId, line, view));
-      var sameSeat =
-          dropped.stream().filter(each -> each.seatId().equals(line.getSeatId())).findFirst();
-      var sameTerms =
-          Stream.concat(sameSeat.stream().filter(unused::contains), unused.stream())
-              .filter(each -> each.category().equals(category))
-              .filter(each -> each.line().getKindId().equals(line.getKindId()))
-              .findFirst();
-      sameTerms.ifPresent(unused::remove);
-      long minor =
-          sameTerms
-              .map(each -> TicketLines.left(each.line()))
-              .orElseGet(
-                  () ->
-                      share(
-                          Objects.requireNonNull(eveningOf.get(eventId)), category, line, eventId));
-      var booking =
-          sameSeat
-              .or(() -> sameTerms)
-              .or(() -> dropped.stream().findFirst())
-              .orElse(date.tickets().getFirst())
-              .booking();
-      tickets.add(new Ticket(booking, line.toBuilder().setPriceMinor(minor).build(), category));
-    }
-    return tickets;
-  }
-
-  private long share(
-      SeatGroupView.Event evening, String category, TicketLine line, String eventId) {
-    var kindId = line.getKindId();
-    var price =
-        Subscriptions.priceOf(held.series(), category, kindId)
-            .orElseThrow(
-                () -> refusal(eventId, Subscriptions.notSold(line.getSeatId(), category, kindId)));
-    var listed =
-        evenings.stream()
-            .map(
-                each ->
-                    TicketPrice.of(each.priceList(), category, kindId)
-                        .map(TicketPrice::priceMinor)
-                        .orElse(line.getPriceMinor()))
-            .toList();
-    // A subscriber with more dates than the series sells for its price pays for the further ones
-    // too.
-    int sold = Subscriptions.dateCount(held.series());
-    long minor = price.getPriceMinor() * Math.max(sold, evenings.size()) / sold;
-    return Subscriptions.split(minor, listed)
-        .get(Lists.transform(evenings, SeatGroupView.Event::eventId).indexOf(evening.eventId()));
   }
 
   static ApiErrors.CallException refusal(String eventId, Refusal refusal) {

@@ -3,33 +3,35 @@ package dev.usher.grpc.subscription;
 import static dev.usher.environment.Waiting.await;
 import static dev.usher.environment.Waiting.awaitAll;
 
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import com.google.type.Money;
 import dev.usher.api.order.v1.ChangeSubscriptionRequest;
+import dev.usher.api.order.v1.DeclineSubscriptionRequest;
+import dev.usher.api.order.v1.GiveNoticeRequest;
 import dev.usher.api.order.v1.SeriesServiceGrpc;
 import dev.usher.api.order.v1.Subscription;
 import dev.usher.api.order.v1.SubscriptionChange;
-import dev.usher.auth.link.PurchaseAddress;
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.BookingRefusals;
 import dev.usher.booking.BookingTerms;
 import dev.usher.booking.ResourceIds;
-import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.environment.Environment;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.RequestIds;
+import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.booking.BookingRpcHandler;
 import dev.usher.grpc.booking.SeatRequests;
 import dev.usher.grpc.counter.NewInvoice;
 import dev.usher.grpc.counter.TillPayment;
-import dev.usher.grpc.ledger.ReceiptBuyers;
 import dev.usher.grpc.order.OrderReads;
-import dev.usher.raft.Bytes;
+import dev.usher.grpc.party.Successor;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.statemachine.ContentEtag;
 import dev.usher.seats.SeatLimits;
@@ -48,6 +50,7 @@ import dev.usher.seats.proto.HoldLock;
 import dev.usher.seats.proto.OpenOrder;
 import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.OrderTerms;
+import dev.usher.seats.proto.OrderTermsOrBuilder;
 import dev.usher.seats.proto.TicketLine;
 import java.time.Duration;
 import java.util.ArrayDeque;
@@ -57,11 +60,14 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
- * Shows, changes and declines a subscription. One order without money locks all dates, stores the
- * new agreement, and then changes the dates. So recovery finishes or undoes a call that breaks off.
+ * Shows, changes and declines a subscription, and takes its notice. One order without money locks
+ * all dates, stores the new agreement, and then changes the dates. So recovery finishes or undoes a
+ * call that breaks off.
  */
 public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment environment) {
   /** How long the dates stay locked if a call breaks off before its decision. */
@@ -70,61 +76,116 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
   public void register(RpcRegistry all) {
     all.expensive(
         SeriesServiceGrpc.getGetSubscriptionMethod(),
-        (in, call) -> show(HeldSubscription.read(in.getName(), call), in.getAllowEnded(), call));
+        (in, call) ->
+            show(
+                HeldSubscription.read(in.getName(), call),
+                in.getAllowEnded(),
+                in.getAllowKeptNights(),
+                call));
     var rpcs =
         all.requiring(
             call -> ApiErrors.requireSupported(ClusterFeature.REBOOKINGS.isOn(call.seats().all())));
     rpcs.unary(SeriesServiceGrpc.getChangeSubscriptionMethod(), this::change);
-    rpcs.unary(
-        SeriesServiceGrpc.getDeclineSubscriptionMethod(),
-        (in, call) ->
-            change(
-                ChangeSubscriptionRequest.newBuilder()
-                    .setName(in.getName())
-                    .setEtag(in.getEtag())
-                    .setRequestId(in.getRequestId())
-                    .setAllowEnded(in.getAllowEnded())
-                    .build(),
-                true,
-                call));
+    rpcs.unary(SeriesServiceGrpc.getDeclineSubscriptionMethod(), this::decline);
+    rpcs.unary(SeriesServiceGrpc.getGiveNoticeMethod(), this::giveNotice);
   }
 
   private SubscriptionChange change(ChangeSubscriptionRequest in, CallContext call) {
-    return change(in, false, call);
-  }
-
-  private SubscriptionChange change(
-      ChangeSubscriptionRequest in, boolean declines, CallContext call) {
     if (!in.getValidateOnly()) {
-      call.fields().required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
+      return run(in, in, false, held -> planChange(in, held, call), call);
     }
     var held = HeldSubscription.read(in.getName(), call);
-    var id = ResourceIds.orderId(call.userId(), "subscription/" + in.getRequestId());
+    var plan = planChange(in, held, call);
+    parts(in, orderId(in, call), plan.bookings(), call);
+    var preview = new ChangePreview(held, plan);
+    return NewInvoice.allowsLater(in.getPayLater(), call)
+        ? preview.withRefund(call)
+        : preview.sums();
+  }
+
+  private SubscriptionChange decline(DeclineSubscriptionRequest request, CallContext call) {
+    var in =
+        ChangeSubscriptionRequest.newBuilder()
+            .setName(request.getName())
+            .setEtag(request.getEtag())
+            .setRequestId(request.getRequestId())
+            .setAllowEnded(request.getAllowEnded())
+            .build();
+    return run(
+        in,
+        in,
+        allowsEnded(in, call),
+        held -> {
+          requireCurrent(in, held, held.canDecline(), call);
+          return SubscriptionPlan.decline(held, call);
+        },
+        call);
+  }
+
+  private SubscriptionChange giveNotice(GiveNoticeRequest request, CallContext call) {
+    ApiErrors.requireSupported(ClusterFeature.NOTICES.isOn(call.seats().all()));
+    var in =
+        ChangeSubscriptionRequest.newBuilder()
+            .setName(request.getName())
+            .setEtag(request.getEtag())
+            .setRequestId(request.getRequestId())
+            .setAllowEnded(true)
+            .build();
+    return run(
+        in,
+        request,
+        !request.getWithdraw(),
+        held -> {
+          if (!NextSubscription.allowsNotice(held, NextSubscription.of(held, call))) {
+            throw ApiErrors.of(
+                ErrorReason.NOT_RESERVED,
+                "The subscription of "
+                    + in.getName()
+                    + " has ended, or is renewed already. To undo a renewal, decline the new"
+                    + " subscription.",
+                Map.of("name", in.getName()));
+          }
+          requireCurrent(in, held, true, call);
+          return SubscriptionPlan.notice(held, !request.getWithdraw());
+        },
+        call);
+  }
+
+  private static String orderId(ChangeSubscriptionRequest in, CallContext call) {
+    return ResourceIds.orderId(call.userId(), "subscription/" + in.getRequestId());
+  }
+
+  /**
+   * Carries a plan out.
+   *
+   * @param asked tells a repeated call from another one with its request id
+   * @param endsInvitation whether the subscriber leaves, and so does not want next season's seats
+   */
+  private SubscriptionChange run(
+      ChangeSubscriptionRequest in,
+      Message asked,
+      boolean endsInvitation,
+      Function<HeldSubscription, SubscriptionPlan> plan,
+      CallContext call) {
+    call.fields().required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
+    var held = HeldSubscription.read(in.getName(), call);
+    var id = orderId(in, call);
     var saga = OrderReads.saga(call);
-    var digest = RequestIds.sha256(HexFormat.of().formatHex(in.toByteArray()));
+    var digest = RequestIds.sha256(HexFormat.of().formatHex(asked.toByteArray()));
     var order = OpenOrder.newBuilder().setUserId(call.userId()).setTtlMillis(TTL.toMillis());
     var terms = order.getTermsBuilder().setStaffUserId(call.userId());
     terms.setRequestDigest(ByteString.copyFrom(digest, 0, SeatLimits.MAX_ORDER_DIGEST_BYTES));
     terms.getKeepingBuilder().setId(id);
-    if (in.getValidateOnly()) {
-      var changes = plan(in, declines, held, call).bookings();
-      parts(in, id, changes, call);
-      var preview = new ChangePreview(held, changes);
-      return NewInvoice.allowsLater(in.getPayLater(), call)
-          ? preview.withRefund(call)
-          : preview.sums();
-    }
     // A repeated call sends only its digest, and goes on with the order of the first.
     if (await(saga.read(id)).isEmpty()) {
       try {
-        add(in, plan(in, declines, held, call), held, terms, call);
-        if (declines && in.getAllowEnded() && storesRows(call)) {
-          // Somebody who leaves does not want next season's seats either.
+        add(in, plan.apply(held), held, terms, call);
+        if (endsInvitation) {
           NextSubscription.invitationOf(held, call)
-              .ifPresent(next -> add(in, SubscriptionPlan.decline(next), next, terms, call));
+              .ifPresent(next -> add(in, SubscriptionPlan.decline(next, call), next, terms, call));
         }
         if (terms.getPartsCount() == 0 && !terms.hasSubscriptionWrite()) {
-          return outcome(in, held, call);
+          return outcome(in, held, terms, call);
         }
         order.setCurrency(held.currency());
       } catch (ApiErrors.CallException refused) {
@@ -142,30 +203,40 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
     return ApiErrors.readBack(
         () -> {
           refund(decided.terms().getPartsList(), call);
-          return outcome(in, HeldSubscription.read(in.getName(), call), call);
+          return outcome(in, HeldSubscription.read(in.getName(), call), decided.terms(), call);
         });
   }
 
-  /** Adds to the order a subscription's new row, and a part for each booking that changes. */
+  /** Adds to the order a subscription's new rows, and a part for each booking that changes. */
   private static void add(
       ChangeSubscriptionRequest in,
-      SubscriptionPlan.Change change,
+      SubscriptionPlan plan,
       HeldSubscription held,
       OrderTerms.Builder terms,
       CallContext call) {
-    var changes = change.bookings();
+    var changes = plan.bookings();
     var parts = parts(in, terms.getKeeping().getId(), changes, call);
     requireExpected(
-        in.getExpectedTotal(), new ChangePreview(held, changes).sums().getNewTotal(), call);
+        in.getExpectedTotal(), new ChangePreview(held, plan).sums().getNewTotal(), call);
     if (!parts.isEmpty()) {
       pay(in, changes, parts, call);
       parts.getLast().getRebookingBuilder().setMails(true);
-      passAddressesOn(List.copyOf(changes.keySet()), parts, call);
     }
-    parts.forEach(terms::addParts);
+    var olds = Maps.uniqueIndex(changes.keySet(), BookingRefs::of);
+    for (var part : parts) {
+      var old = Objects.requireNonNull(olds.get(part.getBooking()));
+      var nextId = part.getRebooking().getNewBookingId();
+      if (!nextId.isEmpty()) {
+        new Successor(old, call).passOn(BookingRefs.of(old.getEventId(), nextId));
+      }
+      terms.addParts(part);
+    }
     if (storesRows(call)) {
-      var write = terms.getSubscriptionWriteBuilder().setChanges(true).addRows(change.row());
+      var write = terms.getSubscriptionWriteBuilder().setChanges(true).addAllRows(plan.rows());
       held.holder().remove(held.rows(), write);
+    }
+    if (ClusterFeature.STORED_LINKS.isOn(call.seats().all())) {
+      terms.addAllKeptEventIds(plan.keptEventIds()).addAllShortEventIds(plan.shortEventIds());
     }
   }
 
@@ -173,22 +244,37 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
     return ClusterFeature.STORED_SUBSCRIPTIONS.isOn(call.seats().all());
   }
 
-  private static Subscription show(HeldSubscription held, boolean allowEnded, CallContext call) {
-    return new SubscriptionMessages(held, call).toProto(allowEnded && storesRows(call));
+  private static boolean allowsEnded(ChangeSubscriptionRequest in, CallContext call) {
+    return in.getAllowEnded() && storesRows(call);
+  }
+
+  private static Subscription show(
+      HeldSubscription held, boolean allowEnded, boolean keepsNights, CallContext call) {
+    return new SubscriptionMessages(held, keepsNights, call)
+        .toProto(allowEnded && storesRows(call));
   }
 
   private static SubscriptionChange outcome(
-      ChangeSubscriptionRequest in, HeldSubscription held, CallContext call) {
+      ChangeSubscriptionRequest in,
+      HeldSubscription held,
+      OrderTermsOrBuilder terms,
+      CallContext call) {
     return SubscriptionChange.newBuilder()
-        .setSubscription(show(held, in.getAllowEnded(), call))
+        .setSubscription(show(held, in.getAllowEnded(), in.getAllowKeptNights(), call))
+        .addAllKeptNights(Lists.transform(terms.getKeptEventIdsList(), ResourceNames::event))
+        .addAllShortNights(Lists.transform(terms.getShortEventIdsList(), ResourceNames::event))
         .build();
   }
 
-  private static SubscriptionPlan.Change plan(
-      ChangeSubscriptionRequest in, boolean declines, HeldSubscription held, CallContext call) {
-    boolean allowsEnded = in.getAllowEnded() && storesRows(call);
-    if (held.dates().isEmpty()
-        && !(allowsEnded && (declines ? held.canDecline() : held.canChange()))) {
+  /**
+   * @param worksWithoutDates whether the call is possible if no date is left
+   */
+  private static void requireCurrent(
+      ChangeSubscriptionRequest in,
+      HeldSubscription held,
+      boolean worksWithoutDates,
+      CallContext call) {
+    if (held.dates().isEmpty() && !(allowsEnded(in, call) && worksWithoutDates)) {
       throw ApiErrors.of(
           ErrorReason.NOT_RESERVED,
           "The subscription of "
@@ -200,11 +286,14 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
     if (ContentEtag.isStale(in.getEtag(), held.etag())) {
       throw ApiErrors.refusal(Subscriptions.changedMeanwhile());
     }
-    if (declines) {
-      return SubscriptionPlan.decline(held);
-    }
+  }
+
+  private static SubscriptionPlan planChange(
+      ChangeSubscriptionRequest in, HeldSubscription held, CallContext call) {
+    requireCurrent(in, held, held.canChange(), call);
     var choice = in.getChoice();
-    var wanted = CreateHold.newBuilder().setEventId(held.choiceEventId());
+    boolean keepsNights = in.getAllowKeptNights();
+    var wanted = CreateHold.newBuilder().setEventId(held.choiceEventId(keepsNights));
     SeatRequests.parse(choice, "choice.seats", wanted, call.fields());
     if (!choice.getPromoCode().isEmpty()
         || choice.getStandingCount() > 0
@@ -217,11 +306,12 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
                   + " series has same_seat or no date is left");
     }
     call.check();
-    var change = SubscriptionPlan.of(held, SeatRequests.spell(wanted, call), call);
-    if (allowsEnded) {
+    var spelled = SeatRequests.spell(wanted, call);
+    var plan = SubscriptionPlan.change(held, spelled, keepsNights, orderId(in, call), call);
+    if (allowsEnded(in, call)) {
       held.ofOthers(Set.copyOf(wanted.getSeatIdsList()), call).requireNone();
     }
-    return change;
+    return plan;
   }
 
   /**
@@ -348,29 +438,6 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
           left.push(money.toBuilder().setAmountMinor(money.getAmountMinor() - minor).build());
         }
         due -= minor;
-      }
-    }
-  }
-
-  /**
-   * Gives each new booking the email address and the named buyer of the booking that it replaces.
-   */
-  private static void passAddressesOn(
-      List<BookingRecord> old, List<OrderPart.Builder> parts, CallContext call) {
-    var user = call.readDirectory(view -> view.user(old.getFirst().getUserId())).orElse(null);
-    var byRef = Maps.uniqueIndex(old, BookingRefs::of);
-    for (var part : parts) {
-      var nextId = part.getRebooking().getNewBookingId();
-      var booking = byRef.get(part.getBooking());
-      if (!nextId.isEmpty()) {
-        ReceiptBuyers.passOn(
-            part.getBooking(), BookingRefs.of(part.getBooking().getEventId(), nextId), call);
-      }
-      if (user != null && booking != null && !nextId.isEmpty()) {
-        user.passAddressOn(
-                PurchaseAddress.keyOf(user, booking),
-                List.of(User.bookingKey(booking.getEventId(), nextId)))
-            .ifPresent(command -> call.propose("", Bytes.EMPTY, command));
       }
     }
   }

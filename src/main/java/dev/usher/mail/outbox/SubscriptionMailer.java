@@ -3,6 +3,7 @@ package dev.usher.mail.outbox;
 import static dev.usher.mail.letter.BookingLetters.PDF;
 import static dev.usher.mail.outbox.JobMailer.TIMEOUT;
 
+import com.google.common.collect.ImmutableMap;
 import com.google.protobuf.ByteString;
 import dev.usher.document.BookingPapers;
 import dev.usher.document.InvoicePapers;
@@ -15,14 +16,18 @@ import dev.usher.mail.letter.Letter;
 import dev.usher.mail.letter.RefundParagraphs;
 import dev.usher.mail.outbox.JobMailer.Addressee;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.booking.RefundTrail.Share;
+import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.OrderPart;
+import dev.usher.seats.proto.OrderTerms;
 import dev.usher.seats.proto.SeriesRecord;
 import dev.usher.seats.purchase.PurchaseReader;
 import dev.usher.ticket.BookingName;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -43,11 +48,7 @@ record SubscriptionMailer(OrderMailer orders) {
    */
   private List<OrderPart> parts() {
     var job = orders.job();
-    var all =
-        orders
-            .read(BookingName.ORDERS, view -> view.orders().find(job.getRebookingId()))
-            .map(order -> order.terms().getPartsList())
-            .orElse(List.of());
+    var all = terms().getPartsList();
     for (int i = 0; i < all.size() - 1; i++) {
       if (all.get(i).getRebooking().getMails()) {
         return all.get(i).getBooking().getBookingId().equals(job.getBookingId())
@@ -56,6 +57,58 @@ record SubscriptionMailer(OrderMailer orders) {
       }
     }
     return all;
+  }
+
+  private OrderTerms terms() {
+    return orders
+        .read(BookingName.ORDERS, view -> view.orders().find(orders.job().getRebookingId()))
+        .map(StoredOrder::terms)
+        .orElse(OrderTerms.getDefaultInstance());
+  }
+
+  /** Returns a paragraph for each kind of date that does not simply get new tickets. */
+  private List<String> exceptions(List<BookingPapers> old, List<OrderPart> parts) {
+    var any = old.getFirst();
+    var terms = terms();
+    var ending =
+        parts.stream()
+            .filter(part -> part.getRebooking().getLinesCount() == 0)
+            .map(OrderPart::getBooking)
+            .toList();
+    var ended = old.stream().filter(each -> ending.contains(BookingRefs.of(each.booking())));
+    var lists =
+        ImmutableMap.of(
+            "ended", ended.map(SubscriptionMailer::withNumber).toList(),
+            "kept", nights(terms.getKeptEventIdsList(), any),
+            "short", nights(terms.getShortEventIdsList(), any));
+    return lists.entrySet().stream()
+        .filter(each -> !each.getValue().isEmpty())
+        .map(
+            each ->
+                any.words().say("subscription.changed." + each.getKey())
+                    + "\n"
+                    + String.join("\n", each.getValue()))
+        .toList();
+  }
+
+  private List<String> nights(List<String> eventIds, BookingPapers any) {
+    return eventIds.stream()
+        .flatMap(id -> orders.read(id, view -> view.event(id)).stream())
+        .map(
+            event -> {
+              var start = Instant.ofEpochMilli(event.startTimeMs()).atZone(event.zone(any.zone()));
+              return event.row().getDisplayName() + ", " + any.words().dayAndTime(start);
+            })
+        .toList();
+  }
+
+  private static String withNumber(BookingPapers date) {
+    return "%s, %s (%s %s)"
+        .formatted(
+            date.event().getDisplayName(),
+            date.words().dayAndTime(date.start()),
+            date.words().say("booking"),
+            date.number());
   }
 
   private Optional<BookingPapers.Stored> find(String eventId, String bookingId) {
@@ -124,10 +177,12 @@ record SubscriptionMailer(OrderMailer orders) {
     var credited = parts.getFirst().getRebooking().getReinstates() ? List.<BookingPapers>of() : old;
     var refunded = refunded(credited, purchases);
     var refunds = new RefundParagraphs(RefundTrail.alone(old.getFirst().booking()), links);
+    var exceptions = next.isEmpty() ? List.<String>of() : exceptions(old, parts);
     return () ->
         Optional.of(
             write(
                 name,
+                exceptions,
                 old,
                 next,
                 credited,
@@ -155,6 +210,7 @@ record SubscriptionMailer(OrderMailer orders) {
 
   private Letter write(
       String name,
+      List<String> exceptions,
       List<BookingPapers> old,
       List<BookingPapers> next,
       List<BookingPapers> credited,
@@ -168,6 +224,7 @@ record SubscriptionMailer(OrderMailer orders) {
         new Letter(old.getFirst().house(), words, subject)
             .heading(subject)
             .paragraph(words.say(key + ".text"));
+    exceptions.forEach(letter::paragraph);
     if (!refunded.isEmpty()) {
       refunds.addTo(letter, words, refunded);
     }
@@ -178,16 +235,7 @@ record SubscriptionMailer(OrderMailer orders) {
     }
     if (next.isEmpty()) {
       letter.paragraph(
-          old.stream()
-              .map(
-                  date ->
-                      "%s, %s (%s %s)"
-                          .formatted(
-                              date.event().getDisplayName(),
-                              words.dayAndTime(date.start()),
-                              words.say("booking"),
-                              date.number()))
-              .collect(Collectors.joining("\n")));
+          old.stream().map(SubscriptionMailer::withNumber).collect(Collectors.joining("\n")));
     } else {
       long minor = next.stream().mapToLong(date -> date.booking().getTotalMinor()).sum();
       letter.paragraph(words.say("subscription.changed.total", next.getFirst().money(minor)));

@@ -141,6 +141,9 @@ public final class Subscriptions {
         .filter(share -> share.getSeatId().equals(held.getSeatId()))
         .findFirst()
         .ifPresent(share -> line.setPriceMinor(share.getAmountMinor()).clearFeeMinor());
+    part.getLinksList().stream()
+        .filter(link -> link.getSeatId().equals(held.getSeatId()))
+        .forEach(link -> line.setStandsFor(link.getStandsFor()));
     return (part.hasExchanged() ? line.setExchanged(part.getExchanged()) : line).build();
   }
 
@@ -182,6 +185,16 @@ public final class Subscriptions {
         .addDetails(RefusalDetail.newBuilder().setKey("kind").setValue(kind))
         .addDetails(RefusalDetail.newBuilder().setKey("seat").setValue(seatId))
         .addDetails(RefusalDetail.newBuilder().setKey("category").setValue(category))
+        .build();
+  }
+
+  /** Refuses a new seat that another ticket of the same subscriber has at one of the dates. */
+  public static Refusal ownSeat(String seatId) {
+    return Refusal.newBuilder()
+        .setReason(ErrorReason.SEAT_UNAVAILABLE.name())
+        .setMessage(
+            "Another ticket of this subscription has the seat " + seatId + "; move it first.")
+        .addDetails(RefusalDetail.newBuilder().setKey("seats").setValue(seatId))
         .build();
   }
 

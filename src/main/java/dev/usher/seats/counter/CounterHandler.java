@@ -8,6 +8,7 @@ import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
+import dev.usher.seats.booking.TicketLinks;
 import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.core.Bookkeeper;
 import dev.usher.seats.core.EventTable;
@@ -72,6 +73,7 @@ final class CounterHandler implements CounterView {
   private final InvoiceHandler invoices;
   private final CorrectionHandler corrections;
   private final ReservationHandler reservations;
+  private final LapseLinks lapses;
 
   CounterHandler(SeatCore core, HoldHandler holds, BookingRejections rejections, MailTables mail) {
     this.events = core.events();
@@ -87,6 +89,7 @@ final class CounterHandler implements CounterView {
     this.corrections =
         new CorrectionHandler(events, books, shifts, holds.codes(), mail, core.version());
     this.reservations = new ReservationHandler(core, seats, items, mail);
+    this.lapses = new LapseLinks(core, holds.table());
     books.afterChange(items::update);
   }
 
@@ -155,6 +158,10 @@ final class CounterHandler implements CounterView {
                 .or(() -> checkAddition(booking))
                 .or(
                     () ->
+                        lapses.check(
+                            command.getLapsedId(), order.getEventId(), "", hold.getSeatIdsCount()))
+                .or(
+                    () ->
                         openMinor > 0
                             ? invoices.check(Invoices.DEFAULT_DAYS, false)
                             : Optional.empty())
@@ -164,6 +171,10 @@ final class CounterHandler implements CounterView {
       return SeatResults.refused(refusal.get());
     }
     seats.book(index, hold, order.getBookingId());
+    var event = events.get(order.getEventId());
+    TicketLinks.passOn(
+        command.getReplacedList(), booking, id -> event.categoryOf(id, hold.getPriceList()));
+    lapses.made(index, timeMs, command.getLapsedId(), booking);
     if (!booking.getCounter().getAddedTo().isEmpty()) {
       var joined =
           SetOffs.markSetsOff(

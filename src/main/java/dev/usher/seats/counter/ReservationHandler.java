@@ -5,6 +5,7 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.CounterView;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
+import dev.usher.seats.booking.TicketLinks;
 import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.core.Bookkeeper;
 import dev.usher.seats.core.EventTable;
@@ -29,12 +30,14 @@ import dev.usher.seats.proto.Rebooking;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.ReplaceReservation;
 import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.TakenAgainBy;
 import dev.usher.seats.proto.TicketLine;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -151,6 +154,9 @@ public final class ReservationHandler {
     events.get(due.getEventId()).seats().free(due.getSeatIdsList(), due.getBookingId(), index);
     var lapsed = Reservations.ended(due);
     lapsed.getCounterBuilder().setLapsed(true);
+    if (version.has(ClusterFeature.STORED_LINKS)) {
+      lapsed.getCounterBuilder().setTakenAgainBy(TakenAgainBy.getDefaultInstance());
+    }
     return books.put(index, timeMs, lapsed);
   }
 
@@ -293,12 +299,22 @@ public final class ReservationHandler {
   }
 
   private void reseat(long index, BookingRecord.Builder booking, HoldRecord next) {
+    var event = events.get(booking.getEventId());
+    UnaryOperator<String> categoryOf = id -> event.categoryOf(id, next.getPriceList());
+    var replaced =
+        booking.getLinesList().stream()
+            .filter(line -> line.hasStandsFor() && !line.getReturned())
+            .map(
+                line ->
+                    TicketLinks.of(line, categoryOf.apply(line.getSeatId()), line.getStandsFor()))
+            .toList();
     swapSeats(index, booking, next.getSeatIdsList());
     // Only the newest price list is sure to have all these kinds and categories.
     booking.setPriceList(next.getPriceList()).setTotalMinor(next.getTotalMinor());
     booking.clearSeatIds().addAllSeatIds(next.getSeatIdsList());
     booking.clearKindIds().addAllKindIds(next.getKindIdsList());
     booking.clearLines().addAllLines(next.getLinesList());
+    TicketLinks.passOn(replaced, booking, categoryOf);
     Reservations.setCode(booking, next.getPromo());
   }
 

@@ -245,9 +245,15 @@ record ImportHandler(SeatCore core, ImportedTicketTable tickets) implements Impo
     var price =
         new TicketPrice(
             kind, ticket.getPriceMinor(), 0, OptionalInt.empty(), OptionalInt.empty(), 0);
-    return TicketLines.sold(seatId, price).toBuilder()
-        .setOldCodeDigest(ticket.getCoded() ? ticket.getKey() : "")
-        .build();
+    var line =
+        TicketLines.sold(seatId, price).toBuilder()
+            .setOldCodeDigest(ticket.getCoded() ? ticket.getKey() : "");
+    if (ticket.getSeatKey() != 0) {
+      line.getStandsForBuilder()
+          .setSeatKey(ticket.getSeatKey())
+          .setShareMinor(ticket.getPriceMinor());
+    }
+    return line.build();
   }
 
   @Override

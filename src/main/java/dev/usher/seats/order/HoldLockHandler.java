@@ -10,6 +10,7 @@ import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatCore;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.core.SeatResults;
+import dev.usher.seats.counter.LapseLinks;
 import dev.usher.seats.counter.ReservationHandler;
 import dev.usher.seats.hold.HoldHandler;
 import dev.usher.seats.ledger.TicketLines;
@@ -62,7 +63,12 @@ record HoldLockHandler(
     }
     var locked = hold.toBuilder().setLock(lock).clearLastRefusal().setRevision(index).build();
     holds.table().put(locked);
+    lapses().locked(index, timeMs, part.getLapsedId(), part);
     return SeatResults.done(locked);
+  }
+
+  private LapseLinks lapses() {
+    return new LapseLinks(core, holds.table());
   }
 
   SeatResult preview(long index, long timeMs, HoldLock lock) {
@@ -103,6 +109,14 @@ record HoldLockHandler(
     }
     return sale.unfinished()
         .checkNotPaying(key, hold.getUserId())
+        .or(
+            () ->
+                lapses()
+                    .check(
+                        lock.getPart().getLapsedId(),
+                        key.eventId(),
+                        key.id(),
+                        hold.getSeatIdsCount()))
         .or(
             () ->
                 lock.hasKeeping()
@@ -216,6 +230,7 @@ record HoldLockHandler(
         .seats()
         .bookHeld(hold.getSeatIdsList(), hold.getHoldId(), draft.getBookingId(), index);
     holds.table().remove(keyOf(lock.getPart()));
+    lapses().made(index, timeMs, lock.getPart().getLapsedId(), draft);
     return draft;
   }
 

@@ -9,6 +9,7 @@ import dev.usher.seats.core.SeatCore;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.core.SeatResults;
 import dev.usher.seats.core.SetOffs;
+import dev.usher.seats.counter.LapseLinks;
 import dev.usher.seats.counter.TillMoney;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.EndHoldLock;
@@ -37,18 +38,28 @@ record ReinstatementHandler(RebookingHandler dates) {
     return dates.core();
   }
 
+  private LapseLinks lapses() {
+    return new LapseLinks(core(), dates.holds().holds().table());
+  }
+
   SeatResult lock(long index, long timeMs, HoldLock lock) {
     if (findHold(lock.getOrderId(), lock.getPart()).isPresent()) {
       return SeatResults.done();
     }
     var checked = preview(timeMs, lock);
-    return checked.hasRefusal()
-        ? checked
-        : dates
-            .checkTill(lock.getPart(), checked.getDone().getBooking())
-            .or(() -> dates.holdFurtherSeats(index, timeMs, lock, List.of()))
-            .map(SeatResults::refused)
-            .orElse(checked);
+    if (checked.hasRefusal()) {
+      return checked;
+    }
+    var part = lock.getPart();
+    var refusal =
+        dates
+            .checkTill(part, checked.getDone().getBooking())
+            .or(() -> dates.holdFurtherSeats(index, timeMs, lock, List.of()));
+    if (refusal.isPresent()) {
+      return SeatResults.refused(refusal.get());
+    }
+    lapses().locked(index, timeMs, part.getBooking().getBookingId(), part);
+    return checked;
   }
 
   /** Checks the booking that has ended, but neither the seats nor the till. */
@@ -80,6 +91,14 @@ record ReinstatementHandler(RebookingHandler dates) {
         .or(() -> core().events().get(old.getEventId()).checkNotCancelled())
         .or(
             () ->
+                lapses()
+                    .check(
+                        old.getBookingId(),
+                        old.getEventId(),
+                        lock.getPart().getHoldId(),
+                        change.getLinesCount()))
+        .or(
+            () ->
                 Subscriptions.isUnsold(old)
                     ? dates.counter().reservations().checkNew(timeMs, old.getEventId(), 0)
                     : Optional.empty());
@@ -102,6 +121,7 @@ record ReinstatementHandler(RebookingHandler dates) {
         .seats()
         .bookHeld(hold.getSeatIdsList(), hold.getHoldId(), draft.getBookingId(), index);
     dates.holds().holds().table().remove(HoldLockHandler.keyOf(part));
+    lapses().made(index, timeMs, old.getBookingId(), draft);
     var made =
         Subscriptions.isUnsold(old)
             ? reserve(index, timeMs, old, draft, change)

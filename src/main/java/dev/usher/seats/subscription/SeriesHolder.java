@@ -5,17 +5,24 @@ import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.Subscriptions;
+import dev.usher.seats.booking.TicketLinks;
 import dev.usher.seats.proto.AgreedSeat;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.ExchangeRecord;
+import dev.usher.seats.proto.StandsFor;
 import dev.usher.seats.proto.SubscriptionRef;
 import dev.usher.seats.proto.SubscriptionRow;
 import dev.usher.seats.proto.SubscriptionWrite;
+import dev.usher.seats.proto.TicketLine;
+import dev.usher.upgrade.OlderLinks;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * What one user has in one series: the stored subscriptions, and their bookings. Whether a row
@@ -23,13 +30,32 @@ import java.util.TreeMap;
  *
  * @param isGuessed whether no row is stored, so that the rows are a {@link SubscriptionGuess}
  * @param bookings the dates in the series' order, and then other nights
+ * @param older absent unless some booking is from before cluster version 10
  */
 public record SeriesHolder(
     String seriesId,
     String userId,
     List<SubscriptionRow> rows,
     boolean isGuessed,
-    List<BookingRecord> bookings) {
+    List<BookingRecord> bookings,
+    Optional<OlderLinks> older) {
+
+  SeriesHolder(
+      String seriesId,
+      String userId,
+      List<SubscriptionRow> rows,
+      boolean isGuessed,
+      List<BookingRecord> bookings) {
+    this(
+        seriesId,
+        userId,
+        rows,
+        isGuessed,
+        bookings,
+        bookings.stream().anyMatch(OlderLinks::isOlder)
+            ? Optional.of(new OlderLinks(rows, bookings))
+            : Optional.empty());
+  }
 
   public enum Standing {
     /** The order is decided, and its bookings are not made yet. */
@@ -78,6 +104,11 @@ public record SeriesHolder(
         : Standing.ENDED;
   }
 
+  /** Whether nothing is left to remember of any row. */
+  public boolean hasEnded() {
+    return rows.stream().allMatch(row -> standing(row) == Standing.ENDED);
+  }
+
   /** Whether the holder has any ticket that was not given back, also of a date that is over. */
   public boolean hasTickets() {
     return bookings.stream().anyMatch(this::isKept);
@@ -99,19 +130,30 @@ public record SeriesHolder(
     return BookingRefs.of(booking).equals(next) || Orders.ref(booking.getOrderId()).equals(next);
   }
 
-  /** Returns the date as it was sold, before all exchanges and changes that led to this booking. */
-  private BookingRecord originOf(BookingRecord booking) {
-    if (!booking.getSeriesId().isEmpty() && !Subscriptions.isRebooked(booking)) {
-      return booking;
-    }
-    return bookings.stream()
-        .filter(
-            old ->
-                old.getExchangesList().stream()
-                    .anyMatch(each -> isNamedBy(each.getNewBooking(), booking)))
-        .findFirst()
-        .map(this::originOf)
-        .orElse(booking);
+  /** Returns the agreed seat and date that a ticket is for. A further ticket has the key 0. */
+  public StandsFor standsFor(BookingRecord booking, TicketLine line) {
+    return older
+        .filter(any -> OlderLinks.isOlder(booking))
+        .map(links -> links.of(booking, line))
+        .orElseGet(() -> TicketLinks.read(booking.getEventId(), line));
+  }
+
+  /** Returns what a booking's tickets stand for, without the further ones. */
+  private Stream<StandsFor> linksOf(BookingRecord booking) {
+    return booking.getLinesList().stream()
+        .map(line -> standsFor(booking, line))
+        .filter(link -> link.getSeatKey() != 0);
+  }
+
+  private boolean hasTicketFor(SubscriptionRow row, BookingRecord booking) {
+    var seats = withKeys(row).getSeatsList();
+    return linksOf(booking)
+        .anyMatch(link -> seats.stream().anyMatch(seat -> seat.getKey() == link.getSeatKey()));
+  }
+
+  /** Returns a row whose seats have their keys, even if it is stored without them. */
+  public static SubscriptionRow withKeys(SubscriptionRow row) {
+    return OlderLinks.withKeys(row);
   }
 
   private boolean isSold(SubscriptionRow row) {
@@ -126,18 +168,23 @@ public record SeriesHolder(
 
   /**
    * Returns the bookings that were reserved for a row. A row that is sold also has the holder's
-   * sold bookings that do not stem from the reservations of another row.
+   * sold bookings, unless their tickets stand only for the seats of another row that was reserved.
    */
   public List<BookingRecord> bookingsOf(SubscriptionRow row) {
     boolean isSold = isSold(row);
-    var others = rows.stream().filter(other -> !other.equals(row)).toList();
+    var others =
+        rows.stream()
+            .filter(other -> !other.equals(row) && !other.getKeepingId().isEmpty())
+            .toList();
+    Predicate<BookingRecord> isOthers =
+        each ->
+            others.stream().anyMatch(other -> hasTicketFor(other, each))
+                && !hasTicketFor(row, each);
     return bookings.stream()
         .filter(
             each ->
                 isReservedAs(row, each)
-                    || (isSold
-                        && !Subscriptions.isUnsold(each)
-                        && others.stream().noneMatch(other -> isReservedAs(other, originOf(each)))))
+                    || (isSold && !Subscriptions.isUnsold(each) && !isOthers.test(each)))
         .toList();
   }
 
@@ -152,9 +199,19 @@ public record SeriesHolder(
     return isSubscriber() ? sold() : rows.stream().filter(this::isSold).toList();
   }
 
-  /** Returns the rows that a renewal offers again. */
+  /** Returns the rows that are paid or invoiced, and still count. */
   public List<SubscriptionRow> sold() {
     return rows.stream().filter(row -> standing(row) == Standing.SOLD).toList();
+  }
+
+  /** Returns the rows that a renewal offers again. */
+  public List<SubscriptionRow> toRenew() {
+    return sold().stream().filter(row -> !row.getNotice()).toList();
+  }
+
+  /** Whether the holder subscribes, and has given notice for all seats. */
+  public boolean hasGivenNotice() {
+    return isSubscriber() && toRenew().isEmpty();
   }
 
   public boolean isSubscriber() {
@@ -171,9 +228,8 @@ public record SeriesHolder(
 
   /** Returns a row's seats. A row that has ended shows those too that others have got since. */
   public List<AgreedSeat> seatsOf(SubscriptionRow row) {
-    return counts(row)
-        ? row.getSeatsList().stream().filter(seat -> !seat.getTaken()).toList()
-        : row.getSeatsList();
+    var seats = withKeys(row).getSeatsList();
+    return counts(row) ? seats.stream().filter(seat -> !seat.getTaken()).toList() : seats;
   }
 
   /** Returns the kind of ticket for each seat of these rows that is the same at all dates. */
@@ -186,16 +242,21 @@ public record SeriesHolder(
     return kinds;
   }
 
-  /** Returns the seats that a renewal offers, in the order of their ids. */
+  /** Returns the seats that the holder subscribes to, in the order of their ids. */
   public List<String> seatIds() {
     return List.copyOf(kindsBySeat(sold()).keySet());
+  }
+
+  /** Returns the seats that a renewal offers, in the order of their ids. */
+  public List<String> seatIdsToRenew() {
+    return List.copyOf(kindsBySeat(toRenew()).keySet());
   }
 
   /** Returns how many of the sold dates still have tickets, at whichever event. */
   public int dateCount() {
     var agreed = sold().stream().flatMap(row -> row.getEventIdsList().stream());
     var kept =
-        bookings.stream().filter(this::isKept).map(this::originOf).map(BookingRecord::getEventId);
+        bookings.stream().filter(this::isKept).flatMap(this::linksOf).map(StandsFor::getEventId);
     return (int) Math.min(agreed.distinct().count(), kept.distinct().count());
   }
 
@@ -219,13 +280,13 @@ public record SeriesHolder(
 
   /**
    * Adds a new subscription of this holder to a write. It replaces the rows that count for nothing,
-   * because the new tickets would otherwise make them count again. A row that answers the renewal
-   * of another subscriber, such as a duplicate, stays, or that subscriber would be invited again.
+   * because the new tickets would otherwise make them count again. An invitation for another
+   * subscriber, such as a duplicate, stays, or that subscriber would be invited again.
    */
   public void add(SubscriptionRow row, SubscriptionWrite.Builder write) {
     var gone = new ArrayList<SubscriptionRow>();
     for (var ended : rows.stream().filter(each -> !counts(each)).toList()) {
-      if (renewedBy(row).containsAll(renewedBy(ended))) {
+      if (renewedBy(row).containsAll(isInvitation(ended) ? renewedBy(ended) : List.of(userId))) {
         gone.add(ended);
       } else if (isSold(ended) && !ended.getDeclined()) {
         // Only a declined row does not count again.
@@ -235,6 +296,12 @@ public record SeriesHolder(
     }
     remove(gone, write);
     write.addRows(row.toBuilder().setSeriesId(seriesId).setUserId(userId));
+  }
+
+  /** Whether a renewal has reserved the row's dates. */
+  public boolean isInvitation(SubscriptionRow row) {
+    return bookings.stream()
+        .anyMatch(each -> isReservedAs(row, each) && each.getCounter().getKeeping().getRenewal());
   }
 
   private List<String> renewedBy(SubscriptionRow row) {

@@ -1,6 +1,7 @@
 package dev.usher.seats.subscription;
 
 import com.google.common.collect.Lists;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.OrderView;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
@@ -13,7 +14,10 @@ import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.SeriesRecord;
 import dev.usher.seats.proto.SubscriptionRow;
+import dev.usher.seats.proto.TicketLine;
+import dev.usher.seats.proto.TicketLink;
 import dev.usher.ticket.BookingName;
+import dev.usher.upgrade.OlderLinks;
 import dev.usher.upgrade.SubscriptionGuess;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -44,7 +48,10 @@ public record SubscriptionReader(SeatGroups seats, Duration timeout) {
 
   private record Key(String seriesId, String userId) {}
 
-  private record Stored(SeriesRecord series, List<SubscriptionRow> rows) {}
+  /**
+   * @param isUpgraded whether the series' subscriptions from before cluster version 9 are stored
+   */
+  private record Stored(SeriesRecord series, boolean isUpgraded, List<SubscriptionRow> rows) {}
 
   /** Reads one holder, who may have nothing. */
   public CompletionStage<SeriesHolder> holder(String seriesId, String userId) {
@@ -52,6 +59,33 @@ public record SubscriptionReader(SeatGroups seats, Duration timeout) {
     return holders(seriesId, List.of(userId))
         .thenApply(
             found -> found.isEmpty() ? SeriesHolder.empty(seriesId, userId) : found.getFirst());
+  }
+
+  /**
+   * Adds what they stand for to some tickets of a booking. Returns none if the booking is not a
+   * subscriber's, or if links cannot be stored yet.
+   */
+  public CompletionStage<List<TicketLink>> links(BookingRecord booking, List<TicketLink> tickets) {
+    var seriesId = Subscriptions.seriesOf(booking);
+    if (seriesId.isEmpty() || !ClusterFeature.STORED_LINKS.isOn(seats.all())) {
+      return CompletableFuture.completedStage(List.of());
+    }
+    // A seat that was returned and bought again has two lines, and the later one counts.
+    var lines = new HashMap<String, TicketLine>();
+    booking.getLinesList().forEach(line -> lines.put(line.getSeatId(), line));
+    var owner =
+        OlderLinks.isOlder(booking)
+            ? holder(seriesId, booking.getUserId())
+            : CompletableFuture.completedStage(SeriesHolder.empty(seriesId, booking.getUserId()));
+    return owner.thenApply(
+        holder ->
+            tickets.stream()
+                .map(
+                    each -> {
+                      var line = Objects.requireNonNull(lines.get(each.getSeatId()));
+                      return each.toBuilder().setStandsFor(holder.standsFor(booking, line)).build();
+                    })
+                .toList());
   }
 
   /** Reads those of the users that have a booking of the series. */
@@ -160,25 +194,23 @@ public record SubscriptionReader(SeatGroups seats, Duration timeout) {
         .thenCompose(
             stored -> {
               var holders = new ArrayList<SeriesHolder>();
-              var series = new HashMap<String, SeriesRecord>();
+              var series = new TreeMap<String, Stored>();
               for (int i = 0; i < keys.size(); i++) {
                 var key = keys.get(i);
                 var rows = stored.get(i).rows();
-                series.put(key.seriesId(), stored.get(i).series());
+                series.put(key.seriesId(), stored.get(i));
                 var own =
                     inOrder(stored.get(i).series(), Objects.requireNonNull(byHolder.get(key)));
-                holders.add(
-                    new SeriesHolder(key.seriesId(), key.userId(), rows, rows.isEmpty(), own));
+                boolean isGuessed = rows.isEmpty() && own.stream().anyMatch(OlderLinks::isOlder);
+                holders.add(new SeriesHolder(key.seriesId(), key.userId(), rows, isGuessed, own));
               }
               return inTurn(
-                  series.values().stream()
-                      .sorted(Comparator.comparing(SeriesRecord::getSeriesId))
-                      .toList(),
+                  List.copyOf(series.values()),
                   one ->
                       withGuesses(
                           one,
                           holders.stream()
-                              .filter(each -> each.seriesId().equals(one.getSeriesId()))
+                              .filter(each -> each.seriesId().equals(one.series().getSeriesId()))
                               .toList()));
             });
   }
@@ -193,6 +225,7 @@ public record SubscriptionReader(SeatGroups seats, Duration timeout) {
     return new Stored(
         view.series(key.seriesId())
             .orElseGet(() -> SeriesRecord.newBuilder().setSeriesId(key.seriesId()).build()),
+        view.subscriptions().isGuessed(key.seriesId()),
         view.subscriptions().ofHolder(key.seriesId(), key.userId()));
   }
 
@@ -209,9 +242,9 @@ public record SubscriptionReader(SeatGroups seats, Duration timeout) {
         .toList();
   }
 
-  /** Guesses the rows of those holders of one series that have none. */
+  /** Guesses the rows of those holders of one series who have an older booking, and no row. */
   private CompletionStage<List<SeriesHolder>> withGuesses(
-      SeriesRecord series, List<SeriesHolder> holders) {
+      Stored stored, List<SeriesHolder> holders) {
     var unknown =
         holders.stream()
             .filter(SeriesHolder::isGuessed)
@@ -228,20 +261,20 @@ public record SubscriptionReader(SeatGroups seats, Duration timeout) {
         .thenApply(
             dates -> {
               var all = holders.stream().flatMap(each -> each.bookings().stream()).toList();
-              var guess = new SubscriptionGuess(series, dates, all);
+              var guess = new SubscriptionGuess(stored.series(), dates, all);
               return holders.stream()
-                  .map(
-                      each ->
-                          each.isGuessed()
-                              ? new SeriesHolder(
-                                  each.seriesId(),
-                                  each.userId(),
-                                  guess.rowsOf(each.userId()),
-                                  true,
-                                  each.bookings())
-                              : each)
+                  .map(each -> each.isGuessed() ? guessed(each, guess, stored.isUpgraded()) : each)
                   .toList();
             });
+  }
+
+  /** The upgrade has stored every guess that had not ended, so a missing row is not made up. */
+  private static SeriesHolder guessed(
+      SeriesHolder holder, SubscriptionGuess guess, boolean isUpgraded) {
+    var rows = guess.rowsOf(holder.userId());
+    var guessed =
+        new SeriesHolder(holder.seriesId(), holder.userId(), rows, true, holder.bookings());
+    return isUpgraded && !guessed.hasEnded() ? holder : guessed;
   }
 
   private CompletionStage<List<SubscriptionGuess.Date>> datesOf(List<BookingRecord> ofOneEvent) {

@@ -22,8 +22,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Stores what was agreed with each subscriber. Only a sale, an invitation, an import, a change and
- * a decline write a row, so nothing that happens to one date reaches it.
+ * Stores what was agreed with each subscriber. Only a sale, an invitation, an import, a change, a
+ * notice and a decline write a row, so nothing that happens to one date reaches it.
  */
 public final class SubscriptionTable implements SubscriptionView {
   /**
@@ -74,6 +74,33 @@ public final class SubscriptionTable implements SubscriptionView {
   @Override
   public List<SubscriptionRow> ofSeries(String seriesId) {
     return bySeries.find(seriesId).toList();
+  }
+
+  @Override
+  public List<SubscriptionRow> ofUser(String userId) {
+    return byUser.find(userId).toList();
+  }
+
+  @Override
+  public Optional<SeriesRecord> toRenew(String seriesId) {
+    var found = series.find(seriesId);
+    if (found.isPresent() || !isRenewed(seriesId)) {
+      return found;
+    }
+    var eventIds = bySeries.find(seriesId).flatMap(row -> row.getEventIdsList().stream());
+    return Optional.of(
+            SeriesRecord.newBuilder()
+                .setSeriesId(seriesId)
+                .setDisplayName(seriesId)
+                .setSameSeat(true)
+                .addAllEventIds(eventIds.distinct().toList())
+                .build())
+        .filter(deleted -> deleted.getEventIdsCount() > 0);
+  }
+
+  private boolean isRenewed(String seriesId) {
+    return !seriesId.isEmpty()
+        && series.all().stream().anyMatch(each -> each.getRenewedSeriesId().equals(seriesId));
   }
 
   @Override
@@ -183,7 +210,8 @@ public final class SubscriptionTable implements SubscriptionView {
   }
 
   /**
-   * Makes, replaces or deletes a series. The rows of a deleted one stay while it has dates to come.
+   * Makes, replaces or deletes a series. The rows of a deleted one stay unless the command drops
+   * them.
    */
   public SeatResult setSeries(long index, long timeMs, SetSeries command) {
     var result = series.set(index, command);
@@ -192,6 +220,10 @@ public final class SubscriptionTable implements SubscriptionView {
       guessed.remove(id);
       if (command.getDropsSubscriptions()) {
         remove(bySeries.find(id));
+      }
+      var renewedId = command.getSeries().getRenewedSeriesId();
+      if (command.getDropsRenewed() && series.find(renewedId).isEmpty() && !isRenewed(renewedId)) {
+        remove(bySeries.find(renewedId));
       }
     }
     return result;

@@ -18,6 +18,7 @@ import dev.usher.grpc.testing.StaffScene;
 import dev.usher.mail.outbox.TestOutbox;
 import dev.usher.seats.proto.Plan;
 import java.time.Duration;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Money arrives for a reservation that has lapsed. A ticket costs 40, and a child's 30. */
 class LateSettlementTest {
@@ -263,6 +265,28 @@ class LateSettlementTest {
     reserveAndLapse(STANDING);
     settle(transfer(80));
     assertThat(things.reason("clerk", "ReserveTickets", again)).isEqualTo("FIELD_INVALID");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @Tag("slow")
+  void ofASaleAndANewReservationOfStandingPlacesOneWins(boolean isSaleFirst) {
+    Interruption.atEachStep(
+        at -> {
+          openYard();
+          reserveAndLapse(STANDING);
+          var again = "parent: '$event' lapsed_reservation: '$it' request_id: 'again'";
+          Supplier<String> sale = () -> things.reason("FINANCE", "Settle", transfer(80));
+          Supplier<String> reservation = () -> things.reason("clerk", "ReserveTickets", again);
+
+          var reasons =
+              isSaleFirst
+                  ? at.race(house.edge.groups(), sale, reservation)
+                  : at.race(house.edge.groups(), reservation, sale);
+
+          assertThat(reasons.hasOneWinner()).as("%s", reasons).isTrue();
+          assertThat(sold().getSeatsList()).hasSize(2);
+        });
   }
 
   @Test

@@ -9,7 +9,6 @@ import dev.usher.api.order.v1.Subscription;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.Interruption;
 import dev.usher.mail.outbox.TestOutbox;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -42,21 +41,8 @@ class LapsedSubscriptionTest {
 
   /** Gives the reserved dates a near deadline, and lets it pass. */
   private void lapse(String who) {
-    var dates = office.subscription(who).getBookingsList();
-    office.scene.call(
-        "clerk",
-        "UpdateBill",
-        "name: '%s/bill' pay_by_time { seconds: %d }"
-                .formatted(dates.getFirst().getName(), edge.first.time() / 1000 + 3)
-            + office.requestId());
+    office.play("lapse " + who);
     newMails(who);
-    edge.groups().forEach(group -> group.advanceTime(Duration.ofSeconds(4)));
-    for (var date : dates) {
-      office.scene.call(
-          "clerk",
-          "ReleaseSeats",
-          "name: '" + date.getName().replaceFirst("bookings/.*", "holds/none'"));
-    }
     assertThat(office.subscription(who).getState()).isEqualTo(Subscription.State.STATE_LAPSED);
   }
 

@@ -3,9 +3,12 @@ package dev.usher.grpc.subscription;
 import static com.google.common.collect.MoreCollectors.onlyElement;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.common.collect.MapMaker;
 import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.order.v1.ListSeriesResponse;
 import dev.usher.api.order.v1.ListSubscribersResponse;
 import dev.usher.api.order.v1.Order;
+import dev.usher.api.order.v1.SettleResponse;
 import dev.usher.api.order.v1.Subscriber;
 import dev.usher.api.order.v1.Subscription;
 import dev.usher.api.payment.v1.ReconcilePaymentsResponse;
@@ -19,9 +22,11 @@ import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.SubscriptionRow;
+import dev.usher.seats.subscription.OtherNights;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -36,9 +41,12 @@ import java.util.stream.Stream;
  * A series of four dates, and a clerk who follows short orders such as {@code sell A a-1 a-2}. A
  * seat costs 120 in the stalls (row a), 80 in the circle (row b) and 40 for a child, in equal
  * shares. A single ticket costs 40 or 30. Each date is a run of its own, and the event {@code m} is
- * a matinee of the second date at half the price.
+ * a matinee of the second date at half the price, as {@code 5m} is of the fifth. The event {@code
+ * g} is a gala a day later, in a run of its own, where each seat costs 50.
  */
 final class SubscriptionOffice {
+  private static final Map<EdgeFixture, String> SHIFTS = new MapMaker().weakKeys().makeMap();
+
   final EdgeFixture edge;
   final ApiScene scene;
   private final Map<String, String> users = new TreeMap<>();
@@ -65,6 +73,8 @@ final class SubscriptionOffice {
   SubscriptionOffice(EdgeFixture edge) {
     this.edge = edge;
     scene = new ApiScene(edge);
+    // A house has few tills, so all offices of a fixture use one.
+    scene.put("$shift", SHIFTS.computeIfAbsent(edge, any -> scene.get("$shift")));
     saveSeries("s", "1", "2", "3", "4");
   }
 
@@ -73,17 +83,30 @@ final class SubscriptionOffice {
   }
 
   void saveSeries(String id, String... dates) {
+    saveSeries(id, "", 120, dates);
+  }
+
+  private void replaceSeries(int stalls, String... dates) {
+    var old =
+        scene.call(ListSeriesResponse.class, "ORGANIZER", "ListSeries", "").getSeriesList().stream()
+            .filter(each -> each.getName().equals("series/" + seriesId()))
+            .collect(onlyElement());
+    saveSeries("s", old.getEtag(), stalls, dates);
+  }
+
+  private void saveSeries(String id, String etag, int stalls, String... dates) {
     scene.call(
         "ORGANIZER",
         "SaveSeries",
         """
-        series { name: 'series/%s$n' display_name: 'Classics' same_seat: true events: %s
+        series { name: 'series/%s$n' display_name: 'Classics' same_seat: true etag: '%s' events: %s
           %s %s prices { category: 'stalls' kind_id: 'child' price %s } }
         """
             .formatted(
                 id,
+                etag,
                 Stream.of(dates).map(date -> "'" + event(date) + "'").toList(),
-                price("stalls", 120),
+                price("stalls", stalls),
                 price("circle", 80),
                 euros(40)));
   }
@@ -100,23 +123,26 @@ final class SubscriptionOffice {
   String event(String date) {
     var name = scene.fill("events/d$n-" + date);
     if (published.add(date)) {
-      boolean isMatinee = date.equals("m");
-      int week = isMatinee ? 2 : Integer.parseInt(date);
+      boolean isMatinee = date.endsWith("m");
+      boolean isGala = date.equals("g");
+      int week = date.equals("m") || isGala ? 2 : Integer.parseInt(date.replace("m", ""));
       scene.call(
           "ORGANIZER",
           "CreateEvent",
           """
-          event_id: 'd$n-%s' event { display_name: 'Play %d' run: 'play-$n-%2$d' venue: 'venues/two'
+          event_id: 'd$n-%s' event { display_name: 'Play %d' run: 'play-$n-%s' venue: 'venues/two'
             start_time { seconds: %d } %s %s
             ticket_kinds { kind_id: 'child' display_name: 'Child' %s } }
           """
               .formatted(
                   date,
                   week,
+                  isGala ? date : week,
                   edge.first.time() / 1000
-                      + Duration.ofDays(30 + 7 * week + (isMatinee ? 1 : 0)).toSeconds(),
-                  price("stalls", isMatinee ? 20 : 40),
-                  price("circle", isMatinee ? 15 : 30),
+                      + Duration.ofDays(30 + 7 * week + (isMatinee ? 1 : isGala ? 2 : 0))
+                          .toSeconds(),
+                  price("stalls", isMatinee ? 20 : isGala ? 50 : 40),
+                  price("circle", isMatinee ? 15 : isGala ? 50 : 30),
                   price("stalls", 10)));
       scene.call("ORGANIZER", "PublishEvent", "name: '" + name + "'");
     }
@@ -129,7 +155,7 @@ final class SubscriptionOffice {
     return seats(event, "seats", seats) + " kind_ids: " + kinds.toList();
   }
 
-  private static String seats(String event, String field, List<String> seats) {
+  static String seats(String event, String field, List<String> seats) {
     return seats.stream()
         .map(id -> "%s: '%s/seats/hall-%s'".formatted(field, event, id.replace(":child", "")))
         .collect(Collectors.joining(" "));
@@ -238,14 +264,116 @@ final class SubscriptionOffice {
                     event,
                     choice(event, more.subList(1, more.size()))));
       }
+      case "exchange", "makeup" -> exchange(who, rest, verb.equals("makeup"));
+      case "reseat" -> {
+        var event = event(more.getFirst());
+        yield clerk(
+            "UpdateReservation",
+            "name: '%s' new_event: '%s' choice { %s }"
+                .formatted(
+                    ticketsOf(who, event(rest.getFirst())),
+                    event,
+                    choice(event, more.subList(1, more.size()))));
+      }
+      case "credit" ->
+          scene.reason(
+              "FINANCE",
+              "CreditTickets",
+              "name: '%s' %s amount %s reason: 'Draught'"
+                      .formatted(
+                          ticketsOf(who, event(rest.getFirst()), more),
+                          seats(event(rest.getFirst()), "seats", more),
+                          euros(5))
+                  + requestId());
+      case "take" ->
+          clerk(
+              "SellTickets",
+              "parent: '%s' choice { %s } $cash".formatted(event(who), choice(event(who), rest)));
+      case "notice", "withdraw" ->
+          clerk(
+              "GiveNotice",
+              "name: '%s' withdraw: %s".formatted(booking(who), verb.equals("withdraw")));
+      case "series" -> {
+        replaceSeries(Integer.parseInt(who), rest.toArray(String[]::new));
+        yield "";
+      }
+      case "lapse" -> {
+        lapse(subscription(who).getBookingsList().stream().map(Booking::getName).toList());
+        yield "";
+      }
+      case "settle" -> settle(who);
       default -> throw new AssertionError(verb);
     };
+  }
+
+  /** {@code exchange A 2 m a-4 for a-2} exchanges one ticket, and without {@code for} all. */
+  private String exchange(String who, List<String> rest, boolean makesUp) {
+    int split = rest.contains("for") ? rest.indexOf("for") : rest.size();
+    var oldSeats = rest.stream().skip(split + 1L).toList();
+    var from = event(rest.getFirst());
+    var to = event(rest.get(1));
+    var old =
+        makesUp
+            ? stored(who).stream()
+                .filter(each -> from.endsWith(each.getEventId()) && OtherNights.hasRight(each))
+                .map(BookingRefs::nameOf)
+                .collect(onlyElement())
+            : ticketsOf(who, from, oldSeats);
+    return clerk(
+        "ExchangeTickets",
+        "name: '%s' %s new_event: '%s' choice { %s } free_change: true pay_later: true make_up: %s"
+            .formatted(
+                old,
+                seats(from, "seats", oldSeats),
+                to,
+                choice(to, rest.subList(2, split)),
+                makesUp));
+  }
+
+  /** Gives the reservations on the first one's bill a near deadline, and lets it pass. */
+  void lapse(List<String> reservations) {
+    scene.call(
+        "clerk",
+        "UpdateBill",
+        "name: '%s/bill' pay_by_time { seconds: %d }"
+                .formatted(reservations.getFirst(), edge.first.time() / 1000 + 3)
+            + requestId());
+    edge.groups().forEach(group -> group.advanceTime(Duration.ofSeconds(4)));
+    for (var name : reservations) {
+      scene.call(
+          "clerk", "ReleaseSeats", "name: '" + name.replaceFirst("bookings/.*", "holds/none'"));
+    }
+  }
+
+  /** Sells a lapsed subscription. From now on, the customer's name means the sold one. */
+  private String settle(String who) {
+    var refusal = settleLate(subscription(who).getLapsedBookings(0));
+    stored(who).stream()
+        .filter(BookingStatus::hasSeats)
+        .forEach(each -> firstBookings.put(who, BookingRefs.nameOf(each)));
+    return refusal;
+  }
+
+  /** Takes what a lapsed reservation costs in cash, and returns the reason of a refusal. */
+  String settleLate(String name) {
+    var named = "name: '%s'".formatted(name);
+    var refusal = scene.reason("clerk", "Settle", named + " validate_only: true");
+    if (!refusal.isEmpty()) {
+      return refusal;
+    }
+    var due =
+        scene
+            .call(SettleResponse.class, "clerk", "Settle", named + " validate_only: true")
+            .getBalance();
+    return clerk(
+        "Settle",
+        named + " expected_balance %s $cash".formatted(euros(due.getToSettle().getUnits())));
   }
 
   String change(String who, List<String> seats) {
     var shown = subscription(who);
     var event = shown.getEvent().isEmpty() ? event("4") : shown.getEvent();
-    return "name: '%s' allow_ended: true pay_later: true choice { %s }"
+    return "name: '%s' allow_ended: true allow_kept_nights: true pay_later: true choice { %s }"
         .formatted(booking(who), choice(event, seats));
   }
 
@@ -292,8 +420,13 @@ final class SubscriptionOffice {
                             email(who)))
             .collect(Collectors.joining(" "));
     user(who);
-    return scene.reason(
-        "OPERATOR", "ImportTickets", "parent: 'series/s$n' by_customer_number: true " + lines);
+    var refusal =
+        scene.reason(
+            "OPERATOR", "ImportTickets", "parent: 'series/s$n' by_customer_number: true " + lines);
+    if (refusal.isEmpty()) {
+      stored(who).forEach(each -> firstBookings.putIfAbsent(who, BookingRefs.nameOf(each)));
+    }
+    return refusal;
   }
 
   private String firstToCome() {
@@ -362,12 +495,19 @@ final class SubscriptionOffice {
         Subscription.class,
         "clerk",
         "GetSubscription",
-        "name: '%s' allow_ended: true".formatted(booking(who)));
+        "name: '%s' allow_ended: true allow_kept_nights: true".formatted(booking(who)));
   }
 
   /** Returns each date to come as its seats with their prices in euros. */
   List<String> dates(String who) {
-    return subscription(who).getBookingsList().stream().map(SubscriptionOffice::prices).toList();
+    var byEvent =
+        subscription(who).getBookingsList().stream()
+            .collect(
+                Collectors.groupingBy(
+                    each -> each.getName().replaceFirst("/bookings/.*", ""),
+                    LinkedHashMap::new,
+                    Collectors.mapping(SubscriptionOffice::prices, Collectors.toList())));
+    return byEvent.values().stream().flatMap(all -> all.stream().sorted()).toList();
   }
 
   private static String prices(Booking date) {
@@ -436,6 +576,11 @@ final class SubscriptionOffice {
     renewals().stream()
         .filter(each -> each.getUser().equals(user(who)))
         .forEach(each -> firstBookings.put(who, each.getRenewalBooking()));
+  }
+
+  /** From now on, a customer's name means the subscription of this booking. */
+  void turnTo(String who, String booking) {
+    firstBookings.put(who, booking);
   }
 
   private static String describe(List<Subscriber> all, Function<Subscriber, String> seats) {

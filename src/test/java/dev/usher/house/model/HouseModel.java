@@ -71,8 +71,6 @@ public final class HouseModel {
   /** Their buyers do not know the outcome. */
   private final List<ModelPurchase> open = new ArrayList<>();
 
-  final MoneyHistory history = new MoneyHistory();
-
   private long moment;
 
   /**
@@ -86,13 +84,6 @@ public final class HouseModel {
   /** Orders what people ask for and are told. */
   public long nextMoment() {
     return ++moment;
-  }
-
-  /**
-   * Call it whenever somebody gets an answer. What they then enter has happened since this time.
-   */
-  public void learnsOfTimeSince(long sinceMs) {
-    history.beginStep(payers(), sinceMs, clock.getAsLong());
   }
 
   public ModelShow addShow(
@@ -420,6 +411,7 @@ public final class HouseModel {
     var booking = sold(purchase, name, tickets);
     booking.payer = Optional.of(old);
     booking.follows(old);
+    ModelTicket.handOn(old.inOrder(given), booking.tickets);
     var totals =
         purchase.counterTotals(tickets, deal.keepsTerms() ? given : List.of()).stream()
             .map(total -> deal.isWaived() ? Math.min(total + fees, value) : total + fees)
@@ -575,7 +567,7 @@ public final class HouseModel {
   public void comparePaymentMails(
       Map<String, List<ModelMail.Delivered>> byId, Predicate<String> isReachable) {
     for (var chain : chains()) {
-      int payments = chain.stream().mapToInt(each -> each.settledPayments).sum();
+      int payments = chain.stream().mapToInt(each -> each.settlements.size()).sum();
       long mails =
           chain.stream()
               .flatMap(

@@ -1,20 +1,17 @@
 package dev.usher.house.model;
 
 import dev.usher.house.model.MailText.Figure;
-import dev.usher.house.model.MoneyHistory.Step;
-import dev.usher.house.model.MoneyHistory.Sums;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Compares what a mail asks for, owes or calls paid with the balances that the model has had
- * between the mail's cause and its delivery.
+ * Compares what a mail asks for, owes or calls paid with the balances that the log has had between
+ * the mail's cause and its delivery. {@link ModelBalances} checks the log's balances at rest.
  */
 record MailBalance(HouseModel house, ModelPayer subject, ModelMail.Delivered mail) {
   void check() {
@@ -26,10 +23,9 @@ record MailBalance(HouseModel house, ModelPayer subject, ModelMail.Delivered mai
     // The mail with a voucher asks for nothing.
     mail.expectOneOf(
         Figure.TO_PAY, Set.of(mail.kind().equals("credit") ? 0 : shown.sum(Figure.TO_PAY)));
+    long moved = mail.text().sum(Figure.RECEIVED) - mail.text().sum(Figure.PAID_OUT);
     Expect.that(
-        !mail.isOfPayment()
-            || house.history.stepsOf(settledWith(List.of(subject))).stream()
-                .anyMatch(this::mayBeTheCause),
+        !mail.isOfPayment() || settledWith().anyMatch(each -> each.settlements.contains(moved)),
         "the mail %s confirms money that nobody has moved",
         mail.id());
     if (!shown.text().isEmpty()) {
@@ -38,10 +34,10 @@ record MailBalance(HouseModel house, ModelPayer subject, ModelMail.Delivered mai
     // A purchase that is simply paid shows only that amount.
     long paid = mail.text().sum(Figure.PAID);
     if (subject instanceof ModelBooking && paid != 0) {
-      var had = states(house.chainOf(subject).toList());
+      var had = balancesWith(Set.of());
       Expect.that(
-          had.contains(new Sums(paid, paid, 0)),
-          "the mail %s calls %d paid, but the model had %s",
+          had.stream().anyMatch(it -> it.value() == paid && it.paid() == paid && it.back() == 0),
+          "the mail %s calls %d paid, but the log had %s",
           mail.id(),
           paid,
           had);
@@ -49,130 +45,64 @@ record MailBalance(HouseModel house, ModelPayer subject, ModelMail.Delivered mai
   }
 
   private void compare(MailText shown) {
-    Expect.equal(
-        shown.sum(Figure.TO_PAY) - shown.sum(Figure.REFUND),
-        shown.sum(Figure.VALUE)
-            - shown.sum(Figure.PAID)
-            - shown.sum(Figure.SET_OFF)
-            + shown.sum(Figure.BACK)
-            - shown.sum(Figure.UNCREDITED),
-        "what is open in the mail %s",
-        mail.id());
-    var own = house.chainOf(subject).toList();
+    long payout =
+        mail.text().sum(Figure.SURPLUS) + (mail.isOfPayment() ? mail.text().sum(Figure.REFUND) : 0);
+    var others = otherPurchases();
     Expect.that(
-        subsetsOf(otherPurchases()).stream()
-            .map(
-                others ->
-                    Stream.concat(own.stream(), others.stream().flatMap(house::chainOf)).toList())
-            .anyMatch(members -> fits(shown, members)),
-        "the mail %s has the balance %s, but %s had %s",
+        shown.sum(Figure.UNCREDITED) == 0
+            || !subject.hasPlainMoney()
+            || !others.stream().allMatch(ModelPayer::hasPlainMoney),
+        "the balance in the mail %s does not add up",
+        mail.id());
+    Expect.that(
+        shown.sum(Figure.SET_OFF) == 0
+            || settledWith().anyMatch(each -> !each.origin.equals(subject.origin))
+            || others.stream().anyMatch(ModelPayer::setsOff),
+        "the mail %s has money of another purchase",
+        mail.id());
+    Expect.that(
+        subsetsOf(others).stream()
+            .flatMap(some -> balancesWith(some).stream())
+            .anyMatch(had -> fits(shown, had) && (payout == 0 || payout == had.atCounter())),
+        "the mail %s has the balance %s and pays %d out, but the log had %s",
         mail.id(),
         shown.text().lines().toList(),
-        own.stream().map(ModelPayer::name).toList(),
-        states(own));
+        payout,
+        balancesWith(others));
+  }
+
+  private static boolean fits(MailText shown, ModelMail.Logged had) {
+    return shown.sum(Figure.VALUE) == had.value()
+        && shown.sum(Figure.PAID) == had.paid()
+        && shown.sum(Figure.SET_OFF) == had.setOff()
+        && shown.sum(Figure.BACK) == had.back()
+        && shown.sum(Figure.TO_PAY) == had.toPay()
+        && shown.sum(Figure.REFUND) == had.owed()
+        && shown.sum(Figure.UNCREDITED)
+            == had.value() - had.paid() - had.setOff() + had.back() - had.toPay() + had.owed();
   }
 
   /** Returns the origins of the purchases whose balances the mail may add to its own. */
   private Set<ModelPayer> otherPurchases() {
     Stream<? extends ModelPayer> others = Stream.empty();
     if (mail.kind().matches("payment|credit")) {
-      others = settledWith(List.of(subject)).stream();
+      others = settledWith();
     } else if (mail.kind().equals("subscription") && subject instanceof ModelBooking date) {
       others = date.mail.sums.subscriptionRefunds.stream().flatMap(each -> each.dates().stream());
     }
     return others
         .map(each -> each.origin)
-        .filter(origin -> !origin.equals(subject.origin))
-        .collect(Collectors.toSet());
+        .filter(origin -> origin.isPaid() && !origin.equals(subject.origin))
+        .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
-  private List<ModelPayer> settledWith(List<ModelPayer> members) {
-    var accounts = members.stream().map(ModelPayer::account).toList();
-    return house.payers().filter(each -> accounts.contains(each.account())).toList();
+  private Stream<ModelPayer> settledWith() {
+    return house.payers().filter(each -> each.account().equals(subject.account()));
   }
 
-  private boolean fits(MailText shown, List<ModelPayer> members) {
-    var all = settledWith(members);
-    boolean isWhole = all.size() == members.size();
-    boolean isPlain = members.stream().allMatch(ModelPayer::hasPlainMoney);
-    var untimed = new ArrayList<Long>();
-    members.forEach(each -> untimed.addAll(each.automaticRefunds));
-    if ((isWhole && shown.sum(Figure.SET_OFF) != 0)
-        || (isPlain && (shown.sum(Figure.UNCREDITED) != 0 || !fitsPayout(shown, untimed)))) {
-      return false;
-    }
-    if (!isWhole) {
-      // Any of the purchases that were settled together may have their payout.
-      house
-          .history
-          .stepsOf(all)
-          .forEach(step -> all.forEach(each -> untimed.add(step.of(List.of(each)).back())));
-    }
-    var further = MailSums.withAnyOf(Set.of(0L), untimed, 1);
-    var told = new Sums(shown.sum(Figure.VALUE), shown.sum(Figure.PAID), shown.sum(Figure.BACK));
-    return states(members).stream()
-        .filter(had -> had.value() == told.value() && had.paid() == told.paid())
-        .anyMatch(had -> !isPlain || further.contains(told.back() - (isWhole ? had.back() : 0)));
-  }
-
-  /** The buyer can collect all that is owed, apart from refunds to cards and vouchers. */
-  private boolean fitsPayout(MailText shown, List<Long> automaticRefunds) {
-    long payout =
-        mail.text().sum(Figure.SURPLUS) + (mail.isOfPayment() ? mail.text().sum(Figure.REFUND) : 0);
-    return payout == 0
-        || MailSums.withAnyOf(Set.of(payout), automaticRefunds, 1)
-            .contains(shown.sum(Figure.REFUND));
-  }
-
-  /** Returns all sums that the members can have had from the mail's cause until its delivery. */
-  private Set<Sums> states(List<ModelPayer> members) {
-    var steps = house.history.stepsOf(members);
-    var instants = new TreeSet<>(Set.of(mail.causeMs()));
-    steps.forEach(step -> instants.add(Math.max(mail.causeMs(), step.fromMs())));
-    var states = new LinkedHashSet<Sums>();
-    // The cancellation of a show reaches its bookings one by one.
-    for (var lost : subsetsOf(members.stream().filter(MailBalance::mayBeCancelled).toList())) {
-      if (lost.contains(subject) || !mail.kind().equals("cancelled") || !mayBeCancelled(subject)) {
-        instants
-            .headSet(mail.deliveryMs(), true)
-            .forEach(timeMs -> states.addAll(statesAt(timeMs, steps, members, lost)));
-      }
-    }
-    return states;
-  }
-
-  private static boolean mayBeCancelled(ModelPayer payer) {
-    return payer instanceof ModelBooking booking && booking.show.wasAsked(ModelShow.Kind.CANCEL);
-  }
-
-  /** A step that is under way may have happened. It has, if nothing else can be the cause. */
-  private Set<Sums> statesAt(
-      long timeMs, List<Step> steps, List<ModelPayer> members, List<ModelPayer> lost) {
-    var causes =
-        steps.stream()
-            .filter(step -> step.untilMs() >= mail.causeMs() && mayBeTheCause(step))
-            .toList();
-    var states = Set.of(new Sums(0, members.stream().mapToLong(each -> each.lateMoney).sum(), 0));
-    for (var step : steps) {
-      if (step.fromMs() <= timeMs) {
-        var change = step.of(members).minus(new Sums(step.of(lost).value(), 0, 0));
-        boolean isCertain = step.untilMs() < timeMs || causes.equals(List.of(step));
-        var next = new LinkedHashSet<Sums>(isCertain ? Set.of() : states);
-        states.forEach(sums -> next.add(sums.plus(change)));
-        states = next;
-      }
-    }
-    return states;
-  }
-
-  /** A mail with tickets needs no step as its cause, since it may be sent again. */
-  private boolean mayBeTheCause(Step step) {
-    var moved = new Sums(0, mail.text().sum(Figure.RECEIVED), mail.text().sum(Figure.PAID_OUT));
-    return step.fromMs() <= mail.causeMs()
-        && (mail.isOfPayment()
-            ? step.changes().containsValue(moved)
-            : mail.kind().matches("refund|correction|subscription")
-                && step.changes().containsKey(subject));
+  private List<ModelMail.Logged> balancesWith(Collection<ModelPayer> others) {
+    var members = Stream.concat(Stream.of(subject), others.stream());
+    return mail.balances().apply(members.map(ModelPayer::name).toList());
   }
 
   private static <T> List<List<T>> subsetsOf(Collection<T> all) {

@@ -21,6 +21,9 @@ public final class ModelAgreement {
   /** The kind of ticket for each seat. Empty if the subscriber has another seat at each date. */
   final SortedMap<String, String> seats;
 
+  /** Those for whom it was made, even if somebody else has got their seat since. */
+  final List<ModelSeat> party = new ArrayList<>();
+
   /** Its dates, and all that have replaced them. */
   final List<ModelBooking> bookings = new ArrayList<>();
 
@@ -28,6 +31,7 @@ public final class ModelAgreement {
   public final List<String> invited = new ArrayList<>();
 
   boolean isDeclined;
+  boolean hasNotice;
 
   ModelAgreement(
       HouseModel house, String series, List<ModelShow> shows, SortedMap<String, String> seats) {
@@ -39,12 +43,18 @@ public final class ModelAgreement {
 
   /** Call it when the dates have just been sold, reserved or imported. */
   public static ModelAgreement of(HouseModel house, List<ModelBooking> dates) {
+    return of(house, dates, dates.stream().map(ModelBooking::show).toList());
+  }
+
+  /** An import that breaks off has agreed shows for which it has made no tickets. */
+  public static ModelAgreement of(
+      HouseModel house, List<ModelBooking> dates, List<ModelShow> shows) {
     var first = dates.getFirst();
     var agreed =
         new ModelAgreement(
             house,
             first.series(),
-            dates.stream().map(ModelBooking::show).toList(),
+            shows,
             ModelShow.hasSameSeats(first.series()) ? first.kindsBySeat() : new TreeMap<>());
     // New tickets do not revive what the holder has given back.
     agreed
@@ -53,8 +63,24 @@ public final class ModelAgreement {
         .toList()
         .forEach(old -> old.isDeclined = true);
     dates.forEach(agreed::add);
+    first.tickets.forEach(ticket -> agreed.join(ticket, dates));
     agreed.takeSeats();
     return agreed;
+  }
+
+  /** Somebody has this ticket of the first date, and one like it at each other date. */
+  private void join(ModelTicket first, List<ModelBooking> dates) {
+    var seat = ModelShow.hasSameSeats(series) ? first.seat : "";
+    var holder = new ModelSeat(seat, ModelShow.categoryOf(first.seat), first.kind);
+    party.add(holder);
+    for (var date : dates) {
+      for (var ticket : date.tickets) {
+        if (seat.isEmpty() || ticket.seat.equals(seat)) {
+          holder.shares.put(date.show, ticket.price);
+          ticket.claim = Optional.of(new ModelSeat.Claim(holder, date.show, ticket.price));
+        }
+      }
+    }
   }
 
   void add(ModelBooking date) {

@@ -216,7 +216,6 @@ public final class ModelBooking extends ModelPayer {
   /** A booking that ends during its capture is voided, or refunded if that is too late. */
   @Override
   void checkCharge(long captured) {
-    lateMoney = isPaid ? 0 : captured;
     Expect.equal(
         captured, isPaid || captured > 0 ? charge() : 0, "what the card was charged for %s", name);
   }
@@ -228,7 +227,7 @@ public final class ModelBooking extends ModelPayer {
         : 0;
   }
 
-  @Override
+  /** Returns its worth as if its show were not cancelled. */
   long worthUnlessCancelled() {
     return isPaid ? valueOf(tickets) : 0;
   }
@@ -251,6 +250,10 @@ public final class ModelBooking extends ModelPayer {
   /** For a scan or a look, at any time. */
   public Errand visit() {
     return new Errand(false);
+  }
+
+  public boolean isSoldSince(long moment) {
+    return soldAt > moment;
   }
 
   public boolean wasVisitedSince(long moment) {
@@ -290,6 +293,11 @@ public final class ModelBooking extends ModelPayer {
     isExchangeOnly = old.isExchangeOnly;
     markedSeries = old.markedSeries;
     old.agreement.ifPresent(agreed -> agreed.add(this));
+  }
+
+  /** Returns some of its tickets in the order in which it lists them. */
+  List<ModelTicket> inOrder(List<ModelTicket> some) {
+    return tickets.stream().filter(some::contains).toList();
   }
 
   boolean hasPaidTickets() {
@@ -430,6 +438,7 @@ public final class ModelBooking extends ModelPayer {
   public void movedTo(ModelBooking next) {
     hasChangedNight = true;
     next.follows(this);
+    ModelTicket.handOn(ticketsLeft(), next.tickets);
     next.bill = bill;
     next.telephone = telephone;
     endedUnpaid();

@@ -11,6 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,11 +22,26 @@ import java.util.stream.Stream;
  */
 public final class ModelMail {
   /**
-   * A mail in somebody's mailbox. Its repetitions have the same id. It was written between the two
-   * times.
+   * A balance that the log has had.
+   *
+   * @param back what was paid back, written off or charged back
+   * @param atCounter the part of what is owed that the buyer can collect
+   */
+  public record Logged(
+      long value, long paid, long setOff, long back, long toPay, long owed, long atCounter) {}
+
+  /**
+   * A mail in somebody's mailbox. Its repetitions have the same id.
+   *
+   * @param balances takes a member's name for each of some purchases, and gives all sums that these
+   *     have had between the mail's cause and its delivery
    */
   public record Delivered(
-      String id, String kind, String to, MailText text, long causeMs, long deliveryMs) {
+      String id,
+      String kind,
+      String to,
+      MailText text,
+      Function<List<String>, List<Logged>> balances) {
     boolean isOfPayment() {
       return kind.equals("payment");
     }
@@ -46,12 +62,12 @@ public final class ModelMail {
     }
 
     /** Equal for its repetitions, which are written anew. */
-    Delivered withoutText() {
-      return new Delivered(id, kind, to, new MailText(""), 0, 0);
+    List<String> identity() {
+      return List.of(id, kind, to);
     }
 
     Delivered with(String otherText) {
-      return new Delivered(id, kind, to, new MailText(otherText), causeMs, deliveryMs);
+      return new Delivered(id, kind, to, new MailText(otherText), balances);
     }
   }
 
@@ -203,13 +219,13 @@ public final class ModelMail {
           .keySet()
           .forEach(voucher -> all.add(new Expected("credit", reader, () -> false)));
     }
+    var seen = new HashSet<List<String>>();
     var got =
         mailed.stream()
             .filter(mail -> !mail.kind().equals("owed") || !booking.mayHaveFailedRefund())
             // The mails about payments are counted for the whole purchase.
             .filter(mail -> !mail.isOfPayment() || !buyers.contains(mail.to()))
-            .map(Delivered::withoutText)
-            .distinct()
+            .filter(mail -> seen.add(mail.identity()))
             .collect(
                 Collectors.groupingBy(
                     mail -> mail.kind() + " to " + mail.to(), TreeMap::new, Collectors.counting()));

@@ -5,6 +5,7 @@ import dev.usher.house.model.ModelPurchase.Told;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,6 +92,9 @@ public final class ModelOrder extends ModelPayer {
   private boolean isPaid;
   private boolean isPaidLate;
   private boolean isOnInvoice;
+
+  /** What the provider has taken although the order has failed. */
+  private long lateMoney;
 
   /** What staff have taken off its donation, and each amount that they have taken off anything. */
   private long donationCredited;
@@ -278,6 +282,8 @@ public final class ModelOrder extends ModelPayer {
             parts.getLast().follows(old);
           });
     }
+    var got = parts.stream().flatMap(part -> part.tickets.stream()).toList();
+    choice.oldBooking.ifPresent(old -> ModelTicket.handOn(old.inOrder(choice.oldTickets), got));
     for (var reservation : choice.reservations) {
       Expect.that(!reservation.isPaid, "G24: %s has paid %s a second time", name, reservation.name);
       reservation.checkUnchanged(bill.parts().getOrDefault(reservation.name, List.of()));
@@ -424,10 +430,10 @@ public final class ModelOrder extends ModelPayer {
         "a payment for %s is not confirmed to %s",
         name,
         address);
+    var seen = new HashSet<List<String>>();
     var kinds =
         mailed.stream()
-            .map(ModelMail.Delivered::withoutText)
-            .distinct()
+            .filter(mail -> seen.add(mail.identity()))
             .filter(mail -> mail.to().equals(address))
             .map(ModelMail.Delivered::kind)
             .toList();
@@ -505,7 +511,8 @@ public final class ModelOrder extends ModelPayer {
         Figure.PAID,
         isOnInvoice
             ? MailSums.withAnyOf(Set.of(0L), laterPayments, 1)
-            : MailSums.withAnyOf(Set.of(money), settledAmounts, 1));
+            : MailSums.withAnyOf(
+                Set.of(money), settlements.stream().filter(each -> each > 0).toList(), 1));
     if (hasPlainMoney() && !isOnInvoice) {
       mail.expectOneOf(Figure.REFUND, Set.of(surplus));
     }

@@ -20,17 +20,11 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
   long paidAtCounter;
   long paidBackOtherwise;
 
-  /** What the provider has taken although the purchase has failed. */
-  long lateMoney;
-
   /** Each amount that was recorded after the sale. Usher may have them in another order. */
   final List<Long> laterPayments = new ArrayList<>();
 
   /** The amounts of the refunds that Usher lists for it. */
   List<Long> refunds = List.of();
-
-  /** The amounts of its refunds to a card or a voucher. No person knows when they are made. */
-  List<Long> automaticRefunds = List.of();
 
   /** Staff have asked the provider for a refund, past Usher. */
   private boolean isRefundedByStaff;
@@ -61,11 +55,8 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
    */
   private boolean setsOff;
 
-  /** In an origin: how often Settle has taken money for issued tickets, or paid some out. */
-  int settledPayments;
-
-  /** The amounts that Settle has taken. */
-  final List<Long> settledAmounts = new ArrayList<>();
+  /** In an origin: what Settle has taken for issued tickets, or if negative has paid out. */
+  final List<Long> settlements = new ArrayList<>();
 
   /** The balances that its gift vouchers had before staff lowered them. */
   final List<Long> formerGifts = new ArrayList<>();
@@ -85,11 +76,6 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
 
   /** What the house may keep. */
   abstract long worth();
-
-  /** Returns its worth as if no show were cancelled. */
-  long worthUnlessCancelled() {
-    return worth();
-  }
 
   /** Returns what the provider takes when it is paid. */
   abstract long charge();
@@ -164,14 +150,13 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
   /** Settle has taken this amount for the whole purchase. */
   public void settled(long amount) {
     origin.paidLater(amount);
-    origin.settledAmounts.add(amount);
-    origin.settledPayments++;
+    origin.settlements.add(amount);
   }
 
   /** Settle has paid this amount out for the whole purchase. */
   public void settledByPayout(long amount) {
     paidBackOtherwise(amount);
-    origin.settledPayments++;
+    origin.settlements.add(-amount);
   }
 
   /** Whether a mail about it must arrive. */
@@ -210,8 +195,7 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
     hasReplacedRefund = true;
   }
 
-  public void listsRefunds(List<Long> amounts, List<Long> automatic, Map<String, Long> byVoucher) {
-    automaticRefunds = automatic;
+  public void listsRefunds(List<Long> amounts, Map<String, Long> byVoucher) {
     refunds = amounts;
     toVouchers = byVoucher;
   }

@@ -99,7 +99,7 @@ public final class ModelPurchase {
 
   private void changesNight(ModelBooking old, List<ModelTicket> given) {
     if (old.hasFreeChange() && !old.show.equals(show) && !ModelShow.runOf(show.name()).isEmpty()) {
-      freelyChanged = old.tickets.stream().filter(given::contains).toList();
+      freelyChanged = old.inOrder(given);
     }
   }
 

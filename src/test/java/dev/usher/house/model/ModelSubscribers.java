@@ -23,7 +23,7 @@ public record ModelSubscribers(HouseModel house, String series, List<ModelShow> 
     return house.agreements(series).stream().filter(ModelAgreement::isSold);
   }
 
-  /** Those whom a renewal offers seats. */
+  /** Those who have seats of the series. */
   public SortedSet<String> users() {
     return sold()
         .filter(each -> !each.seats.isEmpty())
@@ -36,11 +36,25 @@ public record ModelSubscribers(HouseModel house, String series, List<ModelShow> 
     return agreedWith(user, any -> true);
   }
 
+  /** The seats and kinds that a renewal offers, which are those without a notice. */
+  public SortedMap<String, String> toRenew(String user, Predicate<String> isShown) {
+    return kinds(user, each -> each.counts(isShown) && !each.hasNotice);
+  }
+
+  /** Whether the subscriber has given notice for all these seats. */
+  public boolean hasGivenNotice(String user, Predicate<String> isShown) {
+    return !agreedWith(user, isShown).isEmpty() && toRenew(user, isShown).isEmpty();
+  }
+
   /** The same, given the seats that Usher shows; see {@link ModelAgreement#counts}. */
   public SortedMap<String, String> agreedWith(String user, Predicate<String> isShown) {
+    return kinds(user, each -> each.counts(isShown));
+  }
+
+  private SortedMap<String, String> kinds(String user, Predicate<ModelAgreement> fits) {
     var kinds = new TreeMap<String, String>();
     sold()
-        .filter(each -> each.holder().equals(user) && each.counts(isShown))
+        .filter(each -> each.holder().equals(user) && fits.test(each))
         .forEach(each -> kinds.putAll(each.seats));
     return kinds;
   }

@@ -1,18 +1,26 @@
 package dev.usher.house.model;
 
+import dev.usher.house.model.ModelNight.Change;
+import dev.usher.house.model.ModelNight.Place;
+import dev.usher.house.model.ModelNight.Ticket;
 import dev.usher.house.model.ModelPurchase.Channel;
 import dev.usher.house.model.ModelPurchase.Told;
+import dev.usher.house.model.ModelSeat.Claim;
 import dev.usher.house.model.ModelShow.Kind;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,6 +37,15 @@ public final class ModelSubscription {
 
   /** A booking as Usher lists it after the change. */
   public record Outcome(String name, List<Told> tickets) {}
+
+  /**
+   * What Usher says that it has done.
+   *
+   * @param shares the sum of the agreed seats' shares, by the name of the agreed show. Empty if the
+   *     customer has subscribed again before the answer, which then shows something else.
+   * @param keptNights the names of the shows that keep their seats
+   */
+  public record Answer(Optional<Map<String, Long>> shares, List<String> keptNights) {}
 
   /** The money of a change of paid tickets. */
   public record Sums(long payment, long refund) {}
@@ -56,8 +73,11 @@ public final class ModelSubscription {
   /** For each show, to know which prices it has had since. */
   private final Map<ModelShow, ModelPurchase> priceLists;
 
-  /** The shares that new tickets have got. */
-  private final List<Long> shares = new ArrayList<>();
+  /** The agreed seats as Usher shows them. */
+  private final Map<ModelSeat, Place> party = new LinkedHashMap<>();
+
+  /** Those of the agreements that Usher has shown. */
+  private List<ModelAgreement> shownAgreements = List.of();
 
   /**
    * @param dates by their start
@@ -92,24 +112,96 @@ public final class ModelSubscription {
    * each date is shown those of one date.
    */
   public void isShownWith(Map<String, String> shown) {
-    agreements.stream()
-        .filter(each -> each.counts(shown::containsKey))
-        .forEach(each -> agreed.putAll(each.seats));
-    if (agreed.isEmpty() || agreements.stream().anyMatch(each -> each.seats.isEmpty())) {
+    shownAgreements = agreements.stream().filter(each -> each.counts(shown::containsKey)).toList();
+    if (shownAgreements.isEmpty()) {
+      // It has lapsed or lost its last show since Usher read it.
+      shownAgreements = agreements;
+    }
+    shownAgreements.forEach(each -> agreed.putAll(each.seats));
+    if (holders().stream().anyMatch(each -> each.seat.isEmpty())) {
+      nights().stream()
+          .sorted(Comparator.comparing(night -> ticketsOf(night).size() != holders().size()))
+          .map(this::partyAt)
+          .filter(there -> kindsBySeat(there.values()).equals(shown))
+          .findFirst()
+          .ifPresent(party::putAll);
       agreed.clear();
-      agreed.putAll(shown);
+      agreed.putAll(kindsBySeat(party.values()));
+    } else {
+      for (var each : shownAgreements) {
+        each.party.stream()
+            .filter(holder -> each.seats.containsKey(holder.seat))
+            .forEach(holder -> party.put(holder, new Place(holder.seat, holder.kind)));
+      }
     }
     Expect.equal(shown, agreed, "what is agreed for %s", dates.getFirst().name);
   }
 
+  private List<ModelSeat> holders() {
+    return shownAgreements.stream().flatMap(each -> each.party.stream()).toList();
+  }
+
+  private Map<ModelSeat, Place> partyAt(List<ModelBooking> night) {
+    var there = new LinkedHashMap<ModelSeat, Place>();
+    ticketsOf(night).stream()
+        .filter(each -> each.isOfAnyOf(holders()))
+        .forEach(each -> there.putIfAbsent(each.claim().orElseThrow().holder(), each.place()));
+    return there;
+  }
+
+  private static Map<String, String> kindsBySeat(Collection<Place> places) {
+    return places.stream().collect(Collectors.toMap(Place::seat, Place::kind));
+  }
+
+  /** Returns the bookings of each show. */
+  private Collection<List<ModelBooking>> nights() {
+    return dates.stream()
+        .collect(Collectors.groupingBy(ModelBooking::show, LinkedHashMap::new, Collectors.toList()))
+        .values();
+  }
+
+  private static List<Ticket> ticketsOf(List<ModelBooking> night) {
+    return night.stream().flatMap(each -> ModelNight.ticketsOf(each).stream()).toList();
+  }
+
+  /** Returns the agreed dates, also those that are over or cancelled. */
+  public List<ModelShow> agreedShows() {
+    return shownAgreements.stream().flatMap(each -> each.shows.stream()).distinct().toList();
+  }
+
+  /** Returns the seats of the tickets that stand for an agreed seat, or of the further tickets. */
+  public List<String> seatsOfTickets(boolean areAgreed) {
+    return ticketsOf(dates).stream()
+        .filter(each -> each.isOfAnyOf(List.copyOf(party.keySet())) == areAgreed)
+        .map(each -> each.place().seat())
+        .toList();
+  }
+
+  public boolean hasNotice() {
+    return shownAgreements.stream().allMatch(each -> each.hasNotice);
+  }
+
+  public void noticeIsGiven(boolean isGiven) {
+    agreements.forEach(each -> each.hasNotice = isGiven);
+  }
+
   /** One agreement takes the place of all that the subscription had. */
-  private void agree(Wish wish) {
-    var shows = agreements.stream().flatMap(each -> each.shows.stream()).distinct().toList();
-    var next = new ModelAgreement(house, agreements.getFirst().series, shows, agreed);
-    next.seats.remove(wish.oldSeat());
-    if (!wish.newSeat().isEmpty()) {
-      next.seats.put(wish.newSeat(), wish.kind());
-    }
+  private void agree(Map<ModelSeat, Place> seats, ModelShares shares) {
+    var kinds = new TreeMap<>(kindsBySeat(seats.values()));
+    var next = new ModelAgreement(house, agreements.getFirst().series, agreedShows(), kinds);
+    next.hasNotice = hasNotice();
+    var newShares =
+        mapOf(
+            seats.keySet(),
+            holder -> mapOf(next.shows, date -> shares.of(holder, seats.get(holder), date)));
+    seats.forEach(
+        (holder, place) -> {
+          holder.seat = place.seat();
+          holder.category = ModelShow.categoryOf(place.seat());
+          holder.kind = place.kind();
+          holder.shares = newShares.get(holder);
+          next.party.add(holder);
+        });
     for (var old : agreements) {
       old.bookings.forEach(next::add);
       next.invited.addAll(old.invited);
@@ -131,49 +223,8 @@ public final class ModelSubscription {
         || (date.origin instanceof ModelBooking first && first.isOnInvoice);
   }
 
-  /** Whether each date is one booking, of which it is clear which ticket a wish means. */
-  public boolean isRegular() {
-    return dates.stream().map(ModelBooking::show).distinct().count() == dates.size()
-        && dates.stream()
-            .allMatch(
-                date -> {
-                  long others = standIns(date).count();
-                  long missing = agreed.size() - (date.ticketsLeft().size() - others);
-                  return (others == 0 || missing == 0 || (others == 1 && missing == 1))
-                      && date.ticketsLeft().stream()
-                          .noneMatch(each -> each.seat.startsWith("yard"));
-                });
-  }
-
   public boolean hadOneTariff() {
     return priceLists.values().stream().allMatch(ModelPurchase::hadOneTariff);
-  }
-
-  private Stream<ModelTicket> standIns(ModelBooking date) {
-    return date.ticketsLeft().stream().filter(each -> !agreed.containsKey(each.seat));
-  }
-
-  private Optional<ModelTicket> meant(ModelBooking date, Wish wish) {
-    return Stream.concat(
-            date.ticketsLeft().stream().filter(each -> each.seat.equals(wish.oldSeat())),
-            standIns(date))
-        .findFirst()
-        .filter(any -> !wish.oldSeat().isEmpty());
-  }
-
-  /** A seat that replaces another follows its tickets. A further one comes once for an evening. */
-  private SortedMap<String, String> kindsAfter(ModelBooking date, Wish wish) {
-    var kinds = date.kindsBySeat();
-    var old = meant(date, wish);
-    old.ifPresent(ticket -> kinds.remove(ticket.seat));
-    if (wish.newSeat().equals(wish.oldSeat())) {
-      old.ifPresent(ticket -> kinds.put(ticket.seat, wish.kind()));
-    } else if (wish.oldSeat().isEmpty()
-        ? !isSecondNight(date)
-        : old.isPresent() && !wish.newSeat().isEmpty()) {
-      kinds.put(wish.newSeat(), wish.kind());
-    }
-    return kinds;
   }
 
   /** All dates end. The last has the mail; without an etag, its show may no longer be the last. */
@@ -221,128 +272,237 @@ public final class ModelSubscription {
    * All dates have changed.
    *
    * @param seriesPrice of a seat at all dates, by the kind
+   * @param mayKeepSeats whether a changed night may keep its seats, since the new one was taken
    * @param read gives the booking that has a date's tickets after the change
    */
   public Sums changed(
-      Wish wish, ToLongFunction<String> seriesPrice, Function<ModelBooking, Outcome> read) {
-    var outcomes = new LinkedHashMap<ModelBooking, Outcome>();
-    var ended = new ArrayList<ModelBooking>();
-    var directions = new HashSet<Boolean>();
-    long price = seriesPrice.applyAsLong(wish.kind()) * evenings().size() / datesSold;
-    for (var date : dates) {
-      var wanted = kindsAfter(date, wish);
-      if (wanted.isEmpty()) {
-        ended.add(date);
-      } else if (!wanted.equals(date.kindsBySeat())) {
-        var outcome = read.apply(date);
-        Expect.equal(
-            outcome.tickets().stream().collect(Collectors.toMap(Told::seat, Told::kind)),
-            wanted,
-            "G24: the tickets that replace those of %s",
-            date.name);
-        long more =
-            outcome.tickets().stream().mapToLong(Told::price).sum()
-                - date.ticketsLeft().stream().mapToLong(ModelTicket::value).sum();
-        outcome.tickets().forEach(told -> checkPrice(date, wish, told, price, more));
-        if (date.isPaid && more != 0) {
-          directions.add(more > 0);
-        }
-        outcomes.put(date, outcome);
+      Wish wish,
+      Answer answer,
+      ToLongFunction<String> seriesPrice,
+      Predicate<ModelShow> mayKeepSeats,
+      Function<ModelBooking, Outcome> read) {
+    var change = changeFor(wish);
+    var seats = new LinkedHashMap<ModelSeat, Place>();
+    party.forEach((holder, place) -> seats.putIfAbsent(firstOn(place.seat()), place));
+    seats.remove(change.holders().getFirst());
+    change.after().ifPresent(place -> seats.put(change.holders().getFirst(), place));
+    var shares = compareShares(seats, answer, seriesPrice);
+    var outcomes = mapOf(dates, read::apply);
+    var wanted = new ArrayList<Ticket>();
+    var kept = new HashSet<String>();
+    for (var bookings : nights()) {
+      var night = plan(bookings, change, false, shares);
+      boolean lacksTheSeat =
+          bookings.stream()
+              .flatMap(each -> outcomes.get(each).tickets().stream())
+              .noneMatch(told -> told.seat().equals(wish.newSeat()));
+      if (lacksTheSeat && night.on(wish.newSeat()).isPresent() && mayKeepSeats.test(night.show)) {
+        night = plan(bookings, change, true, shares);
+      }
+      wanted.addAll(night.tickets);
+      if (night.keepsSeats) {
+        kept.add(night.show.name());
       }
     }
-    Expect.that(directions.size() < 2, "G27: %s costs more at one date and less at another", wish);
-    if (shares.size() == evenings().size() && dates.stream().noneMatch(this::isSecondNight)) {
-      Expect.equal(ModelPayer.sum(shares), price, "G27: the sum of the new shares for %s", wish);
+    var changes = new LinkedHashMap<ModelBooking, List<Ticket>>();
+    for (var date : dates) {
+      var next = wanted.stream().filter(each -> each.booking().equals(date)).toList();
+      if (usesOf(next).equals(usesOf(ModelNight.ticketsOf(date)))) {
+        Expect.equal(outcomes.get(date).name(), date.name, "what %s has left alone", wish);
+        compareSeats(wish, date, next, outcomes.get(date));
+      } else {
+        changes.put(date, next);
+      }
     }
+    Expect.equal(Set.copyOf(answer.keptNights()), kept, "the nights that %s leaves out", wish);
+    var replaced = only(changes, next -> !next.isEmpty());
+    replaced.forEach((date, next) -> compareSeats(wish, date, next, outcomes.get(date)));
+    if (shares.areKnown()) {
+      comparePrices(wish, replaced, outcomes);
+    }
+    var sums = enter(changes, outcomes);
+    agree(seats, shares);
+    return sums;
+  }
+
+  private ModelSeat firstOn(String seat) {
+    return holdersOf(seat).getFirst();
+  }
+
+  private List<ModelSeat> holdersOf(String seat) {
+    return List.copyOf(only(party, place -> place.seat().equals(seat)).keySet());
+  }
+
+  private Change changeFor(Wish wish) {
+    var after =
+        Optional.of(new Place(wish.newSeat(), wish.kind())).filter(it -> !it.seat().isEmpty());
+    if (wish.oldSeat().isEmpty()) {
+      return new Change(List.of(new ModelSeat("", "", "")), Optional.empty(), after);
+    }
+    var holders = holdersOf(wish.oldSeat());
+    return new Change(holders, Optional.of(party.get(holders.getFirst())), after);
+  }
+
+  /** The price is split over the agreed dates, and for a late joiner also over those missed. */
+  private ModelShares compareShares(
+      Map<ModelSeat, Place> seats, Answer answer, ToLongFunction<String> seriesPrice) {
+    var shows = agreedShows();
+    int count = Math.max(datesSold, shows.size());
+    var evenings = Stream.concat(shows.stream(), seriesShows.stream()).distinct().limit(count);
+    var shares =
+        new ModelShares(
+            holders(),
+            evenings.map(priceLists::get).toList(),
+            kind -> seriesPrice.applyAsLong(kind) * count / datesSold);
+    if (answer.shares().isPresent()) {
+      var sums = answer.shares().get();
+      Expect.equal(
+          sums.keySet(),
+          shows.stream().map(ModelShow::name).collect(Collectors.toSet()),
+          "the agreed dates of %s",
+          dates.getFirst().name);
+      shares.compare(seats, mapOf(shows, show -> sums.get(show.name())));
+    }
+    return shares;
+  }
+
+  private ModelNight plan(
+      List<ModelBooking> bookings, Change change, boolean visitorsStay, ModelShares shares) {
+    var holder = change.holders().getFirst();
+    var everybody = Stream.concat(party.keySet().stream(), Stream.of(holder)).toList();
+    var night =
+        new ModelNight(
+            bookings, everybody, visitorsStay, (place, date) -> shares.of(holder, place, date));
+    if (change.before().isPresent()) {
+      night.follow(change);
+      return night;
+    }
+    var tickets = ticketsOf(bookings);
+    tickets.stream()
+        .map(Ticket::date)
+        .distinct()
+        .filter(date -> agreedShows().contains(date) && growsAt(date).equals(night.show))
+        .sorted(Comparator.comparing(date -> !date.equals(night.show)))
+        .forEach(
+            date ->
+                night.grow(
+                    change,
+                    date,
+                    tickets.stream()
+                        .filter(it -> it.date().equals(date) && isAsAgreed(it))
+                        .toList()));
+    return night;
+  }
+
+  /** A party grows at the agreed show if some of it still go there, or else at its first night. */
+  private ModelShow growsAt(ModelShow date) {
+    var shows =
+        ticketsOf(dates).stream()
+            .filter(each -> each.date().equals(date))
+            .map(each -> each.booking().show)
+            .toList();
+    return shows.contains(date) ? date : shows.getFirst();
+  }
+
+  private boolean isAsAgreed(Ticket ticket) {
+    return ticket
+        .claim()
+        .map(claim -> party.get(claim.holder()))
+        .filter(ticket.place()::isPricedLike)
+        .isPresent();
+  }
+
+  /** Returns who sits where with which kind of ticket. */
+  private static Map<Place, Optional<ModelSeat>> usesOf(List<Ticket> tickets) {
+    return tickets.stream()
+        .collect(Collectors.toMap(Ticket::place, each -> each.claim().map(Claim::holder)));
+  }
+
+  private static void compareSeats(
+      Wish wish, ModelBooking date, List<Ticket> wanted, Outcome outcome) {
+    Expect.equal(
+        outcome.tickets().stream().collect(Collectors.toMap(Told::seat, Told::kind)),
+        kindsBySeat(wanted.stream().map(Ticket::place).toList()),
+        "G24: the tickets that %s leaves of %s",
+        wish,
+        date.name);
+  }
+
+  /**
+   * Each ticket has its exact price, unless one paid date would cost more and another less. The
+   * price of each may then shift towards what it cost before, but never past it.
+   */
+  private static void comparePrices(
+      Wish wish, Map<ModelBooking, List<Ticket>> changes, Map<ModelBooking, Outcome> outcomes) {
+    var due = new LinkedHashMap<ModelBooking, Long>();
+    var asked = new LinkedHashMap<ModelBooking, Long>();
+    changes.forEach(
+        (date, wanted) -> {
+          var outcome = outcomes.get(date);
+          if (date.isPaid) {
+            long value = date.ticketsLeft().stream().mapToLong(ModelTicket::value).sum();
+            due.put(date, wanted.stream().mapToLong(Ticket::price).sum() - value);
+            asked.put(date, outcome.tickets().stream().mapToLong(Told::price).sum() - value);
+          }
+        });
+    Expect.that(!isMixed(asked), "G27: %s costs more at one date and less at another", wish);
+    Expect.equal(
+        ModelPayer.sum(asked.values()), ModelPayer.sum(due.values()), "G27: the cost of %s", wish);
+    changes.forEach(
+        (date, wanted) -> {
+          var told = outcomes.get(date).tickets();
+          if (date.isPaid && isMixed(due)) {
+            long more = asked.get(date);
+            Expect.that(
+                Math.min(0, due.get(date)) <= more && more <= Math.max(0, due.get(date)),
+                "G27: %s costs %d at %s, where %d are due",
+                wish,
+                more,
+                date.name,
+                due.get(date));
+          } else {
+            Expect.equal(
+                told.stream().collect(Collectors.toMap(Told::seat, Told::price)),
+                wanted.stream().collect(Collectors.toMap(it -> it.place().seat(), Ticket::price)),
+                "G27: the prices that %s gives %s",
+                wish,
+                date.name);
+          }
+          Expect.that(
+              told.stream().mapToLong(Told::fee).sum()
+                  <= date.ticketsLeft().stream().mapToLong(ModelTicket::feeLeft).sum(),
+              "%s adds a fee to %s",
+              wish,
+              date.name);
+        });
+  }
+
+  private static boolean isMixed(Map<ModelBooking, Long> amounts) {
+    return amounts.values().stream().anyMatch(each -> each > 0)
+        && amounts.values().stream().anyMatch(each -> each < 0);
+  }
+
+  private Sums enter(Map<ModelBooking, List<Ticket>> changes, Map<ModelBooking, Outcome> outcomes) {
+    var ended = List.copyOf(only(changes, List::isEmpty).keySet());
     long refund = ended.stream().mapToLong(ModelSubscription::end).sum();
     long payment = 0;
     var last = ended.isEmpty() ? null : ended.getLast();
-    for (var each : outcomes.entrySet()) {
+    for (var each : only(changes, next -> !next.isEmpty()).entrySet()) {
       var date = each.getKey();
       long value = date.ticketsLeft().stream().mapToLong(ModelTicket::value).sum();
-      last = date.isPaid ? replace(date, each.getValue()) : reseat(date, each.getValue());
+      last = date.isPaid ? replace(date, outcomes.get(date)) : reseat(date, outcomes.get(date));
+      var claims = new HashMap<String, Optional<Claim>>();
+      each.getValue().forEach(ticket -> claims.put(ticket.place().seat(), ticket.claim()));
+      last.tickets.forEach(ticket -> ticket.claim = claims.get(ticket.seat));
       if (date.isPaid) {
         payment += last.paidAtCounter;
         refund += Math.max(0, value - last.total());
       }
     }
-    agree(wish);
     if (last != null) {
       expectMail(last, refund);
     }
     return new Sums(payment, refund);
-  }
-
-  /**
-   * A ticket that keeps its category and kind keeps its price, and any other gets its share. The
-   * share of a paid date may shift towards what that date cost before, but never past it.
-   *
-   * @param more what the date costs beyond its old tickets
-   */
-  private void checkPrice(ModelBooking date, Wish wish, Told told, long price, long more) {
-    var old =
-        date.ticketsLeft().stream()
-            .filter(each -> each.seat.equals(told.seat()))
-            .findFirst()
-            .or(() -> meant(date, wish))
-            .filter(each -> each.kind.equals(told.kind()))
-            .filter(
-                each -> ModelShow.categoryOf(each.seat).equals(ModelShow.categoryOf(told.seat())));
-    if (old.isPresent()) {
-      Expect.equal(told.price(), old.get().value(), "the kept price of %s for %s", told, date.name);
-      return;
-    }
-    var listed =
-        evenings().stream()
-            .map(show -> priceLists.get(show).prices(told.kind(), told.seat()))
-            .toList();
-    var own = listed.get(evenings().indexOf(eveningOf(date)));
-    long least = price * own.getMin() / listed.stream().mapToLong(each -> each.getMax()).sum();
-    long most =
-        Math.ceilDiv(price * own.getMax(), listed.stream().mapToLong(each -> each.getMin()).sum());
-    boolean mayShift = date.isPaid && dates.size() > 1;
-    Expect.that(
-        told.fee() == 0
-            && (told.price() >= least || (mayShift && more >= 0))
-            && (told.price() <= most || (mayShift && more <= 0)),
-        "G27: %s for %s is no share of %d at %s",
-        told,
-        date.name,
-        price,
-        listed);
-    shares.add(told.price());
-  }
-
-  /** The shows over which the price is split: those of the dates, then those that are gone. */
-  private List<ModelShow> evenings() {
-    var own = dates.stream().map(this::eveningOf).distinct().toList();
-    return Stream.of(
-            own.stream(),
-            seriesShows.stream()
-                .filter(show -> agreements.stream().anyMatch(each -> each.shows.contains(show))),
-            seriesShows.stream())
-        .flatMap(Function.identity())
-        .distinct()
-        .limit(Math.max(datesSold, own.size()))
-        .toList();
-  }
-
-  /** Another night of a production stands for the series' night, if possible one that was left. */
-  private ModelShow eveningOf(ModelBooking date) {
-    var run = seriesShows.contains(date.show) ? "" : ModelShow.runOf(date.show.name());
-    return seriesShows.stream()
-        .filter(show -> !run.isEmpty() && ModelShow.runOf(show.name()).equals(run))
-        .min(Comparator.comparing(this::hasDateAt))
-        .orElse(date.show);
-  }
-
-  /** Whether a part of the party goes to this night, and the rest to the series' own. */
-  private boolean isSecondNight(ModelBooking date) {
-    return !eveningOf(date).equals(date.show) && hasDateAt(eveningOf(date));
-  }
-
-  private boolean hasDateAt(ModelShow show) {
-    return dates.stream().anyMatch(date -> date.show.equals(show));
   }
 
   private static ModelBooking reseat(ModelBooking date, Outcome outcome) {
@@ -369,5 +529,17 @@ public final class ModelSubscription {
       next.mail.mayBeMissing();
     }
     return next;
+  }
+
+  private static <K, V> Map<K, V> mapOf(Collection<K> keys, Function<K, V> value) {
+    var map = new LinkedHashMap<K, V>();
+    keys.forEach(key -> map.put(key, value.apply(key)));
+    return map;
+  }
+
+  private static <K, V> Map<K, V> only(Map<K, V> all, Predicate<V> fits) {
+    var some = new LinkedHashMap<>(all);
+    some.values().removeIf(fits.negate());
+    return some;
   }
 }

@@ -1,7 +1,10 @@
 package dev.usher.house.model;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /** One ticket of a {@link ModelBooking}. */
 public final class ModelTicket {
@@ -20,6 +23,9 @@ public final class ModelTicket {
   boolean isExchanged;
 
   boolean hasMoved;
+
+  /** Empty unless it stands for an agreed seat and date of a subscription. */
+  Optional<ModelSeat.Claim> claim = Optional.empty();
 
   /** The address of the friend who was sent it; empty while the buyer has it. */
   String friend = "";
@@ -99,6 +105,37 @@ public final class ModelTicket {
   /** The fee is credited last. */
   long feeLeft() {
     return Math.min(fee, value());
+  }
+
+  /**
+   * The new tickets stand for what the old ones did. The most alike pair first, and tickets that
+   * are equally alike pair in their order.
+   */
+  static void handOn(List<ModelTicket> given, List<ModelTicket> got) {
+    var old = new ArrayList<>(given);
+    old.sort(Comparator.comparing(each -> each.claim.isEmpty()));
+    var heirs = new ArrayList<>(got);
+    while (!old.isEmpty() && !heirs.isEmpty()) {
+      var heir = Collections.max(heirs, Comparator.comparing(it -> it.likeness(it.nearest(old))));
+      var giver = heir.nearest(old);
+      heir.claim = giver.claim;
+      heirs.remove(heir);
+      old.remove(giver);
+    }
+  }
+
+  private ModelTicket nearest(List<ModelTicket> others) {
+    return Collections.max(others, Comparator.comparing(this::likeness));
+  }
+
+  private int likeness(ModelTicket other) {
+    if (!kind.equals(other.kind)) {
+      return 0;
+    }
+    if (!ModelShow.categoryOf(seat).equals(ModelShow.categoryOf(other.seat))) {
+      return 1;
+    }
+    return seat.equals(other.seat) ? 3 : 2;
   }
 
   void issueAnew() {

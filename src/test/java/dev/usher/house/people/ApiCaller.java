@@ -107,10 +107,10 @@ final class ApiCaller {
     var call = begin(builder, sent);
     try {
       R answer = repeat(call, sent);
-      house.circumstances.end(call, answer);
+      call.answer = Optional.of(answer);
       return answer;
     } catch (CallRefused refused) {
-      house.circumstances.end(call, refused);
+      call.answer = Optional.of(refused);
       Expect.that(
           isExpected.test(refused) || house.judge.allows(call, refused.reason),
           "%s is wrongly refused %s with %s (%s)",

@@ -24,7 +24,7 @@ final class Call {
   static final String RETURNS = "ReturnTickets CancelBooking ";
   static final String EXCHANGES =
       "ExchangeTickets QuoteOrder CreateOrder ChangeNight ChangeSubscription ";
-  static final String REBOOKINGS = "ChangeSubscription DeclineSubscription ";
+  static final String REBOOKINGS = "ChangeSubscription DeclineSubscription GiveNotice ";
   static final String CHANGES =
       RETURNS + EXCHANGES + REBOOKINGS + "TransferTicket ReissueTicket MoveTicket ";
   static final String CODES = ONLINE + COUNTER + "UpdateHold CheckPromoCode ";

@@ -71,8 +71,6 @@ final class Circumstances {
 
   private long morning;
 
-  private long morningMs;
-
   Circumstances(SimulatedHouse house) {
     this.house = house;
     this.model = house.model;
@@ -93,13 +91,6 @@ final class Circumstances {
       }
     }
     return call;
-  }
-
-  /** A change with an id tells of its own effect. Any other answer may tell of anything today. */
-  void end(Call call, Object answer) {
-    call.answer = Optional.of(answer);
-    boolean isChange = answer instanceof Message && byRequest.containsKey(call.request);
-    model.learnsOfTimeSince(isChange ? call.begunMs : morningMs);
   }
 
   void watch(ModelShow show) {
@@ -143,7 +134,6 @@ final class Circumstances {
   /** All earlier calls have had their effect, and the model has it. */
   void beginDay() {
     morning = model.nextMoment();
-    morningMs = house.loop.millis();
     linksAreNewMs.replaceAll((name, timeMs) -> Math.min(timeMs, house.loop.millis()));
     model.bookings().stream().filter(ModelBooking::isPaid).forEach(settled::add);
     notPaidToday.clear();
@@ -183,6 +173,13 @@ final class Circumstances {
   /** Whether the user may have bought something that the model does not know yet. */
   boolean mayBeBuying(String user) {
     return !user.isEmpty() && (model.hasOpenPurchase(user) || awaitsAnOrderAtTheCounter(user));
+  }
+
+  /** Whether the user may have bought something since that moment. */
+  boolean mayHaveBoughtSince(String user, long moment) {
+    return mayBeBuying(user)
+        || (!user.isEmpty()
+            && model.bookingsOf(user).stream().anyMatch(each -> each.isSoldSince(moment)));
   }
 
   boolean hasRival(Call call, String methods) {
@@ -368,6 +365,14 @@ final class Circumstances {
                 || (opensBlock && place.block().equals(Organizers.BLOCK));
     return inHall(
         call, places -> places.anyMatch(place -> ids.contains(place.id()) && !isOpen.test(place)));
+  }
+
+  /** Whether staff could not have had the seat at some instant from then until now. */
+  boolean wasOutOfReach(ModelShow show, String seat, long sinceMs) {
+    Predicate<SeatHistory.Place> isOpen =
+        place -> place.id().equals(seat) && (place.isFree() || !place.block().isEmpty());
+    return show.wasAsked(Kind.CANCEL)
+        || halls.get(show).anySince(sinceMs, places -> places.noneMatch(isOpen));
   }
 
   /** An entry releases one block, and those of all shows may be due. */

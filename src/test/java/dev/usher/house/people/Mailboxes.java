@@ -4,9 +4,10 @@ import dev.usher.house.model.MailText;
 import dev.usher.house.model.MailText.Figure;
 import dev.usher.house.model.ModelBooking;
 import dev.usher.house.model.ModelMail;
-import dev.usher.house.world.LedgerTimes;
+import dev.usher.house.world.PurchaseStates;
 import dev.usher.house.world.SimulatedProcess;
 import dev.usher.house.world.SimulatedRelay;
+import dev.usher.seats.purchase.Balance.Line;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -26,11 +27,11 @@ final class Mailboxes {
       Pattern.compile("(\\w+)\\.\\w*\\.(\\d+)\\.([bow][0-9a-f]+).*");
 
   private final SimulatedRelay relay;
-  private final LedgerTimes ledger;
+  private final PurchaseStates purchases;
   private final SimulatedProcess process;
 
-  Mailboxes(SimulatedRelay relay, LedgerTimes ledger, SimulatedProcess process) {
-    this.ledger = ledger;
+  Mailboxes(SimulatedRelay relay, PurchaseStates purchases, SimulatedProcess process) {
+    this.purchases = purchases;
     this.relay = relay;
     this.process = process;
   }
@@ -112,11 +113,35 @@ final class Mailboxes {
                     id.group(1),
                     mail.to(),
                     new MailText(mail.text()),
-                    ledger.lastMs(id.group(3), Long.parseLong(id.group(2))),
-                    relay.deliveryMs(mail)));
+                    names ->
+                        balances(
+                            names,
+                            id.group(3),
+                            Long.parseLong(id.group(2)),
+                            relay.deliveryMs(mail))));
       }
     }
     return all;
+  }
+
+  private List<ModelMail.Logged> balances(
+      List<String> names, String id, long revision, long untilMs) {
+    var ids = names.stream().map(SimulatedHouse::idOf).toList();
+    return purchases.balances(ids, id, revision, untilMs).stream()
+        .map(
+            had ->
+                new ModelMail.Logged(
+                    had.get(Line.VALUE),
+                    had.get(Line.PAID),
+                    had.get(Line.SET_OFF),
+                    had.get(Line.PAID_BACK)
+                        + had.get(Line.WRITTEN_OFF)
+                        + had.get(Line.CHARGED_BACK),
+                    had.toPay(),
+                    had.owed(),
+                    had.get(Line.OWED_AT_COUNTER)))
+        .distinct()
+        .toList();
   }
 
   /** A mail that is repeated after a restore has the new series of receipts in its id. */

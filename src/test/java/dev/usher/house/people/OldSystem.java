@@ -215,7 +215,8 @@ record OldSystem(
       bookings.add(booking);
     }
     if (!bookings.isEmpty()) {
-      ModelAgreement.of(house.model, bookings);
+      var shows = bookings.stream().map(ModelBooking::show).toList();
+      ModelAgreement.of(house.model, bookings, answer.isPresent() ? shows : dates);
     }
     house.model.reads(address, profile.language());
     if (!bookings.isEmpty() && !line.getTelephone().isEmpty()) {

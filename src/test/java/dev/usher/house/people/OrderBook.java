@@ -189,12 +189,7 @@ final class OrderBook {
       payer.listsAReplacedRefund();
     }
     payer.listsRefunds(
-        refunds.stream().map(each -> cents(each.getAmount())).toList(),
-        refunds.stream()
-            .filter(each -> each.getMethod().matches("card|voucher"))
-            .map(each -> cents(each.getAmount()))
-            .toList(),
-        toVouchers(refunds));
+        refunds.stream().map(each -> cents(each.getAmount())).toList(), toVouchers(refunds));
   }
 
   private static Map<String, Long> toVouchers(List<Refund> refunds) {

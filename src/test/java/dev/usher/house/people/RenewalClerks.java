@@ -146,7 +146,7 @@ final class RenewalClerks {
     seatsBefore.clear();
     old.users().stream()
         .filter(this::isQuiet)
-        .forEach(user -> seatsBefore.put(user, old.agreedWith(user)));
+        .forEach(user -> seatsBefore.put(user, old.toRenew(user, any -> true)));
     var before = subscribers();
     var early = invited().filter(each -> each.isOpen() && each.payByMs() < endMs).toList();
     early.forEach(each -> each.mayBeBilled(endMs));
@@ -172,7 +172,7 @@ final class RenewalClerks {
                   now.equals(before.get(user))
                       && isQuiet(user)
                       && !house.model.isErased(user)
-                      && old.agreedWith(user).equals(seatsBefore.get(user));
+                      && hasSameSeats(user);
               Expect.that(
                   !isUnchanged
                       || (now.getRenewal() != Subscriber.Renewal.RENEWAL_NOT_INVITED
@@ -194,6 +194,10 @@ final class RenewalClerks {
                   "the renewal has not extended the reservations of %s",
                   user);
             });
+  }
+
+  private boolean hasSameSeats(String user) {
+    return old.toRenew(user, any -> true).equals(seatsBefore.get(user));
   }
 
   /** A subscriber who has left an order may have more seats than the model knows. */
@@ -297,6 +301,10 @@ final class RenewalClerks {
             .toList();
     Expect.equal(
         lapsed.isEmpty(), earlier.isEmpty(), "whether %s is invited without a lapse", user);
+    Expect.that(
+        !old.hasGivenNotice(user, any -> true) || !isQuiet(user) || !hasSameSeats(user),
+        "%s is invited after giving notice",
+        user);
     Expect.that(!erased.contains(user), "the erased %s is invited", user);
     Expect.equal(made.size(), dates.size(), "the number of dates to which %s is invited", user);
     var buyer = made.getFirst().getUser();
@@ -362,10 +370,10 @@ final class RenewalClerks {
     if (!lapsed.isEmpty()) {
       Expect.that(lapsed.contains(kinds), "%s is invited again to %s, not %s", user, kinds, lapsed);
       house.count(Reached.LAPSED_SUBSCRIBER_IS_INVITED_AGAIN);
-    } else if (isQuiet(user) && old.agreedWith(user).equals(seatsBefore.get(user))) {
+    } else if (isQuiet(user) && hasSameSeats(user)) {
       Expect.equal(
           kinds,
-          old.agreedWith(user, kinds::containsKey),
+          old.toRenew(user, kinds::containsKey),
           "the seats and kinds that are renewed for %s",
           user);
     }
@@ -396,6 +404,15 @@ final class RenewalClerks {
   private void compare(String user, Subscriber told) {
     var seats = old.agreedWith(user, told.getSeatIdsList()::contains).keySet();
     Expect.equal(told.getSeatIdsList(), List.copyOf(seats), "the seats of the subscriber %s", user);
+    Expect.equal(
+        told.getNotice(), old.hasGivenNotice(user, seats::contains), "the notice of %s", user);
+    Expect.that(
+        !told.getNotice()
+            || told.getRenewal() == Subscriber.Renewal.RENEWAL_ENDED
+            || !told.getRenewalBooking().isEmpty(),
+        "%s has given notice, and is listed as %s",
+        user,
+        told.getRenewal());
     var address =
         house
             .model

@@ -306,7 +306,7 @@ public final class Season {
     customers = new CustomerClerks(house, patrons, boxOffice, operators.caller());
     orders = new TelephoneOrders(house, clerks, customers, boxOffice);
     bills = new BillPayers(house, orderClerks, subscribers, orders);
-    subscriptions = new SubscriptionClerks(house, orderClerks, subscribers, bills, orders);
+    subscriptions = new SubscriptionClerks(house, orderClerks, subscribers, bills, orders, clerks);
     oldSystem = new OldSystem(house, patrons, clerks, operators.caller(), boxOffice);
     reports = new ReportReaders(house, finance);
     auditor =

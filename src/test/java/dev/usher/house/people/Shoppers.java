@@ -349,8 +349,6 @@ final class Shoppers {
                 ? Reached.BOOKING_IS_PAID
                 : Reached.BOOKING_IS_PAID_WITH_A_CODE);
         if (cancels) {
-          // The capture and the return are two steps, and a mail may come between them.
-          house.model.learnsOfTimeSince(purchase.begunMs);
           booking.returnedByBuyer(errand, booking.tickets(), credited(told));
         }
       } else {

@@ -23,7 +23,7 @@ import dev.usher.house.model.ModelPurchase.Told;
 import dev.usher.house.model.ModelShow;
 import dev.usher.house.model.ModelTicket;
 import dev.usher.house.world.EventLoop;
-import dev.usher.house.world.LedgerTimes;
+import dev.usher.house.world.PurchaseStates;
 import dev.usher.house.world.SimulatedCluster;
 import dev.usher.house.world.SimulatedProcess;
 import dev.usher.house.world.Story;
@@ -78,7 +78,7 @@ final class SimulatedHouse {
     this.circumstances = new Circumstances(this);
     this.judge = new RefusalJudge(this);
     this.limits = new LimitJudge(loop);
-    this.mailboxes = new Mailboxes(cluster.relay(), new LedgerTimes(cluster), process);
+    this.mailboxes = new Mailboxes(cluster.relay(), new PurchaseStates(cluster), process);
     this.errors =
         new ExceptionMapper(process.random(), new RequestMetrics(new CompositeMeterRegistry()));
   }

@@ -5,38 +5,45 @@ import static dev.usher.house.people.SimulatedHouse.seatNames;
 import static dev.usher.house.people.SimulatedHouse.told;
 import static dev.usher.house.people.SimulatedHouse.untilRefused;
 
+import com.google.protobuf.Message;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.GetBookingRequest;
-import dev.usher.api.booking.v1.Seat;
 import dev.usher.api.counter.v1.UpdateReservationRequest;
 import dev.usher.api.order.v1.ChangeSubscriptionRequest;
 import dev.usher.api.order.v1.DeclineSubscriptionRequest;
 import dev.usher.api.order.v1.GetSubscriptionRequest;
+import dev.usher.api.order.v1.GiveNoticeRequest;
 import dev.usher.api.order.v1.Subscription;
 import dev.usher.api.order.v1.SubscriptionChange;
 import dev.usher.house.model.Expect;
 import dev.usher.house.model.ModelBooking;
 import dev.usher.house.model.ModelShow;
 import dev.usher.house.model.ModelSubscription;
+import dev.usher.house.model.ModelSubscription.Answer;
 import dev.usher.house.model.ModelSubscription.Outcome;
 import dev.usher.house.model.ModelSubscription.Sums;
 import dev.usher.house.model.ModelSubscription.Wish;
 import dev.usher.house.model.ModelTicket;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** The box office changes and declines whole subscriptions, and moves their reserved dates. */
+/** The box office changes and ends whole subscriptions, and moves their reserved dates. */
 record SubscriptionClerks(
     SimulatedHouse house,
     OrderClerks counter,
     SeriesBuyers subscribers,
     BillPayers bills,
-    TelephoneOrders telephone) {
+    TelephoneOrders telephone,
+    Clerks clerks) {
 
   /** A new subscriber has second thoughts, several times. */
   void sellAndServe() {
@@ -58,9 +65,25 @@ record SubscriptionClerks(
         each -> made.stream().anyMatch(date -> ModelSubscription.belongTogether(date, each));
     for (int i = 0; i < 3; i++) {
       house.hesitate();
+      if (house.chance(40)) {
+        untilRefused(() -> changeSomeTickets(isOwn));
+      }
       boolean declines = i == 2 && house.chance(60);
       untilRefused(() -> serve(isOwn, declines));
     }
+  }
+
+  /** Some of the party get other seats or another night. */
+  private void changeSomeTickets(Predicate<ModelBooking> isOwn) {
+    house.withBooking(
+        isOwn.and(SimulatedHouse::hasTickets),
+        (date, errand) -> {
+          if (house.chance(25)) {
+            clerks.moveSeats(date);
+          } else {
+            clerks.exchange(date, house.someOf(date.ticketsLeft()));
+          }
+        });
   }
 
   void serve() {
@@ -132,11 +155,18 @@ record SubscriptionClerks(
   }
 
   private Subscription read(String name) {
-    return counter.clerk().call(GetSubscriptionRequest.newBuilder().setName(name));
+    return read(name, false);
+  }
+
+  private Subscription read(String name, boolean keepsNights) {
+    return counter
+        .clerk()
+        .call(GetSubscriptionRequest.newBuilder().setName(name).setAllowKeptNights(keepsNights));
   }
 
   private void serve(ModelBooking named, List<ModelBooking> related, boolean declines) {
-    var shown = read(named.name());
+    boolean keepsNights = house.chance(65);
+    var shown = read(named.name(), keepsNights);
     var names = shown.getBookingsList().stream().map(Booking::getName).toList();
     for (var each : related) {
       Expect.that(
@@ -176,8 +206,11 @@ record SubscriptionClerks(
       decline(named.name(), shown);
       subscription.declined(true);
       house.count(Reached.valueOf(state + "_SUBSCRIPTION_IS_DECLINED"));
-    } else if (subscription.isRegular()) {
-      change(subscription, dates, shown, usual);
+    } else if (first.isPaid()
+        && house.chance(shown.getRenewalOpen() || shown.getNotice() ? 40 : 8)) {
+      giveNotice(subscription, dates, shown);
+    } else {
+      change(subscription, dates, shown, usual, keepsNights);
       house.count(Reached.valueOf(state + "_SUBSCRIPTION_IS_CHANGED"));
     }
   }
@@ -193,27 +226,73 @@ record SubscriptionClerks(
     house.model.isRenewing = true;
     try {
       var now = read(name);
-      var next =
-          now.getRenewalOpen() ? read(now.getRenewalBooking()) : Subscription.getDefaultInstance();
-      var invited =
-          next.getBookingsList().stream()
-              .flatMap(each -> house.model.booking(each.getName()).stream())
-              .filter(each -> each.isOpen() && !each.isTaken())
-              .toList();
-      if (invited.isEmpty() || invited.size() < next.getBookingsCount()) {
+      var invited = invitationOf(now);
+      if (invited.isEmpty()) {
         counter.clerk().callExpecting(request.setAllowEnded(!now.getRenewalOpen()), isOutdated);
-      } else {
-        declineBoth(request.setAllowEnded(true), isOutdated, invited);
+      } else if (endInvitation(request.setAllowEnded(true), isOutdated, invited)) {
+        house.count(Reached.DECLINE_ENDS_AN_INVITATION);
       }
     } finally {
       house.model.isRenewing = false;
     }
   }
 
-  private void declineBoth(
-      DeclineSubscriptionRequest.Builder request,
-      Predicate<CallRefused> isOutdated,
-      List<ModelBooking> invited) {
+  /** A subscriber gives notice or takes it back. No renewal runs meanwhile. */
+  private void giveNotice(
+      ModelSubscription subscription, List<ModelBooking> dates, Subscription shown) {
+    var name = dates.getFirst().name();
+    Expect.equal(shown.getNotice(), subscription.hasNotice(), "the notice of %s", name);
+    if (house.model.isRenewing) {
+      return;
+    }
+    var request =
+        GiveNoticeRequest.newBuilder()
+            .setName(name)
+            .setEtag(shown.getEtag())
+            .setWithdraw(shown.getNotice());
+    Predicate<CallRefused> isExpected =
+        refused ->
+            isOutdated(refused, name, shown)
+                || (refused.reason.equals("NOT_RESERVED") && isRenewed(read(name)));
+    house.model.isRenewing = true;
+    try {
+      var now = read(name);
+      var invited = invitationOf(now);
+      if (request.getWithdraw() || !now.getRenewalOpen()) {
+        counter.clerk().callExpecting(request, isExpected);
+      } else if (invited.isEmpty()) {
+        return;
+      } else if (endInvitation(request, isExpected, invited)) {
+        house.count(Reached.NOTICE_ENDS_AN_INVITATION);
+      }
+      subscription.noticeIsGiven(!request.getWithdraw());
+      house.count(Reached.NOTICE_IS_GIVEN);
+    } finally {
+      house.model.isRenewing = false;
+    }
+  }
+
+  private static boolean isRenewed(Subscription subscription) {
+    return !subscription.getRenewalBooking().isEmpty() && !subscription.getRenewalOpen();
+  }
+
+  /** Returns the open invitation's dates; none unless the model has all, and nobody changes one. */
+  private List<ModelBooking> invitationOf(Subscription subscription) {
+    if (!subscription.getRenewalOpen()) {
+      return List.of();
+    }
+    var next = read(subscription.getRenewalBooking());
+    var invited =
+        next.getBookingsList().stream()
+            .flatMap(each -> house.model.booking(each.getName()).stream())
+            .filter(each -> each.isOpen() && !each.isTaken())
+            .toList();
+    return invited.size() < next.getBookingsCount() ? List.of() : invited;
+  }
+
+  /** Returns whether the request has declined the invitation, which may also have ended before. */
+  private boolean endInvitation(
+      Message.Builder request, Predicate<CallRefused> isOutdated, List<ModelBooking> invited) {
     Predicate<ModelBooking> mayHaveEnded =
         each ->
             house.circumstances.mayBePast(each.payByMs())
@@ -227,10 +306,10 @@ record SubscriptionClerks(
       if (read(invited.getFirst().name()).getState() == Subscription.State.STATE_DECLINED) {
         new ModelSubscription(house.model, invited, List.of(), invited.size())
             .declined(invited.stream().noneMatch(mayHaveEnded.or(mayHaveMoved)));
-        house.count(Reached.DECLINE_ENDS_AN_INVITATION);
-      } else {
-        Expect.that(invited.stream().anyMatch(mayHaveEnded), "%s has left an invitation", request);
+        return true;
       }
+      Expect.that(invited.stream().anyMatch(mayHaveEnded), "%s has left an invitation", request);
+      return false;
     } finally {
       errands.forEach(ModelBooking.Errand::close);
     }
@@ -252,28 +331,17 @@ record SubscriptionClerks(
   }
 
   /** Another seat, one more, one fewer, or another kind. */
-  private Wish anyWish(Map<String, String> usual, List<ModelBooking> dates) {
+  private Wish anyWish(
+      ModelSubscription subscription, Map<String, String> usual, List<ModelBooking> dates) {
     var seat = house.loop.anyOf(List.copyOf(usual.keySet()));
     var wishes = new ArrayList<Wish>(List.of(new Wish(seat, seat, otherKind(usual.get(seat)))));
     if (usual.size() > 1) {
       wishes.add(new Wish(seat, "", "full"));
     }
-    var taken =
-        house.model.bookings().stream()
-            .filter(each -> dates.stream().anyMatch(date -> date.show().equals(each.show())))
-            .flatMap(each -> each.seated(house.loop.millis()).stream())
-            .map(ModelTicket::seat)
-            .toList();
-    house
-        .any(
-            house.freeSeats(counter.clerk(), dates.getFirst().show(), 16, false).stream()
-                .filter(each -> each.getCategory().equals("Standard"))
-                .map(Seat::getName)
-                .map(SimulatedHouse::idOf)
-                .filter(id -> !taken.contains(id) && !usual.containsKey(id)))
+    anyNewSeat(subscription, usual, dates)
         .ifPresent(
             free -> {
-              wishes.add(new Wish(seat, free, usual.get(seat)));
+              wishes.addAll(Collections.nCopies(2, new Wish(seat, free, usual.get(seat))));
               if (usual.size() < ModelShow.SEATS_PER_BOOKING) {
                 wishes.add(new Wish("", free, house.chance(70) ? "full" : "reduced"));
               }
@@ -281,13 +349,45 @@ record SubscriptionClerks(
     return house.loop.anyOf(wishes);
   }
 
+  /** It is free at the agreed dates. Some prefer one that is taken at a changed night. */
+  private Optional<String> anyNewSeat(
+      ModelSubscription subscription, Map<String, String> usual, List<ModelBooking> dates) {
+    var byIsAgreed =
+        dates.stream()
+            .map(ModelBooking::show)
+            .collect(Collectors.partitioningBy(subscription.agreedShows()::contains));
+    var taken = soldSeats(byIsAgreed.get(true));
+    var takenElsewhere = soldSeats(byIsAgreed.get(false));
+    var free =
+        house.freeSeats(counter.clerk(), dates.getFirst().show(), 16, false).stream()
+            .map(seat -> SimulatedHouse.idOf(seat.getName()))
+            .filter(id -> !taken.contains(id));
+    boolean prefersTaken = house.chance(50);
+    var seats =
+        Stream.concat(free, subscription.seatsOfTickets(false).stream())
+            .filter(id -> ModelShow.categoryOf(id).equals("Standard") && !usual.containsKey(id))
+            .toList();
+    return house
+        .any(seats.stream().filter(id -> takenElsewhere.contains(id) == prefersTaken))
+        .or(() -> house.any(seats.stream()));
+  }
+
+  private List<String> soldSeats(List<ModelShow> shows) {
+    return shows.stream()
+        .flatMap(show -> house.model.bookingsOf(show).stream())
+        .flatMap(each -> each.seated(house.loop.millis()).stream())
+        .map(ModelTicket::seat)
+        .toList();
+  }
+
   private void change(
       ModelSubscription subscription,
       List<ModelBooking> dates,
       Subscription shown,
-      Map<String, String> usual) {
+      Map<String, String> usual,
+      boolean keepsNights) {
     var first = dates.getFirst();
-    var wish = anyWish(usual, dates);
+    var wish = anyWish(subscription, usual, dates);
     var wanted = new LinkedHashMap<>(usual);
     wanted.remove(wish.oldSeat());
     if (!wish.newSeat().isEmpty()) {
@@ -297,6 +397,7 @@ record SubscriptionClerks(
         ChangeSubscriptionRequest.newBuilder()
             .setName(first.name())
             .setEtag(shown.getEtag())
+            .setAllowKeptNights(keepsNights)
             .setAllowEnded(house.chance(30));
     if (first.isPaid() && house.chance(60)) {
       request.setPayLater(true);
@@ -306,8 +407,10 @@ record SubscriptionClerks(
         (seat, kind) ->
             request
                 .getChoiceBuilder()
-                .addSeats(first.show().name() + "/seats/" + seat)
+                .addSeats(shown.getEvent() + "/seats/" + seat)
                 .addKindIds(kind));
+    long begunMs = house.loop.millis();
+    long begunAt = house.model.nextMoment();
     Predicate<CallRefused> isExpected =
         refused ->
             isOutdated(refused, first.name(), shown)
@@ -315,6 +418,9 @@ record SubscriptionClerks(
                     && request.getAllowEnded()
                     && !usual.containsKey(wish.newSeat())
                     && house.model.isAgreed(first.markedSeries(), List.of(wish.newSeat())))
+                || (refused.reason.equals("SEAT_UNAVAILABLE")
+                    && !usual.containsKey(wish.newSeat())
+                    && isTakenAtAnotherDate(subscription, dates, wish.newSeat(), begunMs))
                 || (refused.reason.equals("PRICE_CHANGED") && !subscription.hadOneTariff())
                 || (refused.reason.equals("KIND_NOT_SOLD")
                     && !dates.stream()
@@ -332,15 +438,19 @@ record SubscriptionClerks(
     if (request.getPayLater() && house.chance(70)) {
       request.clearTender();
     }
-    counter.clerk().callExpecting(request, isExpected);
+    SubscriptionChange done = counter.clerk().callExpecting(request, isExpected);
     var changed = new HashSet<String>();
     var sums =
         subscription.changed(
             wish,
+            answerOf(done, first, wanted.size(), begunAt),
             kind -> SeriesBuyers.price(first.markedSeries(), kind),
+            show -> keepsNights && house.circumstances.wasOutOfReach(show, wish.newSeat(), begunMs),
             date -> {
               var outcome = outcome(date);
-              changed.add(outcome.name());
+              if (!outcome.name().equals(date.name())) {
+                changed.add(outcome.name());
+              }
               return outcome;
             });
     if (subscription.hadOneTariff()) {
@@ -349,6 +459,11 @@ record SubscriptionClerks(
           sums,
           "the preview of the change of %s",
           first.name());
+    }
+    if (done.getKeptNightsCount() > 0) {
+      house.count(Reached.CHANGED_NIGHT_KEEPS_ITS_SEATS);
+    } else if (dates.stream().anyMatch(each -> !subscription.agreedShows().contains(each.show()))) {
+      house.count(Reached.CHANGE_FOLLOWS_A_CHANGED_NIGHT);
     }
     if (request.getPayLater()) {
       changed.stream()
@@ -367,13 +482,52 @@ record SubscriptionClerks(
     }
   }
 
+  /** The judge passes over a seat that the party has itself at any of its dates. */
+  private boolean isTakenAtAnotherDate(
+      ModelSubscription subscription, List<ModelBooking> dates, String seat, long sinceMs) {
+    var ownShows =
+        dates.stream()
+            .filter(date -> date.ticketsLeft().stream().anyMatch(it -> it.seat().equals(seat)))
+            .map(ModelBooking::show)
+            .toList();
+    return subscription.seatsOfTickets(true).contains(seat)
+        || (!ownShows.isEmpty()
+            && dates.stream()
+                .map(ModelBooking::show)
+                .filter(show -> !ownShows.contains(show))
+                .anyMatch(show -> house.circumstances.wasOutOfReach(show, seat, sinceMs)));
+  }
+
+  /** A new subscription joins a sold one, and replaces one that has lapsed. */
+  private Answer answerOf(SubscriptionChange done, ModelBooking date, int seats, long begunAt) {
+    var now = done.getSubscription();
+    boolean mayBeAnother =
+        date.isPaid()
+            ? now.getTicketsCount() != seats
+                && house.circumstances.mayHaveBoughtSince(date.owner(), begunAt)
+            : now.getDatesCount() == 0 && house.circumstances.mayBePast(date.payByMs());
+    var shares =
+        now.getDatesList().stream()
+            .collect(Collectors.toMap(Subscription.Date::getEvent, each -> cents(each.getShare())));
+    return new Answer(Optional.of(shares).filter(any -> !mayBeAnother), done.getKeptNightsList());
+  }
+
+  /** A paid booking has changed if it has an exchange that the model does not know. */
   private Outcome outcome(ModelBooking date) {
     Booking after = counter.clerk().call(GetBookingRequest.newBuilder().setName(date.name()));
-    if (date.isPaid()) {
-      Expect.that(after.getExchangesCount() > 0, "G24: the change has left %s out", date.name());
-      var next = after.getExchangesList().getLast().getNewBooking();
-      after = counter.clerk().call(GetBookingRequest.newBuilder().setName(next));
+    var next =
+        after.getExchangesList().stream()
+            .map(each -> each.getNewBooking())
+            .filter(name -> name.startsWith(date.show().name() + "/"))
+            .filter(name -> house.model.booking(name).isEmpty())
+            .findFirst();
+    if (next.isPresent()) {
+      after = counter.clerk().call(GetBookingRequest.newBuilder().setName(next.get()));
+      return new Outcome(after.getName(), told(after));
     }
-    return new Outcome(after.getName(), told(after));
+    var left = date.ticketsLeft().stream().map(ModelTicket::seat).toList();
+    return new Outcome(
+        date.name(),
+        told(after).stream().filter(each -> !date.isPaid() || left.contains(each.seat())).toList());
   }
 }

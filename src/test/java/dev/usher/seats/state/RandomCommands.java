@@ -39,6 +39,7 @@ import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.ReversalRecord;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatCommand.CommandCase;
+import dev.usher.seats.proto.SellTickets;
 import dev.usher.seats.proto.SeriesRecord;
 import dev.usher.seats.proto.TakeBackImport;
 import dev.usher.seats.proto.VenueDetails;
@@ -747,6 +748,15 @@ final class RandomCommands {
                                   default -> TestCounter.cash(id, seats);
                                 }));
     sale.ifPresent(command -> command.getSellTicketsBuilder().setShift(TestCounter.shift(shift())));
+    // A careless choice must not give a command this field before its cluster version.
+    sale.map(SeatCommand.Builder::getSellTicketsBuilder)
+        .filter(SellTickets.Builder::hasPayByMillis)
+        .ifPresent(
+            again ->
+                choose
+                    .booking(each -> each.getCounter().hasTakenAgainBy())
+                    .filter(each -> each.getCounter().hasTakenAgainBy())
+                    .ifPresent(lapsed -> again.setLapsedId(lapsed.getBookingId())));
     return sale.map(command -> TestPromoCodes.with(promoKey(), command));
   }
 
