@@ -57,6 +57,9 @@ final class ModelNight {
   /** Whether somebody does not get here what the change gives them at the other dates. */
   boolean keepsSeats;
 
+  /** Whether a visitor wants the seat on which another of the same date sits here. */
+  boolean isBlocked;
+
   private final List<ModelSeat> party;
   private final boolean visitorsStay;
   private final ToLongBiFunction<Place, ModelShow> shares;
@@ -161,11 +164,10 @@ final class ModelNight {
   /** Notes it if the party needs the seat here for another date. */
   private boolean isFreeFor(ModelShow date, String seat) {
     var rival = on(seat).filter(each -> each.isOfAnyOf(party));
-    Expect.that(
-        rival.stream().noneMatch(each -> each.date().equals(date)),
-        "two of a party have got %s of %s",
-        seat,
-        show.name());
+    if (rival.filter(each -> each.date().equals(date)).isPresent()) {
+      Expect.that(!date.equals(show), "two of a party have got %s of %s", seat, show.name());
+      isBlocked = true;
+    }
     keepsSeats |= rival.isPresent();
     return rival.isEmpty();
   }

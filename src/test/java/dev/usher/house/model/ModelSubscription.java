@@ -296,7 +296,9 @@ public final class ModelSubscription {
           bookings.stream()
               .flatMap(each -> outcomes.get(each).tickets().stream())
               .noneMatch(told -> told.seat().equals(wish.newSeat()));
-      if (lacksTheSeat && night.on(wish.newSeat()).isPresent() && mayKeepSeats.test(night.show)) {
+      boolean isTaken =
+          lacksTheSeat && night.on(wish.newSeat()).isPresent() && mayKeepSeats.test(night.show);
+      if (isTaken || night.isBlocked) {
         night = plan(bookings, change, true, shares);
       }
       wanted.addAll(night.tickets);
