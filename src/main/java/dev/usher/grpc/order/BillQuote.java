@@ -1,6 +1,5 @@
 package dev.usher.grpc.order;
 
-
 import dev.usher.booking.ResourceIds;
 import dev.usher.booking.order.Basket;
 import dev.usher.booking.order.OrderQuote;
