@@ -44,13 +44,19 @@ export function SettleLapsed(props) {
 }
 
 /** @param {Props & { all: Awaited<ReturnType<typeof loadReservation>>[] }} props */
-function LateSale({ all, reload, onClose }) {
+function LateSale({ all, reload, onClose: close }) {
+  // The page is read again only afterwards, since that would close the dialog with its refusal.
+  const [isOutdated, setOutdated] = useState(false);
+  const onClose = () => {
+    close();
+    if (isOutdated) reload();
+  };
   const [picked, setPicked] = useState(all.map(({ seats }) => seats));
   const [name, ...otherNames] = all.flatMap(({ booking }, i) => (picked[i].length > 0 ? (booking.name ?? []) : []));
   const chosen = { name, otherNames, seats: picked.flat() };
   /** Names the seats that are gone. @type {(error: Error & { reason?: string, metadata?: Record<string, string> }) => never} */
   const explain = (error) => {
-    if (error.reason === 'NOT_RESERVED') reload();
+    if (error.reason === 'NOT_RESERVED') setOutdated(true);
     const { booking, event } = all.find((each) => each.event.name === error.metadata?.part) ?? {};
     const seats = booking ? seatsText(booking, error.metadata?.seats?.split(',') ?? []) : [];
     throw Object.assign(error, {

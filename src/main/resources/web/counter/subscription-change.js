@@ -10,7 +10,7 @@ import {
   problems,
   Tickets,
 } from '../office/subscription-page.js';
-import { subscriptionPath } from '../office/subscription-rows.js';
+import { eventOf, subscriptionPath } from '../office/subscription-rows.js';
 import { t } from '../office/subscription-words.js';
 import { bookingName, lastPart } from '../shared/ids.js';
 import { Note } from '../shared/parts.js';
@@ -161,11 +161,16 @@ function Confirmation({ name, subscription, events, dates, choice, seats, sums, 
     names &&
     html`<${Note} title=${title}>${events.filter((each) => names.includes(each.name ?? '')).map((each) => html`<p><b><bdi>${each.displayName}</bdi></b>, ${when(each.startTime, each.timeZone)}</p>`)}<p>${text}</p><//>`;
   const kept = sums.keptNights?.filter((each) => !sums.shortNights?.includes(each)) ?? [];
+  const grows = (next?.length ?? 0) > (subscription.tickets?.length ?? 0);
+  const visited = (subscription.dates ?? [])
+    .flatMap(({ event, bookings = [] }) => bookings.map(eventOf).filter((each) => each !== event))
+    .filter((each) => grows && events.some((night) => night.name === each) && !sums.keptNights?.includes(each));
   const head = html`<${Facts} rows=${[
     [t.before, html`<${Tickets} tickets=${subscription.tickets} />`],
     [t.after, html`<${Tickets} tickets=${next} />`],
   ]} />
     ${nights(kept[0] ? kept : undefined, t.keptNights, t.keptNightsText)}
+    ${nights(visited[0] ? visited : undefined, t.visitedNights, t.visitedNightsText)}
     ${nights(sums.shortNights, t.shortNights, t.shortNightsText)}
     ${nights(sums.endedNights, t.endedNights, t.endedNightsText)}`;
   const rows = [

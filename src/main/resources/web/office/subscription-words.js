@@ -15,6 +15,9 @@ export const t = ownWords({
     withdrawText: 'A renewal offers the seats again, if they are still free. A declined invitation stays declined.',
     noticeGiven: 'The notice is recorded.',
     noticeWithdrawn: 'The notice is taken back.',
+    visitedNights: 'A further seat comes along to these changed nights',
+    visitedNightsText:
+      'It has the same seat there as at the other dates, perhaps apart from the others, and pays the night’s surcharge.',
     shortNights: 'A further seat gets no ticket here',
     shortNightsText: 'These nights keep their seats, and cost no more. Add a ticket on the night’s own page.',
     endedNights: 'No ticket is left for these nights',
@@ -111,6 +114,9 @@ export const t = ownWords({
       'Eine Verlängerung bietet die Plätze wieder an, wenn sie noch frei sind. Eine abbestellte Einladung bleibt abbestellt.',
     noticeGiven: 'Die Kündigung ist vermerkt.',
     noticeWithdrawn: 'Die Kündigung ist zurückgenommen.',
+    visitedNights: 'Ein weiterer Platz kommt zu diesen getauschten Abenden mit',
+    visitedNightsText:
+      'Er liegt dort wie an den übrigen Terminen, vielleicht getrennt von den anderen, und kostet den Aufpreis des Abends.',
     shortNights: 'Ein weiterer Platz erhält hier keine Karte',
     shortNightsText:
       'Diese Abende behalten ihre Plätze und kosten nicht mehr. Fügen Sie eine Karte auf der Seite des Abends hinzu.',

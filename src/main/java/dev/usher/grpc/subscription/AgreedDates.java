@@ -10,8 +10,10 @@ import dev.usher.grpc.booking.MakeUps;
 import dev.usher.grpc.order.OrderProtoMapper;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.Additions;
 import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Reservations;
+import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.AgreedSeat;
 import dev.usher.seats.proto.BookingRecord;
@@ -78,7 +80,24 @@ record AgreedDates(HeldSubscription held, CallContext call) {
         date.addBookings(shown);
       }
     }
+    held.allBookings().stream()
+        .filter(each -> each.getLinesCount() > 0 && dateOf(each, each.getLines(0)).equals(eventId))
+        .flatMap(this::addedTo)
+        .filter(Part::isValid)
+        .forEach(part -> date.addBookings(describe(part)));
     return date.build();
+  }
+
+  /**
+   * Tickets that the counter has added to a booking are single tickets in bookings of their own.
+   */
+  private Stream<Part> addedTo(BookingRecord booking) {
+    return Additions.of(booking)
+        .flatMap(ref -> call.readBooking(ref).stream())
+        .filter(added -> Subscriptions.seriesOf(added).isEmpty())
+        .flatMap(
+            added ->
+                Stream.concat(Stream.of(new Part(added, added.getLinesList())), addedTo(added)));
   }
 
   /** Leaves out the tickets that others have replaced, but not those of a cancelled night. */

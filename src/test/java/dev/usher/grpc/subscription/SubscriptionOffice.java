@@ -264,6 +264,13 @@ final class SubscriptionOffice {
                     event,
                     choice(event, more.subList(1, more.size()))));
       }
+      case "add" -> {
+        var event = event(rest.getFirst());
+        yield clerk(
+            "ExchangeTickets",
+            "name: '%s' new_event: '%s' choice { %s } add: true pay_later: true"
+                .formatted(ticketsOf(who, event), event, choice(event, more)));
+      }
       case "exchange", "makeup" -> exchange(who, rest, verb.equals("makeup"));
       case "reseat" -> {
         var event = event(more.getFirst());

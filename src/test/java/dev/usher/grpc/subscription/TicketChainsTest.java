@@ -323,6 +323,9 @@ class TicketChainsTest {
           exchange A 2 m a-4 a-5 a-6                   | m CONFIRMED 3 seats
           exchange A 2 m a-5 for a-2                   | 2 PARTLY_RETURNED 1 seats, m CONFIRMED 1 seats
           change A a-3                                 | 2 CONFIRMED 1 seats
+          add A 2 a-5                                  | 2 CONFIRMED 1 seats, 2 CONFIRMED 2 seats
+          add A 2 a-5; change A a-3 a-4                | 2 CONFIRMED 1 seats, 2 CONFIRMED 2 seats
+          exchange A 2 m a-5 a-6; add A m a-4          | m CONFIRMED 1 seats, m CONFIRMED 2 seats
           return A 2                                   | 2 CANCELLED 0 seats
           decline A; change A a-1                      | 2 CONFIRMED 1 seats
           cancel 2; series 120 1 3 4                   | 2 EVENT_CANCELLED 0 seats to make up
