@@ -11,27 +11,35 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads a generation back in a child process, so that the node's heap never holds a second state.
  * The child ends with the node.
- *
- * @param scratch a directory that only the check uses
  */
-public record CheckProcess(Path sheetFile, Path scratch) implements ContinuousCopy.ReadBack {
+public final class CheckProcess implements ContinuousCopy.ReadBack {
   private static final Duration TIME_LIMIT = Duration.ofHours(2);
   private static final int EXIT_OUT_OF_MEMORY = 3;
   private static final int MAX_MESSAGE_BYTES = 1_000;
 
+  private final Path sheetFile;
+  private final Path scratch;
+  private Optional<Process> child = Optional.empty();
+  private boolean isStopped;
+
+  /**
+   * @param scratch a directory that only the check uses
+   */
+  public CheckProcess(Path sheetFile, Path scratch) {
+    this.sheetFile = sheetFile;
+    this.scratch = scratch;
+  }
+
   @Override
   public void check(Generation generation) throws IOException {
-    Directories.delete(scratch);
-    Files.createDirectory(scratch);
-    var process =
-        new ProcessBuilder(command(generation))
-            .redirectError(ProcessBuilder.Redirect.DISCARD)
-            .start();
+    var process = start(generation);
     try {
       if (!process.waitFor(TIME_LIMIT.toSeconds(), TimeUnit.SECONDS)) {
         throw new IOException("it took more than " + TIME_LIMIT.toHours() + " hours");
@@ -48,8 +56,40 @@ public record CheckProcess(Path sheetFile, Path scratch) implements ContinuousCo
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", e);
     } finally {
-      process.destroyForcibly().onExit().join();
+      end();
+    }
+  }
+
+  private synchronized Process start(Generation generation) throws IOException {
+    if (isStopped) {
+      throw new IOException("the node is stopping");
+    }
+    Directories.delete(scratch);
+    Files.createDirectory(scratch);
+    var process =
+        new ProcessBuilder(command(generation))
+            .redirectError(ProcessBuilder.Redirect.DISCARD)
+            .start();
+    child = Optional.of(process);
+    return process;
+  }
+
+  private synchronized void end() throws IOException {
+    if (child.isPresent()) {
+      child.get().destroyForcibly().onExit().join();
+      child = Optional.empty();
       Directories.delete(scratch);
+    }
+  }
+
+  @Override
+  public synchronized void stop() {
+    isStopped = true;
+    try {
+      end();
+    } catch (IOException e) {
+      LoggerFactory.getLogger(CheckProcess.class)
+          .warn("copy-check={} not deleted: cause={}", scratch, FailureText.describe(e));
     }
   }
 

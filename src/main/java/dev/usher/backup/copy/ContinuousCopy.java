@@ -79,6 +79,9 @@ public final class ContinuousCopy implements AutoCloseable {
   /** Runs {@link CopyReader#check}, outside the node's heap. */
   public interface ReadBack {
     void check(Generation generation) throws IOException;
+
+    /** Ends a check that is under way, and returns once it has left nothing behind. */
+    default void stop() {}
   }
 
   /**
@@ -162,6 +165,7 @@ public final class ContinuousCopy implements AutoCloseable {
   private void stopCopying() {
     shipper.close();
     loop.close();
+    readBack.stop();
   }
 
   private void startCopying() {
