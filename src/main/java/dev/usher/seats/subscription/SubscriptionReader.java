@@ -111,7 +111,7 @@ public record SubscriptionReader(SeatGroups seats, Duration timeout) {
   /**
    * Reads all holders of a series from the bookings of its events. Their bookings have only the
    * fields about seats and their state. Other nights are read only for a holder who has no ticket
-   * at the series' own dates.
+   * at the series' own dates, or has moved a reservation, which may be the only one that is paid.
    *
    * @param beforePage can throw to end the scan
    */
@@ -127,6 +127,9 @@ public record SubscriptionReader(SeatGroups seats, Duration timeout) {
               dates.stream()
                   .filter(BookingStatus::hasTickets)
                   .forEach(each -> away.remove(each.getUserId()));
+              dates.stream()
+                  .filter(each -> Subscriptions.isUnsold(each) && each.getCounter().hasSuccessor())
+                  .forEach(each -> away.add(each.getUserId()));
               var others = dates.stream().filter(each -> !away.contains(each.getUserId()));
               return bookingsOf(id, List.copyOf(away))
                   .thenCompose(more -> of(Stream.concat(others, more.stream()).toList()));

@@ -190,6 +190,11 @@ final class SubscriptionOffice {
       case "reserve" -> sell(who, rest, "", "ReserveOrder", "pay_by_time { $soon }");
       case "import" -> importLines(who, rest);
       case "pay" -> pay(Stream.concat(Stream.of(who), rest.stream()));
+      case "paynight" ->
+          clerk(
+              "SellOrder",
+              "items { reservations: '%s' } $cash"
+                  .formatted(ticketsOf(who, event(rest.getFirst()))));
       case "begin" -> {
         gone.add(who);
         long nowMs = edge.first.time();

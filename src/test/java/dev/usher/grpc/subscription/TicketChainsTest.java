@@ -343,6 +343,17 @@ class TicketChainsTest {
         .containsExactly(second.split(", ", -1));
   }
 
+  @Test
+  void aFurtherSubscriptionCountsOnceItsChangedNightIsPaid() {
+    var office = new SubscriptionOffice(edge);
+
+    office.play("sell A a-1; return A 1; reserve A a-2; reseat A 1 m a-5");
+    assertThat(office.subscribers()).isEqualTo("A a-1");
+
+    office.play("paynight A m");
+    assertThat(office.subscribers()).isEqualTo("A a-1 a-2");
+  }
+
   private static String brief(Subscription.DateBooking booking) {
     return "%s %s %d seats%s"
         .formatted(

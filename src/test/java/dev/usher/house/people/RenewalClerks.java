@@ -148,6 +148,14 @@ final class RenewalClerks {
         .filter(this::isQuiet)
         .forEach(user -> seatsBefore.put(user, old.toRenew(user, any -> true)));
     var before = subscribers();
+    // A late copy of an earlier call may have invited somebody since the model last looked.
+    before.forEach(
+        (user, listed) -> {
+          if (listed.getRenewal() == Subscriber.Renewal.RENEWAL_OPEN
+              && house.model.booking(listed.getRenewalBooking()).isEmpty()) {
+            missedDeadlinesMs.computeIfAbsent(user, any -> new TreeSet<>()).addAll(deadlinesMs);
+          }
+        });
     var early = invited().filter(each -> each.isOpen() && each.payByMs() < endMs).toList();
     early.forEach(each -> each.mayBeBilled(endMs));
     var request =
