@@ -98,7 +98,7 @@ function LiveSubscription({ name }) {
 
 /** @param {Held & { reload: () => void }} props */
 function Subscription({ reload, ...shown }) {
-  const { name, subscription, events, allEvents, buyer } = shown;
+  const { name, subscription, allEvents, buyer } = shown;
   const { bookings = [], reserved, total, balance, purchases = [], state = '', unsure, tickets } = subscription;
   const { renewalBooking, notice, canGiveNotice } = subscription;
   const [first] = bookings;
