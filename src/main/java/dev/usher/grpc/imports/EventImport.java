@@ -63,6 +63,10 @@ final class EventImport {
   private final Predicate<User> isUnproved;
   private final List<LineProblem> problems = new ArrayList<>();
   private final Set<SoldTicket> refused = Sets.newIdentityHashSet();
+
+  /** The lines whose ticket is stored already, at one date or more. */
+  private final Set<SoldTicket> known = Sets.newIdentityHashSet();
+
   private final ImportedBuyers buyers;
   private final ImportTicketsResponse.Builder response = ImportTicketsResponse.newBuilder();
 
@@ -116,18 +120,27 @@ final class EventImport {
     response.setFaultyCount((int) problems.stream().filter(each -> !each.getWarning()).count());
     response.setImported(
         !in.getValidateOnly() && (response.getFaultyCount() == 0 || in.getSkipFaulty()));
+    var importId = PastImports.idOf(response.getImportName());
     if (response.getImported()) {
       var subscriptions = subscriptions(lines, fresh.values());
       people.ifPresent(found -> found.all().store(found.byId().values()));
-      var importId = PastImports.idOf(response.getImportName());
       var toBook = fresh.entrySet().stream().filter(date -> !date.getValue().isEmpty()).toList();
       Consumer<Map.Entry<String, List<SoldLine>>> booking =
           date -> date.setValue(book(date.getKey(), asBookings(date.getValue()), subscriptions));
       toBook.stream().limit(1).forEach(booking);
-      subscriptions.ifPresent(all -> all.store(importId, line -> !refused.contains(line.source())));
+      subscriptions.ifPresent(all -> all.store(importId, this::hasTicket));
       toBook.stream().skip(1).forEach(booking);
+    } else if (!in.getValidateOnly() && !known.isEmpty()) {
+      // An import that broke off may have left these without their subscription.
+      subscriptions(lines, List.of())
+          .ifPresent(all -> all.store(importId, line -> known.contains(line.source())));
     }
     return summary(fresh.values(), lines.size() - refused.size());
+  }
+
+  /** Whether a line has or gets a ticket. One that a date refuses may have that of another. */
+  private boolean hasTicket(SoldLine line) {
+    return !refused.contains(line.source()) || known.contains(line.source());
   }
 
   /**
@@ -214,7 +227,7 @@ final class EventImport {
     var userIds = new IdentityHashMap<SoldTicket, String>();
     Set<SoldTicket> getTickets = Sets.newIdentityHashSet();
     fresh.forEach(ofDate -> ofDate.forEach(line -> getTickets.add(line.source())));
-    var taken = lines.stream().filter(line -> !refused.contains(line.source())).toList();
+    var taken = lines.stream().filter(this::hasTicket).toList();
     // The user of a line that is booked now is the one of its booking.
     for (var some : Iterables.concat(List.of(taken), fresh)) {
       for (var booking : asBookings(some)) {
@@ -330,7 +343,7 @@ final class EventImport {
       }
       switch (fate) {
         case FATE_NEW -> fresh.add(line);
-        case FATE_KNOWN -> {}
+        case FATE_KNOWN -> known.add(ticket);
         case FATE_CHANGED -> problems.add(LineFault.CHANGED.at(ticket, place));
         case FATE_KEY_TWICE ->
             problems.add(LineFault.BARCODE_TWICE.at(ticket, ticket.getBarcode()));

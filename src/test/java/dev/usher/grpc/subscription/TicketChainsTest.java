@@ -13,6 +13,7 @@ import dev.usher.seats.booking.TicketLinks;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
@@ -256,6 +257,27 @@ class TicketChainsTest {
 
           assertThat(office.rows()).hasSize(1);
           assertThat(office.play("change A a-2").dates("A")).hasSize(4).containsOnly("a-2=25");
+        });
+  }
+
+  @Test
+  void anImportThatBreaksOffAndThenFindsADateTakenListsWhoHasGotATicket() {
+    Interruption.atEachStep(
+        step -> {
+          var office = new SubscriptionOffice(edge);
+          office.user("A");
+          var isRepeated = new AtomicBoolean();
+
+          step.breakOffAndRepeat(
+              edge.groups(),
+              () -> {
+                if (isRepeated.getAndSet(true)) {
+                  office.attempt("take 4 a-1");
+                }
+                return office.importLines("A", List.of("a-1"));
+              });
+
+          assertThat(office.subscribers()).isEqualTo(office.stored("A").isEmpty() ? "" : "A a-1");
         });
   }
 
