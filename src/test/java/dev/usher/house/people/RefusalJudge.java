@@ -40,6 +40,9 @@ final class RefusalJudge {
   /** Recovery leaves an unfinished purchase alone for this time. */
   private static final long PATIENCE_MS = 60_000;
 
+  /** A change of a subscription that is not decided within this time gives its dates back. */
+  private static final long LOCK_MS = 60_000;
+
   /** A one-time code is accepted for at least this time. */
   private static final long CODE_MS = 30_000;
 
@@ -482,6 +485,7 @@ final class RefusalJudge {
         (method, reason) -> excuse(Excuse.LOST_ANSWER, reason, method, call -> call.copies > 1));
     excuse(Excuse.LOST_ANSWER, "TOTP_CODE_REQUIRED", "EnableTotp", call -> call.copies > 1);
     excuse(Excuse.OUTAGE, "BOOKING_FENCED", ANY, call -> metAnOutage(call, PATIENCE_MS));
+    excuse(Excuse.OUTAGE, "PAYMENT_TIMED_OUT", Call.REBOOKINGS, call -> metAnOutage(call, LOCK_MS));
     excuse(Excuse.OUTAGE, "TOTP_CODE_INVALID", "EnableTotp", call -> metAnOutage(call, CODE_MS));
     excuse(
         Excuse.FAILING_PROVIDER,

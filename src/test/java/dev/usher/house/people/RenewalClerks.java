@@ -247,31 +247,46 @@ final class RenewalClerks {
     }
     made.forEach(
         (user, own) -> {
-          if (!house.isBusy() || (own.size() % dates.size() == 0 && !old.datesOf(user).isEmpty())) {
+          if (!house.isBusy()
+              || (own.size() % dates.size() == 0 && hadASeat(user, own.getFirst()))) {
             // An invitation that the model has missed may have lapsed, and have a successor.
             own.sort(Comparator.comparing(Booking::getCreateTime, Timestamps.comparator()));
             Lists.partition(own, dates.size()).forEach(each -> enter(user, each));
           } else {
-            missedDeadlinesMs.computeIfAbsent(user, any -> new TreeSet<>()).add(endMs);
+            Stream.concat(Stream.of(user), mergedInto(own.getFirst().getUser()))
+                .forEach(
+                    each ->
+                        missedDeadlinesMs.computeIfAbsent(each, any -> new TreeSet<>()).add(endMs));
           }
         });
   }
 
   /** A merged subscriber's renewal is its customer's, so only the seats tell whose it is. */
   private String subscriberOf(Booking listed) {
-    var seats = listed.getLinesList().stream().map(line -> idOf(line.getSold().getSeat())).toList();
-    return house.model.customers().stream()
-        .filter(each -> each.buyers.contains(listed.getUser()))
-        .map(each -> each.user)
-        .filter(
-            user ->
-                old.datesOf(user).stream()
-                    .flatMap(date -> date.tickets().stream())
-                    .anyMatch(ticket -> seats.contains(ticket.seat())))
+    return mergedInto(listed.getUser())
+        .filter(user -> hadASeat(user, listed))
         .max(
             Comparator.comparing(
-                user -> !Collections.disjoint(old.agreedWith(user).keySet(), seats)))
+                user -> !Collections.disjoint(old.agreedWith(user).keySet(), seatsOf(listed))))
         .orElse(listed.getUser());
+  }
+
+  /** The saved customers for whom this buyer may be invited, with itself. */
+  private Stream<String> mergedInto(String buyer) {
+    return house.model.customers().stream()
+        .filter(each -> each.buyers.contains(buyer))
+        .map(each -> each.user);
+  }
+
+  /** It is false while the model has not yet entered the sale that an invitation renews. */
+  private boolean hadASeat(String user, Booking invitation) {
+    return old.datesOf(user).stream()
+        .flatMap(date -> date.tickets().stream())
+        .anyMatch(ticket -> seatsOf(invitation).contains(ticket.seat()));
+  }
+
+  private static List<String> seatsOf(Booking listed) {
+    return listed.getLinesList().stream().map(line -> idOf(line.getSold().getSeat())).toList();
   }
 
   private List<Booking> listBookings() {
