@@ -8,7 +8,7 @@ files:
   words: chat/de/words.yaml
   lexicon: chat/de/lexicon.yaml
   replies: chat/de/replies.yaml
-  intents: [chat/de/finding.yaml, chat/de/booking.yaml, chat/de/service.yaml, chat/de/talk.yaml, chat/de/answers.yaml, chat/de/out_of_scope.yaml]
+  intents: [chat/de/finding.yaml, chat/de/booking.yaml, chat/de/service.yaml, chat/de/explaining.yaml, chat/de/talk.yaml, chat/de/answers.yaml, chat/de/out_of_scope.yaml]
 
 # Schwellenwerte der Klassifikation in Tausendsteln; siehe en.yaml.
 thresholds:

@@ -15,7 +15,7 @@ files:
   words: chat/en/words.yaml
   lexicon: chat/en/lexicon.yaml
   replies: chat/en/replies.yaml
-  intents: [chat/en/finding.yaml, chat/en/booking.yaml, chat/en/service.yaml, chat/en/talk.yaml, chat/en/answers.yaml, chat/en/out_of_scope.yaml, chat/en/elsewhere.yaml]
+  intents: [chat/en/finding.yaml, chat/en/booking.yaml, chat/en/service.yaml, chat/en/explaining.yaml, chat/en/talk.yaml, chat/en/answers.yaml, chat/en/out_of_scope.yaml, chat/en/elsewhere.yaml]
 
 # When to act on a classification, in thousandths.
 thresholds:

@@ -6,8 +6,8 @@ intents:
     examples: ["Zwei Karten für Hamlet, bitte", "Ich möchte die Plätze A-3 und A-4 für Hamlet buchen"]
     when: { unknown: 170, opening: 330, question: 8, offer: 80, answer: 65, confirmation_request: 4, booking_suggestion: 6, done: 6, failed: 80, anything_else: 9 }
     templates:
-      - "[<ich_will>] [{quantity}|ein|der|ein paar|mein|einige] (karte|platz) [für|zu|im|bei] [{event}|<ein_ding>|{date}|{event} am {date}|{event} {date}|<ein_ding> {date}] buchen [<hilfe>]"
-      - "[<ich_will>] [{quantity}|ein|ein paar] (karte|platz) (für|zu|bei) ({event}|<ein_ding>) [am] [{date}] (haben|buchen|nehmen|holen|ordern|besorgen)"
+      - "[<ich_kaufe>] [{quantity}|ein|der|ein paar|mein|einige] (karte|platz) [für|zu|im|bei] [{event}|<ein_ding>|{date}|{event} am {date}|{event} {date}|<ein_ding> {date}] buchen [<hilfe>]"
+      - "[<ich_kaufe>] [{quantity}|ein|ein paar] (karte|platz) (für|zu|bei) ({event}|<ein_ding>) [am] [{date}] (haben|buchen|nehmen|holen|ordern|besorgen)"
       - "(ich möchte|ich brauche|ich nehme|wir nehmen|ich bekomme|ich hole|gib mir|besorg mir|besorge mir|hol mir|wir nehmen) {quantity} (karte|platz) [für|zu|bei|in|im] [{event}|{section}|{date}|der <ding>|{event} am {date}|{event} {date}|mein familie]"
       - "(ich möchte|ich brauche|ich nehme|ich suche|gib mir|besorg mir|buche|buche mir|buche uns) [ein|ein paar|der|noch] (karte|platz) [für|zu|bei|in|im] [{event}|{section}|{date}|<ein_ding>|{event} am {date}|{event} {date}]"
       - "(buche|buche mir|buche uns|kannst du mir|kannst du uns) {quantity} (karte|platz) [für|zu|bei|in|im] [{event}|{section}|{date}|<ein_ding>] [buchen]"
@@ -28,11 +28,9 @@ intents:
       - "(wir sind {quantity} und|wir|ich) [würden|möchte|wollen] [gern] (zu|in) {event} [gehen]"
       - "buche {event} [für {quantity}|am {date}|für {quantity} person]"
       - "(neuer buchung|ein neuer buchung|ein buchung|buchung) (machen|anlegen|starten|vornehmen|beginnen|tätigen) [für {event}]"
-      - "<ich_will> [ein|neuer] buchung (machen|vornehmen|tätigen|aufgeben) [für {event}|für {quantity} person] [<hilfe>]"
+      - "<ich_kaufe> [ein|neuer] buchung (machen|vornehmen|tätigen|aufgeben) [für {event}|für {quantity} person] [<hilfe>]"
       - "(buche|buchen|karte|kartenkauf|karte buchen|ticketkauf|jetzt buchen|kaufen)"
-      - "[<ich_will>] (der|es|hier|online|im internet|bei dir) buchen [<hilfe>]"
-      - "(wie|wo) (buche ich|buch ich|bekomme ich|kriege ich|komme ich an|komm ich an) [ein|hier] (karte|platz) (für {event}|für <ein_ding>)"
-      - "(wie|wo) (buche|buch) ich [ein|hier] (karte|platz)"
+      - "[<ich_kaufe>] (der|es|hier|online|im internet|bei dir) buchen [<hilfe>]"
       - "[<hilfe>] beim (kauf|buchen|kartenkauf|ticketkauf|bestellen) [von karte|von ein karte] [helfen|für {event}]"
       - "ich (brauche|möchte) hilfe beim (kauf|buchen|kartenkauf|ticketkauf) [von karte|für {event}]"
       - "für {event} (brauche|möchte|hätte|nehme|bräuchte) (ich|wir) {quantity} (karte|platz)"
@@ -58,7 +56,7 @@ intents:
   my_bookings:
     description: Ihre Buchungen sehen
     examples: ["Zeig mir meine Buchungen", "Was habe ich gebucht?"]
-    when: { unknown: 110, opening: 12, question: 1, offer: 3, answer: 3, confirmation_request: 2, booking_suggestion: 2, done: 6, failed: 6, anything_else: 6 }
+    when: { unknown: 110, opening: 30, question: 1, offer: 3, answer: 3, confirmation_request: 2, booking_suggestion: 2, done: 6, failed: 6, anything_else: 6 }
     templates:
       - "[zeig mir|zeig|wo sind|welcher sind|wo finde ich|liste|sag mir|nenn mir|öffne|wo ist] [alle] mein (buchung|karte|platz|käufe|einkäufe|eintrittskarten) [an|auf|anzeigen|ansehen|bitte]"
       - "[<ich_will>] mein (buchung|karte|platz|käufe) [für {event}] (sehen|anzeigen|anschauen|ansehen|finden|prüfen|abrufen|herunterladen|ausdrucken|überprüfen|einsehen|aufrufen|runterladen) [<hilfe>]"
@@ -68,18 +66,25 @@ intents:
       - "(habe|hab|haben) (ich|wir) [bereits|irgendwelche|überhaupt] (buchung|karte|ein buchung) [für {event}|bei dir]"
       - "[der] (status|stand|übersicht|überblick|liste|details) [von|über|zu] mein buchung"
       - "(buchungsübersicht|buchungsstatus|meine buchungen|buchungsverlauf|bestellübersicht|bestellstatus|buchungsdetails|bestellverlauf|buchung anzeigen|buchung ansehen)"
-      - "(ist|sind) mein (buchung|karte|platz) [für {event}] (bestätigt|angekommen|durchgegangen|gültig|fix|sicher|da|erfolgreich)"
+      - "(ist|sind) mein (buchung|karte|platz) [für {event}] (bestätigt|angekommen|durchgegangen|gültig|fix|da|erfolgreich)"
       - "(hat|wurde) mein buchung [für {event}] (funktioniert|bestätigt|angenommen)"
       - "ich (finde|sehe|habe|hab) mein (karte|buchung) [für {event}] nicht [mehr|bekommen|erhalten]"
       - "wo (ist|sind|finde ich|bleiben|liegen) mein (karte|buchung) [für {event}|geblieben]"
       - "ich habe [bereits] ein buchung [für {event}|unter *|auf den namen *|am {date}]"
       - "(für was|für welcher veranstaltung|wann|wofür) habe ich karte [gebucht]"
       - "welche sitze habe ich"
+      - "(wie viel|was) (muss ich|müssen wir|habe ich|haben wir) [für {event}|für mein karte] noch [für {event}|für mein karte] [zu] bezahlen"
+      - "(wie viel|was) (schulde ich|schulden wir) [dir] [noch] [für {event}]"
+      - "(wie viel|was|welcher betrag) ist [für {event}] noch (offen|unbezahlt|fällig|zu bezahlen) [für {event}|bei mein buchung]"
+      - "(ist|sind) (noch etwas|noch was|mein buchung|mein {event} karte) (offen|zu bezahlen|unbezahlt|vollständig bezahlt)"
+      - "<ich_will> (der|mein) (rest|aufpreis|differenz|restsumme|offenen betrag|zuzahlung|nachzahlung) [für {event}] [(mit|per) <mittel>|mit karte|online|hier] bezahlen"
+      - "(ich habe|wir haben|ich hab) [bereits] [{quantity}] (karte|platz) für {event} [am {date}] [gebucht]"
+      - "(es geht um|wegen|ich habe ein frage zu|frage zu|zeig mir) mein ({event} (karte|buchung)|(karte|buchung) für {event})"
 
   cancel_booking:
     description: Eine Buchung stornieren und das Geld zurückbekommen
     examples: ["Storniere meine Buchung", "Ich kann nicht zu Hamlet kommen, bitte meine Karten stornieren"]
-    when: { unknown: 120, opening: 12, question: 1, offer: 3, answer: 3, confirmation_request: 3, booking_suggestion: 2, done: 8, failed: 4, anything_else: 6 }
+    when: { unknown: 120, opening: 14, question: 1, offer: 3, answer: 3, confirmation_request: 3, booking_suggestion: 2, done: 8, failed: 4, anything_else: 6 }
     templates:
       - "[<ich_will>] (mein|ein|der) (buchung|karte|platz) [für] [{event}|{date}|<ein_ding>|am {date}|{event} am {date}] (stornieren|zurückgeben|zurückziehen|kündigen|löschen|abbestellen|rückgängig machen|widerrufen|loswerden|streichen) [lassen] [<hilfe>]"
       - "storniere [mein|der|ein] (buchung|karte|platz) [für] [{event}|{date}|<ein_ding>|am {date}]"
@@ -96,11 +101,14 @@ intents:
       - "ich (habe|hab) (ein buchung|karte) [für {event}|am {date}] [und|der] (möchte|muss|will) [ich] [der] stornieren"
       - "(mir|uns) ist etwas dazwischen gekommen [ich möchte|kannst du] [mein] [buchung|karte] stornieren"
       - "(bin|ich bin|mein * ist) krank [geworden] [und] (storniere mein karte|storniere mein buchung|ich muss stornieren|kann nicht kommen)"
+      - "wie (storniere|widerrufe) ich (mein|ein|{quantity}) (buchung|karte)"
+      - "wie gebe ich [mein] karte zurück"
+      - "[ich möchte|ich muss] {quantity} (karte|platz) [für {event}] zurückgeben"
 
   change_booking:
     description: Eine Buchung ändern
     examples: ["Ich muss meine Buchung ändern", "Kann ich auf Samstag umbuchen?"]
-    when: { unknown: 180, opening: 12, question: 1, offer: 3, answer: 3, confirmation_request: 3, booking_suggestion: 2, done: 8, failed: 4, anything_else: 6 }
+    when: { unknown: 180, opening: 30, question: 1, offer: 3, answer: 3, confirmation_request: 3, booking_suggestion: 2, done: 8, failed: 4, anything_else: 6 }
     templates:
       - "[<ich_will>] (mein|ein|der) (buchung|karte|platz) [für {event}] [auf {date}|auf {event}|auf ein anderer tag|auf ein anderer termin|am {date}] (ändern|verschieben|verlegen|aktualisieren|bearbeiten|aufwerten|erweitern|upgraden|wechseln) [<hilfe>]"
       - "ändern sie mein (buchung|karte) [für {event}|auf {date}]"
@@ -118,6 +126,9 @@ intents:
       - "(der name|der datum|der adresse|mein name) (auf|in|bei) mein (karte|buchung) (ist falsch|stimmt nicht|ist verkehrt|ist falsch geschrieben)"
       - "(umbuchen|umbuchung|buchung ändern|änderung|upgrade)"
       - "(ist|wäre) ein (umbuchung|änderung|upgrade|platzwechsel) [mein buchung] (möglich|machbar|erlaubt)"
+      - "<ich_will> mein [{quantity}] ({event} karte|karte für {event}|{event} buchung) [vom {date}] auf [der] {date} (verschieben|ändern|verlegen|legen|umtauschen)"
+      - "(ich habe|wir haben) [{quantity}] karte für {event} [am {date}] [aber|und] (kann ich|ich möchte) [lieber|stattdessen] [am] {date} (kommen|gehen)"
+      - "ich brauche [für {event}] (statt {quantity}|von mein {quantity} karte) {quantity} [karte] [für {event}]"
 
   transfer_or_sell:
     description: Karten jemand anderem geben oder verkaufen
@@ -141,7 +152,7 @@ intents:
   pay:
     description: Etwas bezahlen
     examples: ["Ich möchte bezahlen"]
-    when: { unknown: 110, opening: 6, question: 1, offer: 2, answer: 2, confirmation_request: 6, booking_suggestion: 3, done: 4, failed: 3, anything_else: 3 }
+    when: { unknown: 110, opening: 12, question: 1, offer: 2, answer: 2, confirmation_request: 6, booking_suggestion: 3, done: 4, failed: 3, anything_else: 3 }
     templates:
       - "[<ich_will>] [jetzt|hier|gleich|sofort|endlich] bezahlen [<hilfe>]"
       - "[<ich_will>] [mein|der|ein] (buchung|karte|platz|rechnung|betrag|restbetrag|summe|kosten|bestellwert) [für {event}|jetzt|gleich|nachträglich] (bezahlen|begleichen|überweisen) [<hilfe>]"
@@ -153,11 +164,12 @@ intents:
       - "(ich bezahle|ich zahle|wir bezahlen|wir zahlen) [jetzt|sofort|gleich] [mein karte]"
       - "(lass|lasst|lassen sie) (mich|uns) bezahlen"
       - "(bezahlvorgang|zahlvorgang|kaufvorgang) (starten|beginnen|abschließen|fortsetzen)"
+      - "und (wie|wo|wann) bezahle ich [der|mein karte]"
 
   payment_methods:
     description: Fragen, womit man bezahlen kann
     examples: ["Welche Zahlungsarten gibt es?", "Kann ich mit Karte zahlen?"]
-    when: { unknown: 110, opening: 6, question: 1, offer: 2, answer: 3, confirmation_request: 5, booking_suggestion: 3, done: 2, failed: 3, anything_else: 3 }
+    when: { unknown: 110, opening: 25, question: 1, offer: 2, answer: 3, confirmation_request: 5, booking_suggestion: 3, done: 2, failed: 3, anything_else: 3 }
     templates:
       - "(welcher|was für|was sind) [der] (zahlungsarten|zahlungsmethoden|zahlungsmöglichkeiten|zahlungsmittel|zahlungsweisen|bezahlmöglichkeiten|bezahlarten|kreditkarte|währungen|zahlarten|zahlungsoptionen) (gibt es|hast du|nimmst du|kann ich nutzen|sind möglich|werden akzeptiert|stehen zur verfügung|bietest du|unterstützt du) [an]"
       - "[<infos>] [der|dein] (zahlungsarten|zahlungsmethoden|zahlungsmöglichkeiten|zahlungsmittel|bezahlmöglichkeiten|zahlarten|bezahlarten)"
@@ -173,11 +185,14 @@ intents:
       - "[kann ich|ist es möglich] (in raten|später|vor ort|an der abendkasse|an der kasse|erst am abend|in teilzahlung) [zu] bezahlen"
       - "(ratenzahlung|teilzahlung|kauf auf rechnung|barzahlung|kartenzahlung) [möglich|geht der|hast du|gibt es]"
       - "kann ich [ein|mein] gutschein (einlösen|verwenden|nutzen|benutzen)"
+      - "wie (funktioniert|läuft) [hier] der (zahlung|bezahlen) [ab]"
+      - "(welcher|was für) (möglichkeiten|optionen|wege) (gibt es|habe ich) (zu|zum|für der) (bezahlen|zahlung)"
+      - "(welcher|was für) kreditkarte (nimmst du|gehen|wird akzeptiert) [an]"
 
   payment_issue:
     description: Ein Problem mit einer Zahlung melden
     examples: ["Meine Zahlung wurde abgelehnt", "Mir wurde zweimal abgebucht"]
-    when: { unknown: 120, opening: 6, question: 1, offer: 2, answer: 2, confirmation_request: 4, booking_suggestion: 2, done: 6, failed: 12, anything_else: 4 }
+    when: { unknown: 120, opening: 30, question: 1, offer: 2, answer: 2, confirmation_request: 4, booking_suggestion: 2, done: 6, failed: 12, anything_else: 4 }
     templates:
       - "mein (kreditkarte|bankkarte|zahlung|girokarte|ec karte|debitkarte) (wird|ist|wurde) [ständig|immer|wieder] (abgelehnt|gesperrt|nicht akzeptiert|fehlgeschlagen|nicht angenommen) [was nun|<hilfe>|warum]"
       - "[mein|der] (zahlung|abbuchung|bezahlvorgang|kreditkarte|kartenzahlung|paypal zahlung) (funktioniert|funktionierte|hat|ging|läuft) [leider|immer noch] nicht [funktioniert|durch|durchgegangen|geklappt] [<hilfe>]"
@@ -196,3 +211,9 @@ intents:
       - "(falscher betrag|doppelte abbuchung|doppelt bezahlt|unberechtigte abbuchung|falsche abbuchung) [auf mein konto|auf der kreditkarte]"
       - "(warum|wieso|weshalb) (wird|wurde|ging|ist|hat|kann) [mein|der|ich] [kreditkarte|zahlung|karte] [nicht|abgelehnt|fehlgeschlagen] [durch|bezahlen|funktioniert]"
       - "[der|ein] (fehlermeldung|fehler) (beim|während des) bezahlen"
+      - "was (passiert|ist|mache ich|soll ich tun|kann ich tun|geschieht) (wenn|falls) [mein|der] (zahlung|kreditkarte|abbuchung) (fehlschlägt|scheitert|nicht funktioniert|abgelehnt wird|nicht durchgeht|abbricht|schiefgeht|abgebrochen wird)"
+      - "was (passiert|ist|mache ich) (bei|nach) (ein|{quantity}) (fehlgeschlagenen|abgelehnten|gescheiterten|abgebrochenen) zahlung"
+      - "[mein|der] (zahlung|transaktion|kartenzahlung|abbuchung) (war|ist|wird|) (nicht erfolgreich|erfolglos|fehlgeschlagen|gescheitert|abgebrochen|abgelehnt|fehlerhaft) [was nun|was kann ich tun]"
+      - "(verliere ich|behalte ich|bleiben|sind) (mein|der) platz [weg|gebucht] wenn der zahlung (fehlschlägt|scheitert|nicht funktioniert|abgelehnt wird)"
+      - "(kann ich es noch (einmal|nochmal) versuchen|wird [trotzdem] abgebucht) wenn der zahlung (fehlschlägt|scheitert|fehlgeschlagen ist)"
+      - "(beim bezahlen|bei der zahlung) (ist|lief|funktioniert) (etwas|was) (schiefgelaufen|schief|schiefgegangen|schief gelaufen)"

@@ -32,6 +32,14 @@ intents:
       - "[und] was (läuft|ist|gibt es|spielen sie|spielt) (in {city}|im {venue}|am {date}|{date}|in der {venue}) [<wann>]"
       - "(wird|spielt|läuft|kommt) [hier] (irgendwo|*|ein *) [<wann>] [<hier>] [gespielt|gezeigt|aufgeführt]"
       - "mir ist langweilig [was gibt es|was läuft|was kann ich machen] [<wann>]"
+      - "(welcher|was für) (<ding>|produktionen|inszenierungen) (kann ich [hier|gerade] (buchen|besuchen|anschauen)|hast du [im angebot|im programm]|bietest du an|spielt du|zeigt du|stehen (an|auf der spielplan|auf der programm|zur auswahl)|sind (buchbar|im verkauf|im angebot|geplant|im programm|frei)|laufen) [<wann>|aktuell]"
+      - "was (steht|ist|hast du) [<wann>|aktuell|derzeit] (auf der spielplan|im spielplan|auf der programm|im verkauf|im angebot|buchbar|geplant)"
+      - "was (wird|spielt du|spielen du|zeigt du|läuft) (demnächst|aktuell|derzeit|gerade|als nächster|in der spielzeit|in der saison) [gespielt|gezeigt|aufgeführt|gegeben]"
+      - "(kann ich|wo kann ich|wo finde ich|kannst du mir|ich möchte) (der|dein) [aktuellen|aktuelle] (spielplan|programm|veranstaltungskalender) [sehen|zeigen|ansehen]"
+      - "(was kann ich|wofür kann ich karte|wofür gibt es karte) [hier|gerade] buchen"
+      - "(gibt es|läuft|spielt du) <wann> [noch] (etwas|was)"
+      - "(guten {date}|guten tag|guten abend|hallo) was (läuft|gibt es) [bei dir|hier]"
+      - "(welcher|was für) (veranstaltung|stück|konzert|show|oper) (gibt es|läuft|hast du|spielt du) [bei dir|hier|gerade|demnächst]"
 
   event_info:
     description: Mehr über eine Veranstaltung erfahren
@@ -63,11 +71,12 @@ intents:
       - "wo (kann|können|soll) (ich|wir) [dort|da|mein auto] parken"
       - "(ist|sind) (das theater|der saal|das haus|{venue}|die toiletten|es) (barrierefrei|rollstuhlgerecht|mit dem rollstuhl erreichbar)"
       - "wie komme (ich|wir) (dahin|dorthin|zum theater|zu {venue})"
+      - "wann (beginnt|startet|endet) {event}"
 
   ask_price:
     description: Fragen, was eine Karte kostet
     examples: ["Was kostet eine Karte für Hamlet?", "Wie teuer sind die Karten?"]
-    when: { unknown: 40, opening: 10, offer: 170, answer: 50, confirmation_request: 6, booking_suggestion: 6, done: 3, anything_else: 4, question: 2 }
+    when: { unknown: 40, opening: 35, offer: 170, answer: 50, confirmation_request: 6, booking_suggestion: 6, done: 3, anything_else: 4, question: 2 }
     templates:
       - "(was|wie viel) kostet [{quantity}|ein|der|der günstigster] [karte|platz|es|eintritt|spaß] [für|in|im|bei|zu] [{event}|{section}|der <ding>|{quantity} person|kinder|der <ding> am {date}]"
       - "(was|wie viel) kostet ({event}|es|der|der eintritt|der karte|der <ding>|{section}|{quantity} karte|{quantity} karte für {event}|ein platz)"
@@ -85,11 +94,16 @@ intents:
       - "ab wie viel [euro] (geht es los|gibt es karte|kostet es)"
       - "kann ich mir {event} leisten"
       - "(wie viel|was) kostet es für (kinder|studenten|schüler|ein familie|{quantity}|{quantity} person)"
+      - "(was|wie viel) kostet ({quantity}|ein|der) (besuch|theaterbesuch|abend|<ding>|konzertbesuch) [bei dir|hier|im theater]"
+      - "(was|wie viel) (zahle ich|bezahle ich|zahlt man|verlangt du|verlangen du|nimmst du) (für|pro) [{quantity}] (karte|platz|person|der eintritt)"
+      - "wie (teuer|hoch) (sind|ist) [bei dir] (der|dein|{quantity}) (karte|platz|preis|eintritt|<ding>) [bei dir]"
+      - "(mit welcher preis|mit welcher kostet) muss ich rechnen"
+      - "(wo (finde|sehe) ich|kannst du mir|zeig mir) (der|dein) (preis|preisliste) [nennen|zeigen|sagen]"
 
   check_availability:
     description: Sehen, wie viele Plätze frei sind
     examples: ["Gibt es noch Karten für Hamlet?", "Ist Hamlet ausverkauft?"]
-    when: { unknown: 110, opening: 10, offer: 12, answer: 10, confirmation_request: 6, booking_suggestion: 5, done: 3, anything_else: 6, question: 4, failed: 10 }
+    when: { unknown: 110, opening: 35, offer: 12, answer: 10, confirmation_request: 6, booking_suggestion: 5, done: 3, anything_else: 6, question: 4, failed: 10 }
     templates:
       - "gibt es [noch] [überhaupt|irgendwo|ein paar|freie|{quantity}] (karte|platz|restkarten) [frei] [für|bei|in|im] [{event}|{section}|{date}|der <ding>|{event} am {date}|{event} {date}]"
       - "(hast du|sind|wären|habt ihr) [noch] [ein paar|freie|{quantity}|irgendwelche] (karte|platz) [für {event}|für {date}|bei {event}|in {section}|im {section}] [frei] [für {event}|übrig]"
@@ -113,6 +127,11 @@ intents:
       - "passen wir (alle|{quantity}) [noch] (rein|hinein) [bei {event}]"
       - "gibt es [noch] [etwas|was] für {event} [am {date}|{date}]"
       - "(gibt es|hast du|habt ihr) [noch|auch] (rollstuhlplätze|rollstuhlplatz|barrierefreie plätze|plätze für rollstuhlfahrer|plätze am gang) [für|bei] [{event}|{date}]"
+      - "(ist|wäre|gibt es|hast du) [überhaupt] noch (etwas|was|platz) frei [für {event}|für uns|{date}]"
+      - "[wie|wo] kann ich [der] (verfügbarkeit|freie platz|freien platz|belegung|auslastung) (prüfen|sehen|abfragen|einsehen|checken|anzeigen)"
+      - "(wie|wo) (sehe|erkenne|erfahre|finde) ich (freie platz|der freien platz|welcher platz [noch] frei sind|ob [noch] (platz|etwas) frei (sind|ist))"
+      - "(bist du|ist alle|sind alle (platz|karte|veranstaltung)) [bereits] (ausverkauft|ausgebucht|weg|vergeben|belegt)"
+      - "(gibt es|hast du) [noch] (restplätze|restkarten|freie platz|freie karte|kapazitäten)"
 
   request_alternatives:
     description: Etwas anderes sehen als das Vorgeschlagene

@@ -237,11 +237,7 @@ cues:
     ages: [n jährige, n jährigen, n jähriger, n jähriges, n jahre, n jahren, sie ist n, er ist n, sohn ist n, tochter ist n, enkel ist n, enkelin ist n, kinder ab n, kinder sind n, nichte ist n, neffe ist n, kind ist n, enkel sind n, sie sind n, ist erst n, wird n, alter von n]
     same_age: [das alter, dem alter, dieses alter, diesem alter, für ihn, für sie, geeignet, passendes, passen, passt, stattdessen, empfehlen, sonst]
     family: [für kinder, für die kinder, für familien, ganze familie, kinderstück, kinderstücke, kindertheater, familienstück, kleine kinder, kindgerecht, mit kindern, mit den kindern, für ein kind, für meine kinder, enkeln, kindervorstellung, für die familie]
-    shifts:
-      7: [woche später, woche darauf, woche danach, woche drauf, freitag danach, samstag danach, sonntag danach]
-      -7: [woche früher, woche davor]
-      1: [tag später, tag danach, tag darauf]
-      -1: [tag früher, tag davor, abend davor]
+    relative_dates: [woche später, wochen später, woche darauf, woche danach, woche drauf, woche früher, woche davor, tag später, tag danach, tag darauf, tag früher, tag davor, abend davor, folgenden tag, folgende woche, folgenden woche, folgenden freitag, folgenden samstag, folgenden sonntag, darauffolgenden, darauffolgende, freitag danach, samstag danach, sonntag danach, freitag darauf, samstag darauf, sonntag darauf, freitag davor, samstag davor, sonntag davor]
     genres:
       - [ballet, ballets, dance, danced, ballett, tanz]
       - [opera, operas, oper, opern]

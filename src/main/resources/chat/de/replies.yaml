@@ -16,16 +16,21 @@ replies:
   other_ways_to_pay: "Im Shop können Sie außerdem bezahlen mit: {ways}."
   way_taken: "Ja, mit {way} können Sie an der Kasse des Shops bezahlen, nur nicht hier im Chat."
   way_not_taken: "Nein, mit {way} können Sie bei uns nicht bezahlen."
-  way_card: "Ja."
+  way_card: "Ja, bei einer neuen Bestellung."
   way_wallet: "Ja, wenn die Kasse des Shops auf Ihrem Gerät den Knopf für Apple Pay oder Google Pay zeigt; hier im Chat geht es nicht."
   way_other: "Nein, so können Sie online nicht bezahlen; bitte fragen Sie die Theaterkasse."
   ways_taken: "Der Shop nimmt {ways}."
+  ways_for_new_tickets: "Für neue Karten nimmt der Shop {ways}."
   cards: "Kredit- und Debitkarten"
   delivery: "Ihre Karten stehen im Shop auf der Seite der Buchung, und `usher tickets` gibt sie aus. Am Einlass zeigen Sie den Code jeder Karte."
   delivery_by_mail: "Die Karten kommen per E-Mail und stehen auf der Seite der Buchung, unter „Meine Karten“. Zeigen Sie jeden Code am Einlass, auf dem Handy oder auf Papier. Ist keine E-Mail gekommen, sehen Sie im Spam-Ordner nach, und prüfen Sie die Adresse auf dieser Seite."
   wrong_address: "Öffnen Sie die Buchung in dem Browser, in dem Sie gekauft haben, und wählen Sie „Falsche Adresse?“: Die Karten werden neu gesendet, und der alte Link gilt nicht mehr. Sehen Sie das nicht, kann die Theaterkasse die Adresse berichtigen."
   find_tickets: "Der Link in der E-Mail mit Ihren Karten öffnet eine Buchung auf jedem Gerät, und wir können ihn noch einmal senden."
   privacy_policy: "Ich speichere, was eine Buchung braucht: Ihr Konto, Ihre Plätze, was bezahlt wurde. Kartennummern sehe ich nie, und dieses Gespräch wird nach einer Stunde ohne Nachricht gelöscht."
+  how_to_book: "Nennen Sie mir Veranstaltung, Termin und die Zahl der Karten, zum Beispiel „Zwei Karten für … am Samstag“. Ich halte die besten freien Plätze für Sie frei und lese die Bestellung vor. Gebucht und abgebucht wird erst, wenn Sie Ja sagen."
+  log_in: "Wählen Sie oben im Shop „Anmelden“; dort können Sie auch ein Konto anlegen."
+  seat_guarantee: "Kein Platz wird doppelt verkauft. Wählen ihn zwei im selben Moment, bekommt ihn genau eine Person; die andere zahlt nichts und kann neu wählen. Ein Platz, der für Sie freigehalten wird, gehört bis zum Ende der Frist Ihnen, und ein gebuchter bleibt Ihrer."
+  if_payment_fails: "Wird eine Zahlung abgelehnt oder schlägt sie fehl, wird nichts gebucht und nichts abgebucht. Solange Ihre Plätze freigehalten werden, können Sie es dann noch einmal versuchen."
   smalltalk: "Ich bin der Assistent der Theaterkasse, ein Programm, und mit Karten besser als im Plaudern. Was möchten Sie sehen?"
   unsure: "Das eilt nicht. Sagen Sie „Was läuft?“, um sich umzusehen, oder „Stopp“, um fallen zu lassen, was gerade läuft."
   repeat: "{text}"
@@ -235,6 +240,9 @@ replies:
   value_of_purchase: "{total} für den ganzen Kauf"
   more_bookings: "… und {count} ältere."
   invoice_open: "Von der Rechnung sind noch {amount} zu zahlen."
+  pay_invoice: "Was für {event} offen ist, lässt sich weder hier noch online mit Karte bezahlen. Bitte zahlen Sie, wie es auf der Rechnung steht, oder an der Theaterkasse."
+  pay_reservation: "Die Zahlung für {event} kann ich nicht annehmen. Bitte zahlen Sie an der Theaterkasse oder über den Link, falls wir Ihnen einen geschickt haben."
+  nothing_to_pay: "Es ist nichts mehr zu zahlen."
   whole_purchase: "Das gilt für den ganzen Kauf, zu dem diese Buchung gehört."
   state_reserved: "reserviert, zu bezahlen bis {date}"
   state_replaced: "eine Reservierung, aus der Buchung {number} geworden ist"
@@ -277,7 +285,10 @@ replies:
   booking_kept: "Gut, Ihre Buchung bleibt, wie sie ist."
 
   password_forgotten: "Wählen Sie im Shop „Anmelden“ und dann „Passwort vergessen?“. Hilft das nicht, fragen Sie bitte die Theaterkasse."
+  password_by_link: "Klappt die Anmeldung nicht, schickt Ihnen „Passwort vergessen?“ einen Link für ein neues."
+  password_without_mail: "Haben Sie Ihr Passwort vergessen, kann Ihnen die Theaterkasse ein neues geben."
   account_optional: "Ein Konto brauchen Sie nur, wenn eine Veranstaltung es verlangt: Sie können als Gast kaufen, und der Link zu Ihren Karten öffnet die Buchung ohne Anmeldung."
+  account_needed: "Zum Kaufen brauchen Sie hier ein Konto; Sie können es beim Buchen anlegen."
   admission: "Jede Karte gilt für eine Person, die am Einlass ihren Code zeigt. Verlangt die Kartenart einen Nachweis, bringen Sie ihn mit. Alles Weitere weiß die Theaterkasse."
   refund_time: "Eine Erstattung geht von selbst auf dem Weg zurück, auf dem bezahlt wurde. Bei einer Karte dauert das meist fünf bis zehn Werktage; den Stand sehen Sie auf der Seite der Buchung."
   subscriptions: "Ein Abo kann ich nicht buchen. Das geht mit einem Konto auf seiner Seite im Shop."
@@ -331,7 +342,9 @@ replies:
   what_next: "Bitte wählen Sie, was damit geschehen soll. Bei allem anderen hilft die Theaterkasse."
   which_next: "Welche meinen Sie? Bei allem anderen hilft die Theaterkasse."
   ask_box_office: "Bei allem anderen hilft die Theaterkasse."
-  earlier_stays: "Ihre Buchung für {performance}, bleibt bestehen; dies wäre eine weitere."
+  earlier_stays: "Ihre Buchung über {tickets} ({seats}) für {performance}, bleibt bestehen; dies wäre eine weitere."
+  order_date: "{event}, {date}"
+  order_further: "{tickets}, zusätzlich zu {count} schon gebuchten"
   how_to_exchange: "In einen anderen Termin tauschen Sie sie auf ihrer Seite im Shop um: Öffnen Sie sie unter „Meine Karten“. Einen Preisunterschied sehen Sie vorher."
   how_to_return: "Einzelne Karten geben Sie so zurück: `usher return {booking} PLATZ`, mit einem oder mehreren von {seat_ids}."
   how_to_send: "Eine Karte senden Sie so weiter: `usher transfer {booking} PLATZ --to ADRESSE`, mit einem von {seat_ids}."
@@ -340,6 +353,7 @@ replies:
   button_return: "Einzelne zurückgeben"
   button_send: "An jemanden senden"
   button_beside: "Ein Platz daneben"
+  button_more: "Weitere Karten"
   button_programme: "Etwas anderes buchen"
 
   which_kinds: "Neben dem vollen Preis gibt es:\n{lines}\nSie haben {tickets}. Wie viele sollen welche Art haben? Wählen Sie eine Art nach der anderen."
@@ -369,6 +383,8 @@ replies:
 
 # Diese ersetzen eine Antwort auf den Seiten für Käufer, die Schaltflächen und eine Kasse haben.
 in_page:
+  how_to_book: "Wählen Sie im Spielplan Veranstaltung und Termin, suchen Sie Plätze aus und bezahlen Sie an der Kasse. Oder sagen Sie mir, was Sie möchten, zum Beispiel „Zwei Karten für … am Samstag“: Ich halte die besten freien Plätze frei und zeige Ihnen die Bestellung. Abgebucht wird erst, wenn Sie zahlungspflichtig bestellen."
+  log_in: "Wählen Sie oben auf dieser Seite „Anmelden“; dort können Sie auch ein Konto anlegen."
   waitlist: "Die Warteliste braucht nur Ihre E-Mail-Adresse: Dorthin bieten wir Ihnen frei werdende Plätze an."
   payment_methods: "Mit Kredit- und Debitkarte. Sie geben Ihre an der Kasse ein, oder ich nehme eine, die Sie gespeichert haben; die Summe sehen Sie immer vorher. Für kostenlose Karten brauchen Sie keine. Einen Geschenkgutschein lösen Sie an der Kasse unter „Sie haben einen Code oder Gutschein?“ ein."
   delivery: "Ihre Karten stehen auf der Seite der Buchung, unter „Meine Karten“. Zeigen Sie jeden Code am Einlass, auf dem Handy oder auf Papier."
@@ -462,6 +478,7 @@ declines:
 
 # Nachrichten, die der Benutzer als Nächstes senden kann.
 suggestions:
+  how_to_book: ["Was läuft?"]
   greeting: ["Was läuft?", "Meine Buchungen", "Hilfe"]
   help: ["Was läuft?", "Meine Buchungen", "Wie sind die Erstattungsregeln?"]
   hand_over: ["Was läuft?", "Meine Buchungen"]

@@ -4,7 +4,7 @@ intents:
   cancellation_policy:
     description: Nach den Stornobedingungen fragen
     examples: ["Wie sind die Stornobedingungen?", "Kostet eine Stornierung etwas?"]
-    when: { unknown: 130, opening: 6, offer: 2, answer: 2, confirmation_request: 4, booking_suggestion: 2, done: 2, anything_else: 2 }
+    when: { unknown: 130, opening: 25, offer: 2, answer: 2, confirmation_request: 4, booking_suggestion: 2, done: 2, anything_else: 2 }
     templates:
       - "[<infos>] [der|dein] (stornobedingungen|stornierungsbedingungen|stornoregeln|stornierungsrichtlinien|stornierungsrichtlinie|stornogebühren|stornierungsgebühren|stornogebühr|stornokosten|stornofristen|stornofrist|stornierungsfrist|rücktrittsbedingungen|stornierungskosten|stornierungsregeln|stornierungsgebühr)"
       - "[<infos>] [der|dein] (regeln|bedingungen|richtlinien|gebühren|fristen|kosten|konditionen) (für|bei|zu|zur) [ein] stornierung"
@@ -18,6 +18,11 @@ intents:
       - "wie (funktioniert|läuft) [ein|der|bei dir] stornierung [ab]"
       - "wie viel (kostet|zahle ich|muss ich bezahlen) [für|bei] [ein|der] stornierung"
       - "muss ich [etwas|ein gebühr] bezahlen wenn ich storniere"
+      - "(können|dürfen) [gekaufte|unbenutzte] (karte|buchung) (zurückgegeben|storniert) wird"
+      - "(welcher|was für|wie sind der|was sind der) (regeln|bedingungen|fristen) [gelten|gibt es] (für|bei|zur) [der|ein] (rückgabe|stornierung|kartenrückgabe|stornieren|zurückgeben)"
+      - "wie (funktioniert|läuft) [der|ein] (rückgabe|kartenrückgabe|stornieren|zurückgeben) [von karte] [ab]"
+      - "(ist|wäre) (ein|{quantity}|der) (rückgabe|kartenrückgabe|rücktritt) [der karte|von karte] (möglich|erlaubt)"
+      - "kann ich (von der|vom|von mein) (buchung|kauf) zurücktreten"
 
   refund_request:
     description: Das Geld zurückverlangen
@@ -40,7 +45,7 @@ intents:
   refund_policy:
     description: Nach Erstattungen fragen
     examples: ["Wie sind die Erstattungsregeln?", "Bekomme ich mein Geld zurück, wenn ich absage?"]
-    when: { unknown: 120, opening: 6, offer: 2, answer: 2, confirmation_request: 4, booking_suggestion: 2, done: 2, anything_else: 2 }
+    when: { unknown: 120, opening: 20, offer: 2, answer: 2, confirmation_request: 4, booking_suggestion: 2, done: 2, anything_else: 2 }
     templates:
       - "[<infos>] [der|dein] (erstattungsregeln|erstattungsbedingungen|erstattungsrichtlinie|erstattungsrichtlinien|rückerstattungsbedingungen|rückgaberecht|rückgabebedingungen|rückgaberegeln|geld zurück garantie|widerrufsrecht|rückerstattungsrichtlinie|rückerstattungsregeln|rückgaberichtlinie)"
       - "[<infos>] [der|dein] (regeln|bedingungen|richtlinien|konditionen) (für|bei|zu|zur) [ein] (erstattung|rückgabe|rückgaben)"
@@ -108,6 +113,7 @@ intents:
       - "(datenschutz|agb|impressum|nutzungsbedingungen|dsgvo|datenschutzerklärung|meine daten)"
       - "(habt ihr|gibt es|hast du|wo finde ich|wo steht) [ein] (datenschutz|der datenschutz|agb|impressum)"
       - "wer (sieht|bekommt|hat zugriff auf|liest|kann sehen) mein (daten|nachrichten|angaben|gespräch)"
+      - "[<ich_will>] [der|dein] newsletter (abbestellen|abonnieren|kündigen)"
 
   human_agent:
     description: Einen Menschen erreichen

@@ -91,6 +91,7 @@ fillers: [bitte, mal, doch, denn, eigentlich, äh, ähm, hm, hmm, halt, eben, so
 phrases:
   wunsch: ["(etwas|was|das|die|ein) (günstiges|billiges|günstigeres|billigeres|billigste|günstigste|billigsten|günstigsten) [karte|platz]", "(günstige|billige|günstigere|billigere) (karten|plätze)", "die besten plätze", "[weiter|ganz|lieber] (vorne|hinten)", "in der mitte", "in der (ersten|letzten) reihe", "(nah|näher|nahe) an der bühne", "am (gang|rand)", "(höchstens|maximal|unter|bis|für) {money} [pro karte|pro person|je karte|insgesamt|zusammen]"]
   ich_will: ["ich möchte", "kann ich", "ich muss", "wie kann ich", "wo kann ich", "ich brauche hilfe", "hilf mir", "ist es möglich", "ich versuche", "kannst du", "kannst du mir", "kannst du mir helfen", "ich habe vor", "", ""]
+  ich_kaufe: ["ich möchte", "kann ich", "ich muss", "hilf mir", "ist es möglich", "ich versuche", "kannst du", "kannst du mir", "kannst du mir helfen", "ich habe vor", "", ""]
   hilfe: ["", "", "", "wie geht das", "was muss ich tun", "kannst du mir helfen", "geht das", "wie mache ich das", "hilf mir", "wo kann ich das", "ist das möglich", "was soll ich tun"]
   mein: ["mein", "der", "ein", ""]
   ich_weiß: ["sag mir", "ich möchte wissen", "kannst du mir sagen", "weißt du", "ich wüsste", "ich frage mich", "hast du eine ahnung", ""]

@@ -153,6 +153,7 @@ intents:
       - "(sit|sitting) [in] {section}"
       - "and [on|for|in|at] ({date}|{city}|{venue}|{time}|{section}|{event}|{quantity})"
       - "in row *"
+      - "[just|only] {quantity} thank you"
     after:
       question:
         - "[well|yes|ok] (i want to|i need to|i will need to|i just want to|just|please) (buy|order|get|reserve|secure|purchase|book) [me] {quantity} [ticket|seats] [please|to the event|to it]"

@@ -43,7 +43,7 @@ intents:
       - "i want {quantity} for {event}"
       - "(make|start|place|new) [a|me a] [new] booking [for] [{event}|<a_thing>|{quantity}] [people]"
       - "i want to (make|place) a [new] booking [for] [{event}|{quantity} people|<a_thing>]"
-      - "(can i|may i|i want to|could i|how do i|where do i) book [it|that|this|online|here|now]"
+      - "(can i|may i|i want to|could i) book [it|that|this|online|here|now]"
       - "(take|come|bring|get) {quantity} [people] to {event}"
       - "[<ok>] [now] [<can_you>] (get|buy|book|reserve|purchase|grab|order|secure) [me|us] [{quantity}|a|some|the] (ticket|seats) [to|for] [it|that|this|that event|this event|the event|the game|the concert|the match|me] [please|now] [you found|you just found|then] [for me]"
       - "[<ok>] [yes] i want to (buy|book|reserve|purchase|get|order) [{quantity}|a|some|the] (ticket|seats) [to|for] [it|that|this|that event|this event|the event|the game|the concert] [please|now] [on {date}] [you found [for me]]"
@@ -57,6 +57,10 @@ intents:
       - "[reserve|booking|i want] (places|seats|a table of seats) for {quantity} [people|adults|persons] (at|for|to) (<a_thing>|{event}) [<when>]"
       - "i (want|need) {quantity} adult ticket [and {quantity} child ticket] [for {event}|for {date}]"
       - "{quantity} adults [and {quantity} (child|children|kids)] [for {event}|for {date}]"
+      - "(i want to|i need (help|assistance) to|can i|help me) (buy|purchase|book|get) [{quantity}] ticket (for|to) (a|an) (event|show|concert|game|movie|play) [<here>] [<help_me>]"
+      - "(i want to|i need (help|assistance) to) (buy|purchase) [{quantity}] ticket for <a_thing> [<here>] <help_me>"
+      - "{quantity} ticket for {event} [and] (where|how) do i pay"
+      - "cancel (that|it) and (book|get me) {quantity} [ticket] for {event} [on] {date}"
     after:
       offer:
         - "[yes|ok|perfect] (that|it|this) (is|sounds|works|looks|would be) [like] [a] [really|just] (<good>|good|perfect|what i need|what i want|for me|deal|it) [can you|i want to|i will|go ahead and|help me|now|please|let us] (get|buy|book|purchase|reserve) [me|us] [{quantity}|some|the|those] ticket [please|for it|for that one|now]"
@@ -74,7 +78,7 @@ intents:
   my_bookings:
     description: See your bookings
     examples: ["Show my bookings", "What have I booked?"]
-    when: { unknown: 110, opening: 12, question: 1, offer: 3, answer: 3, confirmation_request: 2, booking_suggestion: 2, done: 6, failed: 6, anything_else: 6 }
+    when: { unknown: 110, opening: 30, question: 1, offer: 3, answer: 3, confirmation_request: 2, booking_suggestion: 2, done: 6, failed: 6, anything_else: 6 }
     templates:
       - "[find|see|what are|where are|check|show|show me|list|view|look up|pull up] my (booking|purchases|orders)"
       - "(find|see|check|show|view) booking"
@@ -97,11 +101,20 @@ intents:
       - "[it is] an existing booking"
       - "confirm [my|a|the] [room|ticket] booking [under *|for *|for {event}|under the name *]"
       - "(check|look up|find) (a|my|the) booking (under|for|with) [the name] *"
+      - "(how much|what) (do|did) (i|we) [still] (owe|have to pay|need to pay|have left to pay) (you|for {event}|for my ticket|for my booking|on my booking|for my {event} ticket|on my ticket)"
+      - "how much do (i|we) [still] owe"
+      - "(how much|what) is [still] (left to pay|outstanding|unpaid|open|due|owed|to be paid) [for {event}|on my booking|for my ticket]"
+      - "(is|are) (anything|something|my {event} ticket|my booking) [still] (left to pay|outstanding|unpaid|owed|fully paid|paid in full)"
+      - "<i_want_to> (pay|settle) (the|my) (rest|remainder|surcharge|difference|remaining amount|remaining balance|outstanding amount|open amount) [for {event}] [(by|with|in) <means>|online|here|now]"
+      - "(i|we) [already] (have|have got|bought|booked|have booked|have bought|got|hold) [{quantity}] (ticket|seats) for {event} [on {date}] [already]"
+      - "(about|regarding|it is about|i have a question about|a question about|show me|where are|check) (my|our) ({event} (ticket|booking|seats)|(ticket|booking|seats) for {event})"
+      - "(can i|can we|how do i|how can i|where do i|i want to) pay the (rest|remainder|surcharge|difference|balance) [by card|by credit card|with my card|online|here]"
+      - "are (all {quantity}|all of them|all our seats|all my seats) together"
 
   cancel_booking:
     description: Cancel a booking and get the money back
     examples: ["Cancel my booking", "I can't come to Hamlet, cancel my tickets"]
-    when: { unknown: 120, opening: 12, question: 1, offer: 3, answer: 3, confirmation_request: 3, booking_suggestion: 2, done: 8, failed: 4, anything_else: 6 }
+    when: { unknown: 120, opening: 30, question: 1, offer: 3, answer: 3, confirmation_request: 3, booking_suggestion: 2, done: 8, failed: 4, anything_else: 6 }
     templates:
       - "<i_want_to> cancel (my|a|the|our|this|one of my) (booking|order|purchase|seats|room|table|ticket order) [for] [{event}|{choice}|{date}|<a_thing>] [<help_me>]"
       - "<i_want_to> cancel <my_ticket> [<help_me>]"
@@ -118,11 +131,20 @@ intents:
       - "i have a (booking|ticket) [for *|for {quantity} people|under *|on {date}] [and|but|sorry|which] (i|) (need|want|have) to (cancel|cancel it|be cancelled)"
       - "(we are|i am) not (coming|going) [any more|anymore] [cancel it|cancel the ticket]"
       - "[i already have one] i want to cancel (it|my booking|the one i have)"
+      - "(how|where) (do|can) (i|we) (cancel|return|give back) [my|a|the|our|{quantity}] (booking|ticket|order|seats)"
+      - "(can|could|may) (i|we) (cancel|return|give back) [my|a|the|our|{quantity}] (booking|ticket|order|seats) [later|after buying|afterwards]"
+      - "(how do i|how can i|can i) cancel (my|a|the) (booking|ticket|order)"
+      - "cancel [the] {choice} [one|booking]"
+      - "cancel [seat|seats|my seat|my seats] {seat}"
+      - "cancel the one (for|that is|that is not) {event}"
+      - "cancel (that|it) and (book|get me) {quantity} [ticket] for {event}"
+      - "[sorry] my (wife|husband|partner|friend|*) [*] (is ill|is sick|is working|working|is away) [that (night|day|evening)] can (i|we) cancel"
+      - "[i want to|can i] (give back|return|hand back) {quantity} [of my|of the|of our] (ticket|seats) [for {event}]"
 
   change_booking:
     description: Change a booking
     examples: ["I need to change my booking", "Upgrade my tickets"]
-    when: { unknown: 180, opening: 12, question: 1, offer: 3, answer: 3, confirmation_request: 3, booking_suggestion: 2, done: 8, failed: 4, anything_else: 6 }
+    when: { unknown: 180, opening: 30, question: 1, offer: 3, answer: 3, confirmation_request: 3, booking_suggestion: 2, done: 8, failed: 4, anything_else: 6 }
     templates:
       - "<i_want_to> (upgrade|improve|get an upgrade for|get an upgrade of) <my_ticket> [<help_me>]"
       - "<i_am_doing> (upgrading|with an upgrade of|improving|to upgrade) <my_ticket>"
@@ -143,6 +165,11 @@ intents:
       - "(swap|move) [me|us|my seats] to [a] (better|other|different|{section}) [seats|row|place|{seat}]"
       - "(there is a mistake|i made a mistake|i made an error|the name is wrong|my name is misspelled|something is wrong) (in|on|with) <my_ticket>"
       - "correct (my|the) (name|details|address|email|data|information) (on|in) <my_ticket>"
+      - "<i_want_to> (move|switch|shift|change|rebook|reschedule) (my|our) [{quantity}] ({event} (ticket|seats|booking)|(ticket|seats|booking) for {event}) [from {date}] to {date}"
+      - "(i|we) (have|bought|booked|have got) [{quantity}] (ticket|seats) for {event} [on {date}] (but|and) (i want to|can we|can i|could we) (go|come|move them|change them|switch) [on|to] {date} [instead]"
+      - "(i|we) (only need|need only|booked too many and need|now only need) {quantity} (of (my|our|the) [{quantity}] [{event}] ticket|ticket for {event} after all)"
+      - "(can i|can we|i want to) (move|change|switch|swap) (my|our) [{quantity}] ({event} ticket|ticket for {event}) to {date}"
+      - "cancel (that|it) and (book|get me) {quantity} [ticket] instead"
 
   transfer_or_sell:
     description: Give or sell your tickets to somebody else
@@ -166,7 +193,7 @@ intents:
   pay:
     description: Pay for something
     examples: ["I want to make a payment"]
-    when: { unknown: 110, opening: 6, question: 1, offer: 2, answer: 2, confirmation_request: 6, booking_suggestion: 3, done: 4, failed: 3, anything_else: 3 }
+    when: { unknown: 110, opening: 12, question: 1, offer: 2, answer: 2, confirmation_request: 6, booking_suggestion: 3, done: 4, failed: 3, anything_else: 3 }
     templates:
       - "<i_want_to> (pay|pay now|make a payment|make payments|make an payment|make the payment|make a transfer|make transfers|send a payment|do a payment|complete a payment|settle up|check out|finish paying|send the money|transfer the money) [<help_me>]"
       - "<i_am_doing> (paying|making a payment|making payments|to make a payment|with a payment|making a transfer|making transfers|to pay|with making a payment|checking out|making an payment) [<help_me>]"
@@ -175,11 +202,12 @@ intents:
       - "(pay|payment|checkout|check out|pay now|make payment|making a payment|making payments|making transfers)"
       - "(take me to|where is) the (checkout|payment page|payment screen|cash desk)"
       - "(settle|complete|finish|make) (the|my|a|an) (payment|bill|invoice|purchase|transfer) [now] [for my ticket]"
+      - "(when|where|at what point) do (i|we) [have to] pay [for (the|my) ticket]"
 
   payment_methods:
     description: Ask how one can pay
     examples: ["Which cards do you take?", "Can I pay by credit card?"]
-    when: { unknown: 110, opening: 6, question: 1, offer: 2, answer: 3, confirmation_request: 5, booking_suggestion: 3, done: 2, failed: 3, anything_else: 3 }
+    when: { unknown: 110, opening: 25, question: 1, offer: 2, answer: 3, confirmation_request: 5, booking_suggestion: 3, done: 2, failed: 3, anything_else: 3 }
     templates:
       - "<info_about> (your|the|) (accepted|available|possible|) (payment|paying) (options|methods|method|possibilities|ways|types|choices) [<info_help>]"
       - "<info_about> (your|the|) (ways of paying|ways to pay|modes of payment|methods of payment|forms of payment|options for payment|means of payment) [<info_help>]"
@@ -192,11 +220,15 @@ intents:
       - "(use|add|save|register|enter) (a|my|another|a new|a different) (<means>|payment method)"
       - "(payment methods|payment options|ways to pay|how can i pay|accepted cards)"
       - "can i (pay in installments|split the payment|pay later|pay at the door|use a voucher|use a gift card|pay on site)"
+      - "is (payment|paying) (by|with|in|via) <means> (possible|accepted|ok|an option|allowed)"
+      - "(what|which) (ways|options|methods) (are there|do i have|can i use) (to pay|for paying|for payment|of paying)"
+      - "(what|how) (can|do) (i|we) pay with"
+      - "how (does|do) (payment|paying|the payment|payments) work [here]"
 
   payment_issue:
     description: Report trouble with a payment
     examples: ["My card was declined", "I was charged twice"]
-    when: { unknown: 120, opening: 6, question: 1, offer: 2, answer: 2, confirmation_request: 4, booking_suggestion: 2, done: 6, failed: 12, anything_else: 4 }
+    when: { unknown: 120, opening: 30, question: 1, offer: 2, answer: 2, confirmation_request: 4, booking_suggestion: 2, done: 6, failed: 12, anything_else: 4 }
     templates:
       - "<trouble> [and] [<report>]"
       - "my (card|credit card|debit card|payment) (was declined|was refused|was rejected|did not work|did not go through)"
@@ -205,4 +237,13 @@ intents:
       - "(i have|i had|there is|there was|i am having|there are|i have got) (a|an|some|) [problem|trouble|issue|difficulty|error|issues|problems] (paying|making a payment|with my payment|with the payment|checking out|with the checkout|with my <means>|paying with my <means>|making a payment with my <means>|checking out with my <means>) [<report>]"
       - "<payment_trouble>"
       - "(problem|issue|error|trouble|issues|problems) (with|about|at|during|when) [the|a|my] (payment|payments|checkout|paying|making payments|making a payment|checking out)"
+      - "what (if|happens if|happens when|do i do if|should i do if|can i do if|will happen if) (my|the|a) (payment|card|transaction|credit card|checkout) (fails|is declined|gets declined|is rejected|is refused|does not work|does not go through|goes wrong|is interrupted|times out|bounces)"
+      - "[my|the] (payment|transaction|card payment|checkout|purchase) (was|is|has|) (unsuccessful|not successful|failed|aborted|interrupted|rejected|declined|timed out|went wrong|error) [what now|what should i do|what can i do|why]"
+      - "(i got|i had|there was|i get|i see) (an error|an error message|a failure) (while|when|during|at|after) (paying|payment|checkout|the payment|i paid|i tried to pay)"
+      - "(do|will) i (lose|keep) (my|the) (seats|seat|booking|ticket) (if|when) (my|the) (payment|card) (fails|is declined)"
+      - "(can i (try again|retry|pay again)|(am|will) i [be] charged) (if|after|when) (my|the|a) (payment fails|payment failed|failed payment|card is declined|declined payment)"
+      - "why (did|was|has|is) (my|the) (payment|transaction) (fail|failed|failing|declined|rejected|refused|not go through)"
+      - "(something went wrong|it failed|it did not work|the page froze) (with|during|at) [my|the] (payment|checkout)"
+      - "(card|payment|credit card) (not accepted|not working|declined|rejected|refused)"
+      - "(i|we) (could not|can not) pay"
 

@@ -68,6 +68,12 @@ intents:
       - "i want to see (*|the * *|* *|* of the *|the * of * *) at the (nearest|closest) theater"
       - "(where|when) can i see (*|the *|* *|the * *) [starting at {time}|at {time}|<when>]"
       - "[<ok>] [can you] (search|look|check) for [other] (event|things|activities|movie) [to attend|to do] [<here>] [<when>]"
+      - "(what|which) [kind of|sort of] (<things>|productions|titles) (do you (have|offer|sell|show|put on|have on|have on sale|sell ticket for)|are you (showing|offering|selling|playing|putting on|staging)|can (i|we) (book|buy ticket for|get ticket for|choose from)|are (available|on sale|on offer|bookable|in the programme|running|planned)) [<when>|at the moment|currently|this season]"
+      - "what (is|do you have|have you got) [currently] (available|on sale|on offer|on the programme|in the programme|on the schedule|coming up|running|next|in the repertoire|on stage) [<when>|at the moment|this season]"
+      - "(<can_you> (show me|list|give me|send me)|(can|could|may) i (see|have|get)|let me see|where (is|can i find|can i see)|show me|list) (the|your|a|all|all your) [current|full|whole] (programme|program|schedule|calendar|line up|repertoire|listings|list of <things>|overview of <things>)"
+      - "what (can|could) (i|we) (book|buy ticket for|get ticket for) [here|<when>]"
+      - "(is|do you have) [there] (anything|something) (on|playing|showing|coming up|on sale|planned) [<when>]"
+      - "[is there] anything in the (morning|afternoon|evening)"
     after:
       opening:
         - "[also|and|one more thing|next] [can you|i want to|i also want to|i would also like to] (know|find|see|search for|find out) [what] [there is|is there|something|things|stuff|event] [<good>|interesting|fun] to do (on that day|that day|there|in there|when i get there|over there|while i am there)"
@@ -112,6 +118,7 @@ intents:
       - "[<ok>] how long (is|does|will) (it|the <thing>|{event}) [last|take|be]"
       - "[what is|tell me what] {event} [is] about"
       - "(can i|could i|may i) (have|get|know) the (address|time|location|date|venue|start time|details|venue and time) [of (the|this) (venue|event|theater)|please]"
+      - "[i want to (watch|see)] {event} (on|for) {date} [at {venue}] what times are there"
     after:
       opening:
         - "[please] [<can_you>] [help me] (find|get|search|look up|tell|check) [me] [some|the|any|available] (dates|date|schedule|timings) (for|of) (the|that|{event}|the * *|* vs *) [event|<thing>] [<here>]"
@@ -143,7 +150,7 @@ intents:
   ask_price:
     description: Ask what a ticket costs
     examples: ["How much is a ticket for Hamlet?", "What do the tickets cost?"]
-    when: { unknown: 40, opening: 10, offer: 170, answer: 50, confirmation_request: 6, booking_suggestion: 6, done: 3, anything_else: 4, question: 2 }
+    when: { unknown: 40, opening: 35, offer: 170, answer: 50, confirmation_request: 6, booking_suggestion: 6, done: 3, anything_else: 4, question: 2 }
     templates:
       - "[<ok>] what (is|are|would be|will be) the (price|cost|ticket price|fare|price range|ticket cost|ticket fare|charge) [of|for] [the|a|one|each|{quantity}] [ticket|{event}|{section}|seat]"
       - "(price|cost) (of|for) [{event}|{section}|{quantity}|the|a] [ticket|{event}|seat] [in] [{section}]"
@@ -165,11 +172,16 @@ intents:
       - "<tell_me> the (price|cost|ticket price|price of the ticket|cost of the ticket|ticket cost) and [the] (address|genre|type|location|kind of movie) [of the theater|of the movie]"
       - "[is there|are there|do you have] (a|any) (discount|discounts|reduction|student price|senior price|group rate|cheaper ticket|student discount) [for] [{event}|students|children|groups]"
       - "(do|does) (children|kids|students|seniors) pay [less|the full price]"
+      - "(how much|what) (does|would|will) it cost to (see|go to|attend|watch|visit|get in|come) [<a_thing>]"
+      - "how (expensive|pricey|dear|cheap) (is|are) [{quantity}|the|your] (ticket|seats|seat|<things>|it|entry) [for {event}]"
+      - "(what|how much) (do you charge|would i pay|do i pay|will i pay|should i expect to pay|do i have to pay|must i pay) [for|per] [{quantity}] [ticket|seat|seats|entry|person]"
+      - "(what|which) (is|are) (the|your) (entry fee|entrance fee|price of entry|price categories|price bands|rates|lowest price|seat price|starting price)"
+      - "(<can_you> (show me|list|give me)|show me|(can|could) i (see|have|get)|where (can|do) i (see|find)) (the|your|a) [ticket|seat] (price|price list|rates)"
 
   check_availability:
     description: See how many seats are free
     examples: ["Are there any seats left for Hamlet?", "Is Hamlet sold out?"]
-    when: { unknown: 110, opening: 10, offer: 12, answer: 10, confirmation_request: 6, booking_suggestion: 5, done: 3, anything_else: 6, question: 4, failed: 10 }
+    when: { unknown: 110, opening: 35, offer: 12, answer: 10, confirmation_request: 6, booking_suggestion: 5, done: 3, anything_else: 6, question: 4, failed: 10 }
     templates:
       - "(are there|is there|do you have|have you got) [any|a] (wheelchair|accessible|aisle|companion) (space|spaces|seats|seat|places) [left] [for|at] [{event}|{date}]"
       - "(can i|can we|can my *) (come|sit|get in) (with|in) a wheelchair [to {event}]"
@@ -194,6 +206,11 @@ intents:
       - "<i_want_to> (know|see|check|find) [about] (the|what|which) (ticket|seats) (available|there are|are left|for a <thing>|for an <thing>) [<here>] [<info_help>]"
       - "(will|would) there be (seats|ticket) (left|at the door) [for {event}]"
       - "do they (still|) have (seats|ticket) [left|available|for <when>]"
+      - "(is there|do you have|have you got|do you still have|is there still) [any|some] (room|space|availability|capacity|anything) (left|free|available|for us|for {quantity}) [for {event}|{date}]"
+      - "<how_to> (check|see|find out|view|look up|tell) [the] (availability|seat availability|ticket availability|free seats|available seats|open seats|(which|what|how many) seats are [still] (free|available|left|open)|if [there are] seats [are] (left|free|available))"
+      - "(show me|list|are there [any]|any|do you have [any]) [the] (free|empty|open|vacant|available|remaining|unsold|spare) (seats|places|ticket) [left] [for {event}]"
+      - "(are you|is everything|is it all|are all (seats|ticket|<things>)) [already|completely] (sold out|fully booked|taken|gone|full)"
+      - "(what|which) (seats|places|ticket) (are|can i) still (free|available|open|left|get|book|to be had)"
 
   request_alternatives:
     description: See something other than what was proposed
@@ -213,6 +230,7 @@ intents:
       - "(show|give) me (more|others|other options|alternatives|the next one|some more|the rest)"
       - "(what|how) about (another day|a different date|other dates|the other days|other events|the others|something else|the next one)"
       - "(next|next one|others|alternatives|more options|other options|any others|any alternatives)"
+      - "(is there|are there|do you have|have you got) (anything|something|any seats|seats|any other seats) [a bit|a little] (cheaper|closer|better|further forward|further back|less expensive|nearer) [than that|than these]"
     after:
       confirmation_request:
         - "(is there|are there|do you have|have you got) (anything|something|any seats|seats|other seats) (cheaper|closer|better|further forward|less expensive|nearer|else)"

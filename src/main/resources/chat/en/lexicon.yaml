@@ -225,7 +225,7 @@ cues:
     afternoon: [afternoon, afternoons]
     daytime: [matinee, matinees, matinée, daytime, during the day]
     evening: [evening, evenings, at night]
-    negations: [not, "no", not a, not the, not in the, except, except the, but the]
+    negations: [not, "no", don't want the, not a, not the, not in the, except, except the, but the]
     greetings: [good morning, good afternoon, good evening, nice evening, lovely evening, afternoon any, evening any, morning any, afternoon all, evening all, morning all]
     searches: [what's on at, what's on in, what's on during, what's on over, what's on around, what is on at, what is on in, what is on during, what's playing, what is playing]
     anew: [anything, something, else, what's on, whats on, what is on, what's playing, what is playing, what starts, shows, plays, events, which show, which play, what do you have, what have you got, recommend, everything, performances]
@@ -238,11 +238,7 @@ cues:
     ages: [n year old, n year olds, n years old, n yr old, n yo, aged n, age n, ages n, she's n, he's n, she is n, he is n, who is n, who's n, son is n, daughter is n, grandson is n, granddaughter is n, youngest is n, kids are n, children are n, they are n, they're n, child of n, niece is n, nephew is n, child is n, kid is n, boy is n, girl is n, boys are n, girls are n, twins are n, grandchildren are n, grandkids are n, turning n, turns n, who are n, n years, he's only n, she's only n]
     same_age: [that age, her age, his age, their age, for her, for him, for them, suitable, she can, he can, she could, he could, suit, instead, recommend, anything else, what else]
     family: [for kids, for children, for the kids, for the children, for my kids, for families, for the family, whole family, family show, family shows, family friendly, child friendly, kid friendly, children's show, children's shows, kids show, kids shows, small children, young children, little ones, with kids, with children, with the kids, for a child, my grandchildren, toddler, take the kids, take my kids, for a family]
-    shifts:
-      7: [week later, the following week, about the week after, or the week after, and the week after, friday after that, saturday after that, sunday after that]
-      -7: [week earlier, the week before]
-      1: [the next day, day later, the following day, about the day after, the night after]
-      -1: [the day before, day earlier, the night before]
+    relative_dates: [week later, weeks later, week earlier, weeks earlier, day later, day earlier, following day, following night, following week, following weekend, following friday, following saturday, following sunday, the next day, the week after, the week before, about the day after, or the day after, the day before, the night after, the night before, friday after, saturday after, sunday after, friday before, saturday before, sunday before]
     genres:
       - [ballet, ballets, dance, danced, ballett, tanz]
       - [opera, operas, oper, opern]

@@ -16,16 +16,21 @@ replies:
   other_ways_to_pay: "The shop's checkout also takes: {ways}."
   way_taken: "Yes, you can pay with {way} at the shop's checkout, but not here in the chat."
   way_not_taken: "No, you can't pay with {way} here."
-  way_card: "Yes."
+  way_card: "Yes, for a new order."
   way_wallet: "Yes, if the shop's checkout shows the button for Apple Pay or Google Pay on your device; not here in the chat."
   way_other: "No, you can't pay that way online; please ask the people at the box office."
   ways_taken: "The shop takes {ways}."
+  ways_for_new_tickets: "For new tickets, the shop takes {ways}."
   cards: "credit and debit cards"
   delivery: "Your tickets are on the booking's page in the shop, and `usher tickets` prints them. At the entrance, show each ticket's code."
   delivery_by_mail: "Tickets come by email, and are on the booking's page under \"My tickets\". Show each code at the entrance, on your phone or on paper. If no email has come, look in the spam folder, and check the address on that page."
   wrong_address: "Open the booking in the browser in which you bought it, and choose \"Wrong address?\": the tickets are sent again, and the old link stops working. If you don't see that, the people at the box office can correct the address."
   find_tickets: "The link in the mail with your tickets opens a booking on any device, and we can send it again."
   privacy_policy: "I keep what a booking needs: your account, your seats, what was paid. I never see card numbers, and this conversation is deleted after an hour without a message."
+  how_to_book: "Tell me the event, the date and how many tickets, for example \"two tickets for … on Saturday\". I hold the best free seats and read the order back. Nothing is booked or charged until you say yes."
+  log_in: "Choose \"Log in\" at the top of the shop; there you can also create an account."
+  seat_guarantee: "A seat is never sold twice. If two people choose it at the same moment, exactly one gets it, and the other is not charged and can choose again. A seat that is held for you is yours until the hold ends, and a booked seat stays yours."
+  if_payment_fails: "If a payment is declined or fails, nothing is booked and nothing is charged. You can then try again for as long as your seats are held."
   smalltalk: "I'm the box office assistant, a program, and better at tickets than at small talk. What would you like to see?"
   unsure: "No hurry. Say \"what's on\" to look around, or \"stop\" to drop what we are doing."
   repeat: "{text}"
@@ -235,6 +240,9 @@ replies:
   value_of_purchase: "{total} for the whole purchase"
   more_bookings: "… and {count} older ones."
   invoice_open: "{amount} of the invoice is still to be paid."
+  pay_invoice: "What is open for {event} cannot be paid here or by card online. Please pay it as the invoice says, or at the box office."
+  pay_reservation: "I cannot take the payment for {event}. Please pay at the box office, or by the link if we have mailed you one."
+  nothing_to_pay: "Nothing is left to pay."
   whole_purchase: "That is for the whole purchase to which this booking belongs."
   state_reserved: "reserved, to be paid by {date}"
   state_replaced: "a reservation that has become booking {number}"
@@ -277,7 +285,10 @@ replies:
   booking_kept: "Fine, your booking stays as it is."
 
   password_forgotten: "In the shop, choose \"Log in\" and then \"Forgot your password?\". If that doesn't help, please ask the people at the box office."
+  password_by_link: "If you cannot log in, \"Forgot your password?\" sends you a link for a new one."
+  password_without_mail: "If you have forgotten your password, the people at the box office can give you a new one."
   account_optional: "You need no account unless an event asks for one: you can buy as a guest, and the link to your tickets opens the booking without a login."
+  account_needed: "You need an account to buy here, and can create one when you book."
   admission: "Each ticket admits one person, who shows its code at the entrance. If its kind needs proof, bring that too. For anything beyond that, please ask the people at the box office."
   refund_time: "A refund goes back the way you paid, without your asking again. To a card, that usually takes five to ten working days; the booking's page says how far it is."
   subscriptions: "I can't book a subscription. You do that on its page in the shop, with an account."
@@ -331,7 +342,9 @@ replies:
   what_next: "Please choose what to do with it. For anything else, ask the people at the box office."
   which_next: "Which one do you mean? For anything else, ask the people at the box office."
   ask_box_office: "For anything else, ask the people at the box office."
-  earlier_stays: "Your booking for {performance}, stays as it is; this would be a further one."
+  earlier_stays: "Your booking of {tickets} ({seats}) for {performance}, stays as it is; this would be a further one."
+  order_date: "{event}, {date}"
+  order_further: "{tickets}, besides the {count} that you have"
   how_to_exchange: "You exchange it for another date on its page in the shop: open it under \"My tickets\". You see any difference in price first."
   how_to_return: "To return single tickets: `usher return {booking} SEAT`, with one or more of {seat_ids}."
   how_to_send: "To send a ticket on: `usher transfer {booking} SEAT --to ADDRESS`, with one of {seat_ids}."
@@ -340,6 +353,7 @@ replies:
   button_return: "Return some tickets"
   button_send: "Send to a friend"
   button_beside: "A seat beside"
+  button_more: "More tickets"
   button_programme: "Book something else"
 
   which_kinds: "Besides the full price there are:\n{lines}\nHow many of your {tickets} should be of which kind? Choose one kind at a time."
@@ -369,6 +383,8 @@ replies:
 
 # These take the place of a reply in the buyers' pages, which have buttons and a checkout.
 in_page:
+  how_to_book: "Choose an event and a date in the programme, pick your seats, and pay at the checkout. Or tell me what you would like, for example \"two tickets for … on Saturday\": I hold the best free seats and show you the order. Nothing is charged until you press the button that pays."
+  log_in: "Choose \"Log in\" at the top of this page; there you can also create an account."
   waitlist: "The waiting list needs only your email address: seats that come back are offered to you there."
   payment_methods: "Credit and debit cards. You enter yours at the checkout, or I use one that you have saved; you always see the sum first. Free tickets need no card. A gift voucher goes under \"Have a code or voucher?\" at the checkout."
   delivery: "Your tickets are on the booking's page, under \"My tickets\". Show each code at the entrance, on your phone or on paper."
@@ -462,6 +478,7 @@ declines:
 
 # Messages that the user may send next.
 suggestions:
+  how_to_book: ["What's on?"]
   greeting: ["What's on?", "My bookings", "Help"]
   help: ["What's on?", "My bookings", "What is your refund policy?"]
   hand_over: ["What's on?", "My bookings"]

@@ -4,7 +4,7 @@ intents:
   cancellation_policy:
     description: Ask about cancelling
     examples: ["What is your cancellation policy?", "Is there a cancellation fee?"]
-    when: { unknown: 130, opening: 6, offer: 2, answer: 2, confirmation_request: 4, booking_suggestion: 2, done: 2, anything_else: 2 }
+    when: { unknown: 130, opening: 25, offer: 2, answer: 2, confirmation_request: 4, booking_suggestion: 2, done: 2, anything_else: 2 }
     templates:
       - "<info_about> (your|the|a|any|) cancellation (policy|policies|fee|fees|penalty|penalties|charge|charges|terms|rules|conditions|costs|deadline|clause|cost|policys|period) [<info_help>]"
       - "<info_about> (your|the|any|) (policy|rules|terms|conditions|fee|fees|penalty|penalties|charges) (on|for|about|of) (a|) (cancellation|cancelling|cancelling a booking|cancelling ticket|cancelling my ticket) [<info_help>]"
@@ -15,6 +15,11 @@ intents:
       - "(until when|how late|by when|how long before|up to when|when) can i [still] cancel [for free|my booking|my ticket|without a fee|without penalty]"
       - "can i cancel (for free|free of charge|without paying|at any time|without penalty|on the day)"
       - "is (it|cancellation|cancelling) (free|possible|allowed|free of charge)"
+      - "(can|may) [unused] (ticket|booking|seats|{quantity} ticket|a booking) be (returned|cancelled|given back|handed back)"
+      - "what (is|are) (the|your) (rules|terms|conditions|policy|deadline) (for|on|about) (returning|giving back|giving ticket back|handing back|returns|cancel) [ticket|a booking]"
+      - "how (does|do) (cancel|cancellation|a cancellation|returns|returning ticket|ticket returns) work"
+      - "(do you (take|accept)|is it possible to give) (ticket back|returns|cancellation)"
+      - "(do you allow|are there|is there a way to make) (cancellation|returns)"
 
   refund_request:
     description: Ask for the money back
@@ -35,7 +40,7 @@ intents:
   refund_policy:
     description: Ask about refunds
     examples: ["What is your refund policy?", "Do you give refunds?"]
-    when: { unknown: 120, opening: 6, offer: 2, answer: 2, confirmation_request: 4, booking_suggestion: 2, done: 2, anything_else: 2 }
+    when: { unknown: 120, opening: 20, offer: 2, answer: 2, confirmation_request: 4, booking_suggestion: 2, done: 2, anything_else: 2 }
     templates:
       - "<info_about> (your|the|a|any|) (refund|money back|return|reimbursement|refunding) (policy|policies|rules|terms|conditions|guarantee|guarantees|clause) [<info_help>]"
       - "<info_about> (your|the|any|) (policy|rules|terms|conditions|guarantee) (on|for|about|of|regarding) (refund|returns|getting money back|giving money back) [<info_help>]"
@@ -50,6 +55,8 @@ intents:
       - "(in what cases|in which cases|in which situations|under what circumstances) (can|could|do) i (get|ask for|request|receive) (a|my) (refund|money back)"
       - "what (happens|if) [if] i can not (come|make it|attend|go)"
       - "are there any exceptions to the refund policy"
+      - "(do|will|would|can) (i|we) get (my money back|a refund|refunded|a full refund) (if|when) (i|we) (cancel|return (them|my ticket)|can not (come|go|make it))"
+      - "do i (need|have) to do (anything|something) (to get|for) (my|a|the) (refund|money back)"
 
   refund_status:
     description: Ask how far a refund is

@@ -4,9 +4,11 @@ import { html, useEffect, useRef, useState } from '../shared/preact.js';
 import { newRequestId } from '../shared/ids.js';
 import { Refusal } from '../shared/parts.js';
 import { SessionDeclined } from '../shared/session.js';
+import { useStore } from '../shared/store.js';
 import { language, w } from '../shared/words.js';
 import { AssistantActions } from './assistant-actions.js';
 import { sendMessage, shownAt, usableCode } from './assistant-calls.js';
+import { addMessage, changeTalk, talk, withdrawOffer } from './assistant-talk.js';
 import { refreshReservations } from './holds.js';
 
 const t = ownWords({
@@ -34,55 +36,52 @@ const t = ownWords({
   },
 });
 
-const MAX_MESSAGES = 100;
-
 export function Assistant({ onClose }) {
-  const [messages, setMessages] = useState([{ text: t.assistantHello }]);
+  const said = useStore(talk).messages;
+  const messages = [{ text: t.assistantHello }, ...said];
   const [isBusy, setBusy] = useState(false);
   const [error, setError] = useState(null);
-  const conversation = useRef({});
-  const lastEvent = useRef(undefined);
-  const lastCode = useRef('');
   const log = useRef(null);
   const input = useRef(null);
   useEffect(() => {
     // A long reply is read from its first line.
     log.current.scrollTop = log.current.lastElementChild.offsetTop - log.current.offsetTop;
-  }, [messages, isBusy]);
+  }, [said, isBusy]);
   useEffect(() => input.current.focus(), []);
 
-  const say = (message) => setMessages((all) => [...all, message].slice(-MAX_MESSAGES));
   const send = async (text, consent, label = text) => {
     if (isBusy || !text.trim()) return;
     const pressed = consent && last.actions.find((action) => action.confirmationToken);
-    say({ text: pressed?.label ?? label, isMine: true });
+    addMessage({ text: pressed?.label ?? label, isMine: true });
     setBusy(true);
     setError(null);
     const shown = shownAt(location.pathname);
+    const before = talk.value;
     const request = {
-      ...conversation.current,
+      conversation: before.conversation,
+      confirmationToken: before.confirmationToken,
       ...consent,
       text,
       requestId: pressed?.requestId ?? newRequestId(),
       languageCode: language.value,
       inPage: true,
       ...shown,
-      eventIsNew: shown.event !== lastEvent.current,
+      eventIsNew: shown.event !== before.event,
     };
     try {
       const code = await usableCode();
       // The conversation keeps a code, and one that was typed there replaces the tab's.
-      const isNew = code !== lastCode.current || request.eventIsNew;
+      const isNew = code !== before.code || request.eventIsNew;
       const answer = await sendMessage({ ...request, promoCode: (isNew && code) || undefined });
-      lastCode.current = code;
-      lastEvent.current = shown.event;
-      conversation.current = { conversation: answer.conversation, confirmationToken: answer.confirmationToken };
-      say({ text: answer.text, actions: answer.suggestedActions, booking: answer.booking });
-      input.current.value = '';
+      const { conversation, confirmationToken, orderLines, booking } = answer;
+      changeTalk({ conversation, confirmationToken, event: shown.event, code });
+      addMessage({ text: answer.text, actions: answer.suggestedActions, orderLines, booking });
+      if (input.current) input.current.value = '';
     } catch (refusal) {
       if (refusal instanceof SessionDeclined) return;
       // The error is that of the call: the booking or cancellation may have been made.
-      if (consent) say({ text: t.assistantNoOutcome, actions: [{ ...pressed, requestId: request.requestId }] });
+      const actions = [{ ...pressed, requestId: request.requestId }];
+      if (consent) addMessage({ text: t.assistantNoOutcome, actions, orderLines: last.orderLines });
       else setError(refusal);
     } finally {
       refreshReservations();
@@ -92,6 +91,11 @@ export function Assistant({ onClose }) {
   const submit = (event) => {
     event.preventDefault();
     send(input.current.value);
+  };
+  const leave = (page) => {
+    // The checkout may pay for the order or change it.
+    if (page.includes('/holds/')) withdrawOffer();
+    onClose();
   };
   const last = messages.at(-1);
   return html`
@@ -110,7 +114,7 @@ export function Assistant({ onClose }) {
       ${
         !isBusy &&
         last.actions?.length > 0 &&
-        html`<${AssistantActions} actions=${last.actions} onSend=${send} onLeave=${onClose} />`
+        html`<${AssistantActions} actions=${last.actions} orderLines=${last.orderLines} onSend=${send} onLeave=${leave} />`
       }
       <form onSubmit=${submit}>
         <input ref=${input} aria-label=${t.yourMessage} placeholder=${t.messageExample}

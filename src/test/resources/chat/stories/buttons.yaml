@@ -54,7 +54,7 @@ after a sale, a wish about the booking gets the booking:
     - say: "Could we make it the 17th instead?"
       rule: shows_booking
       hear: ["I have changed nothing", "Hamlet, Saturday 10 January"]
-      labels: [Cancel the booking, Another date, Return some tickets, Send to a friend, A seat beside, Open the booking, Book something else]
+      labels: [Cancel the booking, Another date, Return some tickets, Send to a friend, A seat beside, More tickets, Open the booking, Book something else]
     - { say: "we need only 2 tickets for Hamlet now", rule: shows_booking }
     - { say: "two more", rule: shows_booking }
     - { choose: A seat beside }
@@ -85,7 +85,7 @@ a booking has no button for what it does not allow:
     - { say: "two tickets for the Tempest" }
     - { say: "Yes", press: 1 }
     - { organizer: ends_refunds, event: tempest, other_buys: [A-2, A-5] }
-    - { after_minutes: 2, say: "my bookings", labels: [Send to a friend, Open the booking, Book something else] }
+    - { after_minutes: 2, say: "my bookings", labels: [Send to a friend, More tickets, Open the booking, Book something else] }
 
 seats are together only if the shop's search finds them so:
   - { event: tempest, other_buys: [A-3, B-4, C-2], say: "are there 4 seats together for the Tempest?", hear: ["13 free seats", "not side by side"], never: ["Yes"] }

@@ -133,4 +133,5 @@ a yes with a code or a kind is read back again:
     - { say: "two for Hamlet on 17 January", hear: ["£108.00"] }
     - { say: "yes, with code SPRING", hear: ["£86.40", "Shall I book"], bookings: [] }
     - { say: "yes, one is a child", hear: ["1 × Under 16", "Shall I book"], bookings: [] }
-    - { say: "yes, a week earlier", hear: ["10 January", "Shall I book"], bookings: [] }
+    - { say: "yes, a week earlier", hear: ["Which date of Hamlet"], bookings: [] }
+    - { choose: "Saturday 10 January, 19:30", hear: ["1 × Under 16", "10 January", "Shall I book"], bookings: [] }

@@ -60,7 +60,8 @@ a date relative to the last one:
   in_page: true
   steps:
     - { say: "Zwei Karten für Hamlet am 10. Januar", hear: ["10. Januar"] }
-    - { say: "Und eine Woche später?", hear: ["2 Karten", "17. Januar"], rule: shifted_date }
+    - { say: "Und eine Woche später?", hear: ["Welchen Termin"], rule: relative_date }
+    - { choose: "Samstag, 17. Januar, 19:30", hear: ["2 Karten", "17. Januar"] }
     - { say: "Dann doch für den 22.", hear: ["2 Karten", "22. Januar"] }
 
 a budget alone is a search:

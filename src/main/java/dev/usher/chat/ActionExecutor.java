@@ -169,12 +169,20 @@ public record ActionExecutor(
   CompletionStage<Offer> readOffer(ChatClient.Turn turn, long nowMs, Duration timeout) {
     var house = directory.house().thenApply(Optional::of).exceptionally(unread -> Optional.empty());
     var series = seats.groupOf(BookingName.ORDERS).readStale(view -> view.orders().allSeries());
+    CompletionStage<List<OwnBooking>> own =
+        turn.caller() == TurnFacts.Caller.VISITOR
+            ? CompletableFuture.completedStage(List.of())
+            : readBookings(turn, nowMs, timeout);
     return seats
         .readAll(
             ActionExecutor::published, Comparator.comparing(Published::event, BY_START), timeout)
         .thenCompose(
             events ->
-                house.thenCombine(series, (known, all) -> offer(events, all, known, turn, nowMs)));
+                own.thenCompose(
+                    booked ->
+                        house.thenCombine(
+                            series,
+                            (known, all) -> offer(events, all, known, booked, turn, nowMs))));
   }
 
   private record Published(Event event, SeatPlan plan) {}
@@ -191,6 +199,7 @@ public record ActionExecutor(
       List<Published> all,
       List<SeriesRecord> series,
       Optional<HouseSettings> house,
+      List<OwnBooking> booked,
       ChatClient.Turn turn,
       long nowMs) {
     var plans = new HashMap<String, SeatPlan>();
@@ -220,6 +229,7 @@ public record ActionExecutor(
         new TurnFacts(
             turn.caller(),
             page,
+            booked,
             plans,
             contact,
             hasMail,

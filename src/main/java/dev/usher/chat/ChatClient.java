@@ -1,6 +1,7 @@
 package dev.usher.chat;
 
 import dev.usher.auth.AuthActorMessages.Principal;
+import dev.usher.chat.conversation.DialogueReply.OrderLine;
 import dev.usher.chat.conversation.DialogueReply.SuggestedAction;
 import dev.usher.chat.conversation.TurnFacts;
 import java.time.Duration;
@@ -123,6 +124,7 @@ public interface ChatClient {
    * @param model hash of the model, or empty
    * @param reasons the template, or the words with the most weight for the intent
    * @param language of the text
+   * @param orderLines empty unless an order waits to be paid; an older node sends null
    * @param seatUse null if the turn asked for no seats, or its user has no guest's limits
    */
   record Reply(
@@ -138,7 +140,12 @@ public interface ChatClient {
       String model,
       List<String> reasons,
       String language,
+      List<OrderLine> orderLines,
       @Nullable SeatUse seatUse) {
+    public Reply {
+      orderLines = orderLines == null ? List.of() : List.copyOf(orderLines);
+    }
+
     Reply withSeatUse(SeatUse use) {
       return new Reply(
           text,
@@ -153,6 +160,7 @@ public interface ChatClient {
           model,
           reasons,
           language,
+          orderLines,
           use);
     }
   }

@@ -309,6 +309,7 @@ public final class ChatbotActor
         "",
         List.of(),
         pipeline.language().id(),
+        List.of(),
         null);
   }
 

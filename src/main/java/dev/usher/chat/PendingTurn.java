@@ -42,6 +42,7 @@ final class PendingTurn {
   private Languages.LanguagePipeline pipeline;
   private @Nullable NluResult nluResult;
   private @Nullable DialogueManager turnDialogue;
+  private @Nullable TurnInput turnInput;
   private int seatsHeld;
   private int seatsPaid;
   private boolean isDeclined;
@@ -132,6 +133,7 @@ final class PendingTurn {
             lastReplyText,
             holdId(),
             now.toEpochMilli());
+    turnInput = input;
     return dialogue.complete(
         conversation,
         input,
@@ -326,6 +328,7 @@ final class PendingTurn {
         Stream.concat(result.reasons().stream(), reply.rules().stream().map("rule "::concat))
             .toList(),
         pipeline.language().id(),
+        requireNonNull(turnDialogue).orderLines(response, requireNonNull(turnInput)),
         null);
   }
 

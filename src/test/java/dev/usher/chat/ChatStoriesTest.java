@@ -78,6 +78,8 @@ class ChatStoriesTest {
           "wants_seats",
           "yard_event",
           "labels",
+          "lines",
+          "new_talk",
           "rule",
           "press",
           "choose",
@@ -147,7 +149,7 @@ class ChatStoriesTest {
 
   private static final class Story {
     private final ChatFixture fixture;
-    private final ActorRef<ChatbotActor.Command> chat;
+    private ActorRef<ChatbotActor.Command> chat;
     private final List<String> tokens = new ArrayList<>();
     private final String language;
     private List<DialogueReply.SuggestedAction> offered = List.of();
@@ -157,9 +159,13 @@ class ChatStoriesTest {
 
     Story(String language, boolean inPage, boolean season) {
       fixture = new ChatFixture(DIRECTORY, season);
-      chat = KIT.spawn(ChatbotActor.create("node-1~story-" + TestRandom.id(), fixture.deps));
+      chat = newTalk(fixture);
       this.inPage = inPage;
       this.language = language;
+    }
+
+    private static ActorRef<ChatbotActor.Command> newTalk(ChatFixture fixture) {
+      return KIT.spawn(ChatbotActor.create("node-1~story-" + TestRandom.id(), fixture.deps));
     }
 
     void play(List<Object> steps) {
@@ -196,6 +202,9 @@ class ChatStoriesTest {
     }
 
     private void happen(Map<String, Object> parts) {
+      if (parts.containsKey("new_talk")) {
+        chat = newTalk(fixture);
+      }
       if (parts.containsKey("after_minutes")) {
         fixture.replica.advanceTime(
             Duration.ofMinutes(Integer.parseInt(text(parts, "after_minutes", ""))));
@@ -336,7 +345,9 @@ class ChatStoriesTest {
     private void check(Map<String, Object> parts, ChatClient.Reply reply) {
       String said = text(parts, "say", "");
       for (var fragment : texts(parts.getOrDefault("hear", List.of()))) {
-        assertThat(reply.text()).as("the answer to '%s'", said).contains(fragment);
+        assertThat(reply.text())
+            .as("the answer to '%s', read as %s %s", said, reply.intent(), reply.reasons())
+            .contains(fragment);
       }
       for (var fragment : texts(parts.getOrDefault("never", List.of()))) {
         assertThat(reply.text()).as("the answer to '%s'", said).doesNotContain(fragment);
@@ -371,6 +382,15 @@ class ChatStoriesTest {
       var labels = reply.suggestions().stream().map(DialogueReply.SuggestedAction::label).toList();
       assertThat(labels).containsAll(texts(parts.getOrDefault("offers", List.of())));
       assertThat(labels).noneMatch(texts(parts.getOrDefault("lacks", List.of()))::contains);
+      if (parts.containsKey("lines")) {
+        assertThat(reply.orderLines())
+            .extracting(line -> line.value() + (line.label().isEmpty() ? "" : " > " + line.label()))
+            .isEqualTo(texts(parts.get("lines")));
+      }
+      if (reply.suggestions().stream()
+          .anyMatch(action -> action.confirms() && action.label().contains("Pay"))) {
+        assertThat(reply.orderLines()).as("the order above the button after '%s'", said).hasSize(4);
+      }
       if (parts.containsKey("rule")) {
         assertThat(reply.reasons()).contains("rule " + parts.get("rule"));
       }

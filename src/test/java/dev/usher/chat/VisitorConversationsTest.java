@@ -14,7 +14,8 @@ class VisitorConversationsTest {
     var visitors = new VisitorConversations(Duration.ofHours(1));
     var reply =
         new ChatClient.Reply(
-            "", "", 0, List.of(), List.of(), "", List.of(), "", "", "", List.of(), "en", null);
+            "", "", 0, List.of(), List.of(), "", List.of(), "", "", "", List.of(), "en", List.of(),
+            null);
     var ids =
         IntStream.rangeClosed(0, VisitorConversations.MAX_CONVERSATIONS)
             .mapToObj(n -> "c" + n)

@@ -80,8 +80,12 @@ public record Conversation(
       entities = List.copyOf(entities);
     }
 
+    /**
+     * Requests are stored. Older nodes know no intent that explains the shop, so it becomes help.
+     */
     public static Request of(NluResult message) {
-      return new Request(message.intent(), message.entities(), message.wishes());
+      var intent = message.intent().explainsShop() ? IntentId.HELP : message.intent();
+      return new Request(intent, message.entities(), message.wishes());
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.usher.chat.conversation;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
+import dev.usher.seats.proto.HoldRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param missing slots that the assistant asks for
  * @param bookingName of the booking made or cancelled, or empty
  * @param rules that applied to the message
+ * @param held the hold that the turn has made, if any
  */
 public record DialogueReply(
     ReplyId id,
@@ -23,7 +25,8 @@ public record DialogueReply(
     List<SlotId> missing,
     List<SuggestedAction> suggestions,
     String bookingName,
-    List<String> rules) {
+    List<String> rules,
+    @Nullable HoldRecord held) {
   /**
    * A possible next step.
    *
@@ -74,6 +77,15 @@ public record DialogueReply(
     }
   }
 
+  /**
+   * One fact of an order that is read back.
+   *
+   * @param name {@code date}, {@code tickets}, {@code seats} or {@code sum}
+   * @param label of the press that changes the fact; empty like {@code text} if there is none
+   * @param text of that press
+   */
+  public record OrderLine(String name, String value, String label, String text) {}
+
   public DialogueReply {
     missing = List.copyOf(missing);
     suggestions = List.copyOf(suggestions);
@@ -84,7 +96,7 @@ public record DialogueReply(
   }
 
   public DialogueReply withText(String other) {
-    return new DialogueReply(id, other, missing, suggestions, bookingName, rules);
+    return new DialogueReply(id, other, missing, suggestions, bookingName, rules, held);
   }
 
   public DialogueReply withSuffix(String sentence) {
@@ -113,15 +125,16 @@ public record DialogueReply(
         next.missing,
         withButtons(next.suggestions).suggestions,
         bookingName,
-        Stream.concat(rules.stream(), next.rules.stream()).toList());
+        Stream.concat(rules.stream(), next.rules.stream()).toList(),
+        next.held == null ? held : next.held);
   }
 
   public DialogueReply missing(SlotId slot) {
-    return new DialogueReply(id, text, List.of(slot), suggestions, bookingName, rules);
+    return new DialogueReply(id, text, List.of(slot), suggestions, bookingName, rules, held);
   }
 
   public DialogueReply withSuggestions(List<SuggestedAction> actions) {
-    return new DialogueReply(id, text, missing, actions, bookingName, rules);
+    return new DialogueReply(id, text, missing, actions, bookingName, rules, held);
   }
 
   /** Replaces the suggestions, but keeps the links. */
@@ -140,13 +153,17 @@ public record DialogueReply(
     return withSuggestions(all);
   }
 
+  public DialogueReply withHeld(HoldRecord hold) {
+    return new DialogueReply(id, text, missing, suggestions, bookingName, rules, hold);
+  }
+
   public DialogueReply withBookingName(String name) {
-    return new DialogueReply(id, text, missing, suggestions, name, rules);
+    return new DialogueReply(id, text, missing, suggestions, name, rules, held);
   }
 
   /** Puts these rules before those that the reply names already. */
   public DialogueReply withRules(List<String> names) {
     var all = Stream.concat(names.stream(), rules.stream()).toList();
-    return new DialogueReply(id, text, missing, suggestions, bookingName, all);
+    return new DialogueReply(id, text, missing, suggestions, bookingName, all, held);
   }
 }

@@ -15,6 +15,9 @@ import java.util.stream.Stream;
  * @param values what was chosen; a correction without values asks for its options
  */
 public record Press(Kind kind, List<String> values) {
+  /** Leaves the date of an order open among those of the event's production. */
+  public static final String ANY_DATE = "any";
+
   private static final String PREFIX = "press:";
 
   public enum Kind {
@@ -28,7 +31,7 @@ public record Press(Kind kind, List<String> values) {
     /** Leaves the options of a correction, and changes nothing. */
     BACK,
     PROGRAMME,
-    /** Begins an order. May take the id of an event and a number of tickets. */
+    /** Begins an order. May take the id of an event, a number of tickets and {@link #ANY_DATE}. */
     ORDER,
     // The first value of each of the following is a booking, as eventId/bookingId.
     BOOKING,

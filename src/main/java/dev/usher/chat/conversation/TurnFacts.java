@@ -9,6 +9,7 @@ import java.util.Map;
 /**
  * What one turn knows besides the conversation and the catalog.
  *
+ * @param bookings those that "My tickets" lists for the caller when the turn begins, newest first
  * @param plans by event id
  * @param contact how buyers reach the box office, in the house's own words
  * @param otherWays what the checkout takes besides cards
@@ -16,6 +17,7 @@ import java.util.Map;
 public record TurnFacts(
     Caller caller,
     ShownPage page,
+    List<DialogueAction.OwnBooking> bookings,
     Map<String, SeatPlan> plans,
     List<String> contact,
     boolean hasMail,
@@ -27,6 +29,7 @@ public record TurnFacts(
       new TurnFacts(
           Caller.ACCOUNT,
           ShownPage.NONE,
+          List.of(),
           Map.of(),
           List.of(),
           false,

@@ -5,7 +5,6 @@ import dev.usher.chat.conversation.Conversation;
 import dev.usher.chat.conversation.DialogueAction;
 import dev.usher.chat.conversation.DialogueAction.EventSeats;
 import dev.usher.chat.conversation.DialogueAction.OwnBooking;
-import dev.usher.chat.conversation.DialogueAction.ReadBookings;
 import dev.usher.chat.conversation.DialogueAction.ReadSeats;
 import dev.usher.chat.conversation.DialogueAction.Respond;
 import dev.usher.chat.conversation.DialogueReply;
@@ -79,7 +78,7 @@ record AfterSaleHandler(
                   formatter.text(
                       ReplyId.SHOWN_BOOKING, BookingNumber.of(page.eventId(), page.bookingId()))));
     }
-    return new ReadBookings(
+    return myBookings.withBookings(
         bookings -> {
           var own = myBookings.meant(conversation, bookings, input).orElse(null);
           if (own == null) {
@@ -93,7 +92,8 @@ record AfterSaleHandler(
               };
           boolean isAboutChange =
               reply.id() == ReplyId.CANCELLATION_POLICY || reply.id() == ReplyId.CHANGE_BOOKING;
-          return isAboutChange && conversation.isIdle() && !conversation.bookingSuggested()
+          boolean getsCard = isAboutChange || !MyBookingsHandler.named(bookings, input).isEmpty();
+          return getsCard && conversation.isIdle() && !conversation.bookingSuggested()
               ? myBookings.show(conversation, answer, List.of(own), input)
               : new Respond(conversation.afterShowing(own.key()), withBooking(answer, own));
         });
@@ -101,7 +101,7 @@ record AfterSaleHandler(
 
   /** Does what a booking's button says, or shows the booking if it no longer allows that. */
   DialogueAction press(Conversation conversation, Press press, TurnInput input) {
-    return new ReadBookings(
+    return myBookings.withBookings(
         all ->
             all.stream()
                 .filter(own -> MyBookingsHandler.isActive(own) && own.key().equals(press.value(0)))
@@ -196,7 +196,7 @@ record AfterSaleHandler(
         numbers.isEmpty() || input.wording().has(lexicon.cues().afterSale().oneMore())
             ? 1
             : Math.max(1, Integer.parseInt(numbers.getLast().value()));
-    return new ReadBookings(
+    return myBookings.withBookings(
         bookings ->
             myBookings
                 .meant(conversation, bookings, input)

@@ -3,10 +3,9 @@ package dev.usher.chat.dialogue;
 import dev.usher.chat.conversation.Conversation;
 import dev.usher.chat.conversation.DialogueAction;
 import dev.usher.chat.conversation.DialogueAction.OwnBooking;
-import dev.usher.chat.conversation.DialogueAction.ReadBookings;
 import dev.usher.chat.conversation.DialogueAction.Respond;
 import dev.usher.chat.conversation.DialogueReply.SuggestedAction;
-import dev.usher.chat.conversation.TurnFacts;
+import dev.usher.chat.conversation.Form;
 import dev.usher.chat.conversation.TurnInput;
 import dev.usher.chat.language.ConsentPhrases;
 import dev.usher.chat.language.IntentId;
@@ -15,19 +14,22 @@ import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.language.SystemAct;
 import dev.usher.chat.language.Tokenizer;
+import dev.usher.chat.rules.AfterSaleTopic;
 import dev.usher.chat.rules.MessageInterpreter;
 import dev.usher.chat.rules.MessageInterpreter.Interpretation;
 import dev.usher.chat.rules.ShopTopic;
+import dev.usher.chat.understanding.NluResult;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Once a conversation has made or listed a booking, or its page shows one, a message that is no
- * clear question, cancellation or whole new order gets that booking, with its buttons. So the
- * assistant need not guess what "the 16th instead" or "only two" should do, and starts no sale by
- * mistake.
+ * Lets the buyer's own bookings choose the reply. A message that may be about one of them gets its
+ * card: the booking, its balance and its buttons. Only a clear question, a cancellation, a plain
+ * order and an answer within an open form go on as usual. So the assistant need not guess what "the
+ * 16th instead" or "only two" should do, and begins no second sale by mistake.
  *
  * @param input the message before the rules have interpreted it
  */
@@ -42,40 +44,96 @@ record AfterSaleRule(
   /** Thanks of up to this many words have no room for a wish. */
   private static final int MAX_COURTESY_WORDS = 3;
 
-  /** Returns the booking, or else the usual answer. */
+  /** Returns the card, or else the usual answer. */
   DialogueAction apply(Supplier<DialogueAction> usual) {
-    var facts = formatter.facts();
-    boolean isOnPage =
-        !facts.page().bookingId().isEmpty() && facts.caller() != TurnFacts.Caller.VISITOR;
-    if (!(before.knowsBooking() || isOnPage) || before.outcomePending() || isOfShopTopic()) {
+    var all = formatter.facts().bookings();
+    if (all.isEmpty() || before.outcomePending() || isOfShopTopic()) {
       return usual.get();
     }
-    return new ReadBookings(
-        all -> {
-          var meant = myBookings.candidates(before, all, input);
-          if (meant.isEmpty() || !before.isIdle()) {
-            return usual.get().mapResponse(done -> orEnded(all, withEarlier(all, done)));
-          }
-          if (meant.size() == 1 && saysCancel()) {
-            return myBookings.cancelChosen(before, meant.getFirst().key());
-          }
-          if (!isClear(all) && !continuesSearch(all)) {
-            return show(meant, all);
-          }
-          return usual
-              .get()
-              .mapResponse(
-                  done ->
-                      isUnmatched(done)
-                          ? show(meant, all)
-                          : orEnded(all, withOwnSum(meant, all, withEarlier(all, done))));
-        });
+    var meant = meant(all);
+    var unpaid = all.stream().filter(MyBookingsHandler::isUnpaid).toList();
+    if (asksHowToPay()
+        && before.hold() == null
+        && before.confirmation() == null
+        && !read.message().is(IntentId.BOOK_TICKETS)
+        && !(unpaid.isEmpty() && named(all).isEmpty())) {
+      return showBalance(unpaid.isEmpty() ? meant : unpaid);
+    }
+    if (meant.isEmpty() || !(before.isIdle() || leavesForm(all))) {
+      return usual.get().mapResponse(done -> orEnded(all, withEarlier(all, done)));
+    }
+    if (meant.size() == 1 && saysCancel() && isAfterSale()) {
+      return myBookings.cancelChosen(before, meant.getFirst().key());
+    }
+    if (read.message().is(IntentId.MY_BOOKINGS)
+        && (!named(all).isEmpty() || input.wording().has(lexicon().visitors().adjacent()))) {
+      return show(meant, all, "");
+    }
+    String unchanged = formatter.text(ReplyId.NOTHING_CHANGED);
+    if (!isClear(all) && !continuesSearch(all)) {
+      return show(meant, all, unchanged);
+    }
+    return usual
+        .get()
+        .mapResponse(
+            done ->
+                isUnmatched(done)
+                    ? show(meant, all, unchanged)
+                    : orEnded(all, withOwnSum(meant, all, withEarlier(all, done))));
+  }
+
+  /** The bookings that the message may be about. Past ones count only once they are the subject. */
+  private List<OwnBooking> meant(List<OwnBooking> all) {
+    var ofPage = ofEvents(all).stream().filter(own -> !isAfterSale()).toList();
+    return myBookings
+        .candidates(before, named(all).isEmpty() && !ofPage.isEmpty() ? ofPage : all, input)
+        .stream()
+        .filter(own -> own.isAhead(input.nowMs()) || isAfterSale())
+        .toList();
+  }
+
+  private List<OwnBooking> named(List<OwnBooking> all) {
+    return MyBookingsHandler.named(all, input);
+  }
+
+  /** The bookings for the productions that the message is about, perhaps only by its page. */
+  private List<OwnBooking> ofEvents(List<OwnBooking> all) {
+    var events = Form.SlotValues.EMPTY.merge(read.message()).eventIds();
+    return MyBookingsHandler.ofProductions(all, events, input);
+  }
+
+  /** Whether the conversation has made or shown a booking, or its page shows one. */
+  private boolean isAfterSale() {
+    return before.knowsBooking() || !formatter.facts().page().bookingId().isEmpty();
+  }
+
+  /** Whether the message turns from an open question to a booking for another production. */
+  private boolean leavesForm(List<OwnBooking> all) {
+    var said = input.nluResult();
+    var open = MyBookingsHandler.ofProductions(all, before.slots().eventIds(), input);
+    return (said.is(IntentId.CHANGE_BOOKING) || read.message().is(IntentId.CHANGE_BOOKING))
+        && !named(all).isEmpty()
+        && (!before.concernsBooking() || Collections.disjoint(named(all), open));
+  }
+
+  private boolean asksHowToPay() {
+    return read.message().is(IntentId.PAY, IntentId.PAYMENT_METHODS)
+        || AfterSaleTopic.generalAnswer(read.message(), input.wording(), lexicon())
+            .equals(Optional.of(ReplyId.PAY_LATER));
+  }
+
+  /** The checkout takes no open balance, so the usual answer about paying would be untrue. */
+  private DialogueAction showBalance(List<OwnBooking> bookings) {
+    String ways = new ShopHandler(formatter, lexicon()).waysForNewTickets(before, input);
+    var reply = formatter.reply(ReplyId.VISITOR_ANSWER, ways).withRules(List.of(RULE));
+    return myBookings.show(before, reply, bookings, input);
   }
 
   /** In place of a hand-over, says what has become of the bookings that have just ended. */
   private Respond orEnded(List<OwnBooking> all, Respond response) {
     var ended = ended(all);
     if (ended.isEmpty()
+        || !isAfterSale()
         || !before.isIdle()
         || response.reply().id() != ReplyId.HAND_OVER
         || read.message().is(IntentId.HUMAN_AGENT)) {
@@ -104,16 +162,14 @@ record AfterSaleRule(
         : meant;
   }
 
-  private DialogueAction show(List<OwnBooking> candidates, List<OwnBooking> all) {
+  private DialogueAction show(List<OwnBooking> candidates, List<OwnBooking> all, String first) {
     var meant = withSameEvent(candidates, all);
     var owed = ended(all);
     var reply = formatter.reply(meant.size() == 1 ? ReplyId.WHAT_NEXT : ReplyId.WHICH_NEXT);
-    String lead =
-        formatter.text(ReplyId.NOTHING_CHANGED)
-            + (owed.isEmpty() ? "" : " " + myBookings.describe(owed));
+    String lead = (first + (owed.isEmpty() ? "" : " " + myBookings.describe(owed))).strip();
     var others =
         MyBookingsHandler.titles(input).stream()
-            .filter(ids -> myBookings.ofProductions(all, ids, input).isEmpty())
+            .filter(ids -> MyBookingsHandler.ofProductions(all, ids, input).isEmpty())
             .flatMap(ids -> input.catalog().event(ids.getFirst()).stream())
             .map(
                 event ->
@@ -122,7 +178,11 @@ record AfterSaleRule(
                         formatter.text(ReplyId.ASK_AVAILABILITY, event.displayName())))
             .findFirst();
     return myBookings
-        .show(before, reply.withRules(List.of(RULE)), meant, input)
+        .show(
+            before.changeSubject(),
+            reply.withRules(List.of(RULE)),
+            meant,
+            input.withNluResult(read.message()))
         .mapResponse(
             shown ->
                 new Respond(
@@ -134,7 +194,7 @@ record AfterSaleRule(
   /** An order for a booked production, or right after a booking, says that it replaces nothing. */
   private Respond withEarlier(List<OwnBooking> all, Respond response) {
     var after = response.conversation();
-    var earlier = myBookings.ofProductions(all, after.slots().eventIds(), input);
+    var earlier = MyBookingsHandler.ofProductions(all, after.slots().eventIds(), input);
     if (earlier.isEmpty() && before.form() == null) {
       earlier =
           all.stream()
@@ -144,22 +204,31 @@ record AfterSaleRule(
     }
     boolean wasSaid =
         before.concernsBooking()
-            && earlier.equals(myBookings.ofProductions(all, before.slots().eventIds(), input));
-    if (!after.concernsBooking() || earlier.isEmpty() || wasSaid) {
-      return response;
-    }
-    String performance = formatter.performance(earlier.getFirst().event().orElseThrow());
-    return response.withPrefix(formatter.text(ReplyId.EARLIER_STAYS, performance));
+            && earlier.equals(
+                MyBookingsHandler.ofProductions(all, before.slots().eventIds(), input));
+    String sentence = formatter.alreadyBooked(earlier);
+    return !after.concernsBooking() || wasSaid || response.reply().text().contains(sentence)
+        ? response
+        : response.withPrefix(sentence);
   }
 
-  /** "How much was that?" may ask for the booking's sum as well as for the prices. */
+  /**
+   * "How much was that?" may ask for the booking's sum as well as for the prices. The prices and
+   * free seats of a booked production offer an order, so they too begin with the booking.
+   */
   private Respond withOwnSum(List<OwnBooking> meant, List<OwnBooking> all, Respond response) {
     boolean mayBeOwn =
-        read.message().is(IntentId.ASK_PRICE)
-            && !input.nluResult().hasValues()
-            && !before.isBrowsing();
-    return mayBeOwn && meant.size() == 1
-        ? response.withPrefix(myBookings.describe(withSameEvent(meant, all)))
+        named(all).isEmpty()
+            ? read.message().is(IntentId.ASK_PRICE)
+                && !input.nluResult().hasValues()
+                && !before.isBrowsing()
+                && isAfterSale()
+                && meant.size() == 1
+            : read.message().is(IntentId.ASK_PRICE, IntentId.CHECK_AVAILABILITY);
+    var reply = response.reply();
+    String own = myBookings.describeWithBalance(withSameEvent(meant, all));
+    return mayBeOwn
+        ? new Respond(response.conversation(), reply.withText(own + "\n" + reply.text()))
         : response;
   }
 
@@ -176,13 +245,17 @@ record AfterSaleRule(
         Stream.concat(before.slots().eventIds().stream(), before.listedEvents().stream()).toList();
     var named = MyBookingsHandler.titles(input).stream().flatMap(List::stream).toList();
     boolean turnsToBooking =
-        Collections.disjoint(named, open) && !myBookings.ofProductions(all, named, input).isEmpty();
+        Collections.disjoint(named, open)
+            && !MyBookingsHandler.ofProductions(all, named, input).isEmpty();
+    // After a fact about a booked production, only a bare answer goes on towards an order.
+    boolean isBare = !message.templateId().isEmpty() || input.nluResult().has(SlotId.CHOICE);
     boolean movesBooking =
-        changes()
+        (changes() || !(isBare || before.bookingSuggested()))
             && !before.concernsBooking()
-            && !myBookings.ofProductions(all, before.slots().eventIds(), input).isEmpty();
+            && !MyBookingsHandler.ofProductions(all, before.slots().eventIds(), input).isEmpty();
     boolean isAnswer = message.hasValues() || !message.templateId().isEmpty();
     return before.isBrowsing()
+        && before.isIdle()
         && !turnsToBooking
         && !movesBooking
         && !message.is(IntentId.CHANGE_BOOKING)
@@ -213,13 +286,19 @@ record AfterSaleRule(
 
   private boolean isClear(List<OwnBooking> all) {
     var message = read.message();
+    if (!before.isIdle()) {
+      return false;
+    }
+    // A new conversation that names no booked production leaves these to the usual answer.
+    boolean isNew = !isAfterSale() && ofEvents(all).isEmpty() && named(all).isEmpty();
+    if (isNew && !changes() && !message.is(IntentId.CHANGE_BOOKING)) {
+      return true;
+    }
     return switch (message.intent()) {
       case BOOK_TICKETS, INFORM ->
           read.rules().contains(MessageInterpreter.AFTER_SALE) || (!changes() && isWholeOrder(all));
       case FIND_EVENTS, EVENT_INFO, ASK_PRICE, CHECK_AVAILABILITY ->
-          message.isClear()
-              && !changes()
-              && !read.rules().contains(MessageInterpreter.UNCLEAR_MESSAGE);
+          message.isClear() && !changes();
       // The short answers to these would pass for agreement with whatever else the message says.
       case GREET, THANK, GOODBYE, AFFIRM ->
           !message.hasValues()
@@ -227,6 +306,8 @@ record AfterSaleRule(
                   || (message.isClear() && words().size() <= MAX_COURTESY_WORDS));
       case DENY -> before.lastAct() == SystemAct.ANYTHING_ELSE && !message.templateId().isEmpty();
       case CHANGE_BOOKING, REQUEST_ALTERNATIVES, ABORT, UNSURE -> false;
+      case CANCEL_BOOKING, REFUND_REQUEST ->
+          message.decision() == NluResult.Decision.ACCEPT || named(all).isEmpty();
       default -> message.isClear() || !message.intent().isQuestion();
     };
   }
@@ -237,18 +318,25 @@ record AfterSaleRule(
    */
   private boolean isWholeOrder(List<OwnBooking> all) {
     var message = read.message();
-    var said = input.nluResult();
-    var cues = lexicon().cues();
     if (!message.has(SlotId.EVENT)) {
       return false;
     }
-    var events = message.entitiesOf(SlotId.EVENT).getFirst().values();
-    return myBookings.ofProductions(all, events, input).isEmpty()
-        || (said.has(SlotId.EVENT)
-            && message.has(SlotId.QUANTITY, SlotId.SEAT)
-            && said.isClear()
-            && said.is(IntentId.BOOK_TICKETS, IntentId.INFORM)
-            && Stream.of(cues.part(), cues.some(), cues.returns(), cues.corrections())
-                .noneMatch(input.wording()::has));
+    if (ofEvents(all).isEmpty() && named(all).isEmpty()) {
+      return true;
+    }
+    var said = input.nluResult();
+    var cues = lexicon().cues();
+    var doubts =
+        Stream.of(
+            cues.part(),
+            cues.some(),
+            cues.returns(),
+            cues.corrections(),
+            lexicon().quantities().less());
+    return (said.has(SlotId.EVENT) || !isAfterSale())
+        && message.has(SlotId.QUANTITY, SlotId.SEAT)
+        && said.is(IntentId.BOOK_TICKETS, IntentId.INFORM)
+        && HandOverRule.isSure(said)
+        && doubts.noneMatch(input.wording()::has);
   }
 }

@@ -9,13 +9,18 @@ import dev.usher.chat.conversation.DialogueAction.ReadSeats;
 import dev.usher.chat.conversation.DialogueAction.Respond;
 import dev.usher.chat.conversation.DialogueReply;
 import dev.usher.chat.conversation.DialogueReply.SuggestedAction;
+import dev.usher.chat.conversation.EventFilter;
+import dev.usher.chat.conversation.Form;
+import dev.usher.chat.conversation.Press;
 import dev.usher.chat.conversation.Press.Kind;
 import dev.usher.chat.conversation.TurnInput;
 import dev.usher.chat.language.ReplyId;
+import dev.usher.chat.language.SlotId;
 import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.text.Characters;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -34,7 +39,7 @@ record BookingActions(ReplyFormatter formatter) {
         read ->
             new Respond(
                 conversation.withForm(null).afterShowing(own.key()),
-                reply.withSuggestions(buttons(own, read, input.nowMs()))));
+                reply.withSuggestions(buttons(own, read, input))));
   }
 
   /** Gives the reply to a sale the booking's buttons. It is sent even if they cannot be read. */
@@ -54,8 +59,7 @@ record BookingActions(ReplyFormatter formatter) {
             new ReadSeats(
                 own.booking().getEventId(),
                 read -> {
-                  var all =
-                      Stream.concat(kept.stream(), buttons(own, read, input.nowMs()).stream());
+                  var all = Stream.concat(kept.stream(), buttons(own, read, input).stream());
                   return new Respond(conversation, reply.withSuggestions(all.distinct().toList()));
                 });
     return new DialogueAction.BestEffort(
@@ -70,7 +74,8 @@ record BookingActions(ReplyFormatter formatter) {
   }
 
   /** Ends the turn with a button for each of several bookings. */
-  Respond offerChoice(Conversation conversation, DialogueReply reply, List<OwnBooking> bookings) {
+  Respond offerChoice(
+      Conversation conversation, DialogueReply reply, List<OwnBooking> bookings, TurnInput input) {
     var buttons = new ArrayList<SuggestedAction>();
     for (var own : bookings.stream().limit(EventResolver.MAX_LINES).toList()) {
       String title = Characters.printable(formatter.translated(formatter.eventName(own.event())));
@@ -80,6 +85,9 @@ record BookingActions(ReplyFormatter formatter) {
       String seats = formatter.seats(own.booking().getEventId(), own.booking().getSeatIdsList());
       buttons.add(
           Kind.BOOKING.button(title + ", " + day + (isTwin ? ", " + seats : ""), own.key()));
+    }
+    if (bookings.stream().map(own -> formatter.eventName(own.event())).distinct().count() == 1) {
+      moreTickets(bookings.getFirst(), input).ifPresent(buttons::add);
     }
     buttons.add(bookSomethingElse());
     return new Respond(
@@ -115,7 +123,8 @@ record BookingActions(ReplyFormatter formatter) {
             : !SeatMatcher.beside(read.seats(), seats, count).isEmpty());
   }
 
-  private List<SuggestedAction> buttons(OwnBooking own, EventSeats read, long nowMs) {
+  private List<SuggestedAction> buttons(OwnBooking own, EventSeats read, TurnInput input) {
+    long nowMs = input.nowMs();
     var buttons = new ArrayList<SuggestedAction>();
     if (allows(own, Kind.CANCEL, nowMs)) {
       buttons.add(Kind.CANCEL.button(formatter.text(ReplyId.BUTTON_ASK_CANCEL), own.key()));
@@ -132,11 +141,38 @@ record BookingActions(ReplyFormatter formatter) {
     if (hasRoomBeside(own, read, 1, nowMs)) {
       buttons.add(Kind.BESIDE.button(formatter.text(ReplyId.BUTTON_BESIDE), own.key()));
     }
+    moreTickets(own, input).ifPresent(buttons::add);
     if (formatter.inPage()) {
       buttons.add(SuggestedAction.link(formatter.text(ReplyId.LINK_BOOKING), own.name()));
     }
     buttons.add(bookSomethingElse());
     return buttons;
+  }
+
+  /**
+   * Begins a further order for the booking's production, if a date is on sale. The order asks for
+   * the date, unless the message has named exactly one.
+   */
+  private Optional<SuggestedAction> moreTickets(OwnBooking own, TurnInput input) {
+    var dates =
+        input.catalog().performances(List.of(own.booking().getEventId())).stream()
+            .filter(date -> formatter.saleNotice(date, input.nowMs()).isEmpty())
+            .toList();
+    var days = input.nluResult().entitiesOf(SlotId.DATE);
+    var filter = new EventFilter(formatter.zone());
+    var named =
+        dates.stream()
+            .filter(date -> days.size() == 1)
+            .filter(
+                date ->
+                    filter.matches(date, Form.SlotValues.EMPTY.withDate(days.getFirst().value())))
+            .toList();
+    String label = formatter.text(ReplyId.BUTTON_MORE);
+    return named.size() == 1
+        ? Optional.of(Kind.ORDER.button(label, named.getFirst().eventId(), "0"))
+        : dates.stream()
+            .findFirst()
+            .map(date -> Kind.ORDER.button(label, date.eventId(), "0", Press.ANY_DATE));
   }
 
   /** A client that cannot open pages is told how to do it. */

@@ -94,6 +94,10 @@ record BookingFormHandler(
       var wishes = slots.eventIds().contains(press.value(0)) ? slots : Form.SlotValues.EMPTY;
       slots = wishes.withoutEvent().withEvent(press.value(0)).withQuantity(press.number(1));
     }
+    if (press.value(2).equals(Press.ANY_DATE)) {
+      var dates = input.catalog().performances(slots.eventIds());
+      slots = dates.isEmpty() ? slots : slots.withAnyOf(EventCatalog.ids(dates));
+    }
     return continueForm(conversation, slots, input);
   }
 
@@ -311,7 +315,18 @@ record BookingFormHandler(
             });
   }
 
+  /** The read-back of an order begins with the tickets that the buyer has for its production. */
   private Respond requestConfirmation(
+      SeatSearch search, Event event, List<Seat> plan, List<SavedCard> cards, HoldRecord hold) {
+    var booked =
+        MyBookingsHandler.ofProductions(
+            formatter.facts().bookings(), List.of(event.eventId()), search.input());
+    var offer = readBack(search, event, plan, cards, hold);
+    return new Respond(offer.conversation(), offer.reply().withHeld(hold))
+        .withPrefix(formatter.alreadyBooked(booked));
+  }
+
+  private Respond readBack(
       SeatSearch before, Event event, List<Seat> plan, List<SavedCard> cards, HoldRecord hold) {
     var search = before.holding(event.eventId());
     boolean apart = hold.hasBest() && !hold.getAdjacent();

@@ -282,6 +282,12 @@ public final class DialogueManager {
       var hint = formatter.reply(ReplyId.CODE_MEANT, input.text().toUpperCase(Locale.ROOT));
       return interruptionHandler.remind(before, input, hint);
     }
+    if (read.rules().contains(MessageInterpreter.RELATIVE_DATE)) {
+      var dates = corrections.handle(before, new Press(Press.Kind.DATE, List.of()), input);
+      if (dates.isPresent()) {
+        return dates.get();
+      }
+    }
     boolean asksForTime = read.rules().contains(MessageInterpreter.ASKS_FOR_TIME);
     // Whoever has ordered nothing yet and searches again is not asked the old question.
     boolean anew =
@@ -354,6 +360,11 @@ public final class DialogueManager {
     return turn.mapResponse(
             new OmissionReporter(formatter, eventFilter, shop, before, input)::report)
         .mapResponse(response -> myBookingsHandler.actions().afterSale(response, input));
+  }
+
+  /** The order that a finished turn leaves to be paid, as four lines; empty if there is none. */
+  public List<DialogueReply.OrderLine> orderLines(Respond response, TurnInput input) {
+    return new OrderLines(formatter, response, input).lines();
   }
 
   /**
@@ -601,8 +612,11 @@ public final class DialogueManager {
       case PAYMENT_ISSUE ->
           outcomes
               .openPayment(conversation, input)
-              .orElseGet(() -> myBookingsHandler.describeNewest(conversation));
+              .orElseGet(() -> myBookingsHandler.describeNewest(conversation, input));
       case DELIVERY -> afterSale.answer(conversation, input, AfterSaleTopic.TICKETS);
+      case HOW_TO_BOOK -> explainBooking(conversation, input);
+      case LOG_IN -> new Respond(conversation, shop.logIn());
+      case SEAT_GUARANTEE -> respond(conversation, ReplyId.SEAT_GUARANTEE);
       case PRIVACY_POLICY -> respond(conversation, ReplyId.PRIVACY_POLICY);
       case REPEAT ->
           interruptionHandler
@@ -636,23 +650,33 @@ public final class DialogueManager {
     };
   }
 
+  /** Holds nothing. If the question names a production, a button begins its order. */
+  private Respond explainBooking(Conversation conversation, TurnInput input) {
+    var reply = formatter.reply(ReplyId.HOW_TO_BOOK);
+    var slots = slotsOf(input.nluResult());
+    var dates = eventFilter.matching(slots, input.catalog());
+    if (slots.eventIds().isEmpty() || dates.isEmpty() || !conversation.isIdle()) {
+      return new Respond(conversation, reply);
+    }
+    var order = Press.Kind.ORDER.button(formatter.text(ReplyId.BUTTON_ORDER));
+    return new Respond(
+        conversation.withForm(Form.of(IntentId.FIND_EVENTS, slots)),
+        reply.withFirstSuggestion(order));
+  }
+
   /** Without another subject, "when does it start?" is about the event of the user's booking. */
   private DialogueAction withOwnEvent(
       Conversation conversation, TurnInput input, Function<TurnInput, DialogueAction> answer) {
     var message = input.nluResult();
     if (conversation.form() != null
         || message.has(SlotId.DATE)
-        || formatter.facts().caller() == TurnFacts.Caller.VISITOR
         || slotsOf(message).eventIds().size() == 1) {
       return answer.apply(input);
     }
-    return new DialogueAction.ReadBookings(
-        bookings -> {
-          var own = myBookingsHandler.meant(conversation, bookings, input);
-          String id = own.map(one -> one.booking().getEventId()).orElse("");
-          var about = input.withNluResult(message.with(SlotId.EVENT, List.of(id)));
-          return answer.apply(input.catalog().event(id).isPresent() ? about : input);
-        });
+    var own = myBookingsHandler.meant(conversation, formatter.facts().bookings(), input);
+    String id = own.map(one -> one.booking().getEventId()).orElse("");
+    var about = input.withNluResult(message.with(SlotId.EVENT, List.of(id)));
+    return answer.apply(input.catalog().event(id).isPresent() ? about : input);
   }
 
   /** The rule for returns, with its deadline if it is clear which event is meant. */

@@ -47,6 +47,15 @@ record HandOverRule(
 
   private static final Set<IntentId> COURTESY = EnumSet.range(IntentId.GREET, IntentId.GOODBYE);
 
+  private static final Set<IntentId> RETURNS =
+      EnumSet.of(
+          IntentId.CANCEL_BOOKING,
+          IntentId.CANCELLATION_POLICY,
+          IntentId.REFUND_REQUEST,
+          IntentId.REFUND_POLICY);
+
+  private static final Set<IntentId> PAYMENTS = EnumSet.range(IntentId.PAY, IntentId.PAYMENT_ISSUE);
+
   /** Returns the answer, or the hand-over in its place. */
   DialogueAction apply(Supplier<DialogueAction> answer) {
     return isMatched(input.nluResult())
@@ -90,6 +99,11 @@ record HandOverRule(
       case GREET, THANK, GOODBYE -> message.isClear() || COURTESY.contains(message.secondIntent());
       case CANCEL_BOOKING -> message.isClear() || message.hasValues() || ofTickets;
       case REFUND_REQUEST -> message.isClear() || (accepted && ofTickets);
+      // A message that lies between two of these has one subject, and the general rule answers it.
+      case CANCELLATION_POLICY, REFUND_POLICY ->
+          clear || (accepted && RETURNS.contains(message.secondIntent()));
+      case PAYMENT_ISSUE, PAYMENT_METHODS ->
+          clear || (accepted && ofTickets && PAYMENTS.contains(message.secondIntent()));
       case FIND_EVENTS ->
           clear || message.hasValues() || (accepted && says(lexicon.cues().programme()));
       default ->

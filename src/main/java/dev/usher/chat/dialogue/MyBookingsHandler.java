@@ -1,5 +1,6 @@
 package dev.usher.chat.dialogue;
 
+import dev.usher.api.booking.v1.PurchaseBalance.Standing;
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.chat.conversation.ConfirmationRequest.OfCancellation;
 import dev.usher.chat.conversation.Conversation;
@@ -11,6 +12,7 @@ import dev.usher.chat.conversation.DialogueReply;
 import dev.usher.chat.conversation.EventFilter;
 import dev.usher.chat.conversation.Form;
 import dev.usher.chat.conversation.Form.SlotValues;
+import dev.usher.chat.conversation.TurnFacts;
 import dev.usher.chat.conversation.TurnInput;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
@@ -38,6 +40,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Lists the user's bookings, and cancels one after a yes. */
@@ -48,18 +51,30 @@ record MyBookingsHandler(
     BookingActions actions) {
 
   DialogueAction list(Conversation conversation, TurnInput input) {
-    return new ReadBookings(bookings -> list(conversation, bookings, input));
+    return withBookings(bookings -> list(conversation, bookings, input));
   }
 
-  /** Answers "has the payment worked?" when no payment is unfinished. */
-  DialogueAction describeNewest(Conversation conversation) {
-    return new ReadBookings(
-        bookings ->
-            new Respond(
-                conversation,
-                bookings.isEmpty()
-                    ? formatter.reply(ReplyId.PAYMENT_STATUS_NONE)
-                    : withLink(describeNewest(bookings), bookings.getFirst())));
+  /** Goes on with the bookings as the turn has found them. A visitor is asked to log in. */
+  DialogueAction withBookings(Function<List<OwnBooking>, DialogueAction> then) {
+    return formatter.facts().caller() == TurnFacts.Caller.VISITOR
+        ? new ReadBookings(then)
+        : then.apply(formatter.facts().bookings());
+  }
+
+  /** Answers a question about a payment when none is unfinished, and says what a failure means. */
+  Respond describeNewest(Conversation conversation, TurnInput input) {
+    var bookings = formatter.facts().bookings();
+    String ifFailed = formatter.text(ReplyId.IF_PAYMENT_FAILS);
+    if (!bookings.isEmpty()) {
+      var newest = withLink(describeNewest(bookings), bookings.getFirst());
+      boolean asksForOutcome = input.wording().has(formatter.language().lexicon().cues().outcome());
+      return new Respond(conversation, newest.withSuffix(asksForOutcome ? "" : ifFailed));
+    }
+    var none =
+        formatter.facts().caller() == TurnFacts.Caller.VISITOR
+            ? ReplyId.BOOKINGS_NEED_SESSION
+            : ReplyId.PAYMENT_STATUS_NONE;
+    return new Respond(conversation, formatter.reply(none).withPrefix(ifFailed));
   }
 
   private DialogueReply describeNewest(List<OwnBooking> all) {
@@ -96,6 +111,7 @@ record MyBookingsHandler(
       lines.add(formatter.text(ReplyId.MORE_BOOKINGS, count));
     }
     unfinished.forEach(attempt -> lines.add(line(attempt, input)));
+    balance(bookings).filter(said -> unfinished.isEmpty()).ifPresent(lines::add);
     var reply = formatter.reply(ReplyId.BOOKINGS, String.join("\n", lines));
     var active = candidates(conversation.afterShowing(""), bookings, input);
     if (active.isEmpty() || !conversation.isIdle()) {
@@ -105,11 +121,48 @@ record MyBookingsHandler(
     return offer(conversation, reply, active, input);
   }
 
-  /** Begins a reply with the bookings, and gives it their buttons. */
+  /** The card of some bookings: begins a reply with them and their balance, and adds buttons. */
   DialogueAction show(
       Conversation conversation, DialogueReply reply, List<OwnBooking> bookings, TurnInput input) {
-    String text = describe(bookings) + "\n" + reply.text();
+    String text = describeWithBalance(bookings) + "\n" + reply.text();
     return offer(conversation, reply.withText(text), bookings, input);
+  }
+
+  String describeWithBalance(List<OwnBooking> bookings) {
+    return describe(bookings) + balance(bookings).map("\n"::concat).orElse("");
+  }
+
+  /**
+   * Says how to pay what the bookings' purchases leave open, or that nothing is open. The lines of
+   * the bookings have the sums. Empty while a payment is under way, and if nothing was to pay.
+   */
+  private Optional<String> balance(List<OwnBooking> bookings) {
+    var ways =
+        bookings.stream()
+            .filter(MyBookingsHandler::isUnpaid)
+            .map(this::howToPay)
+            .distinct()
+            .limit(EventResolver.MAX_LINES)
+            .toList();
+    if (!ways.isEmpty()) {
+      return Optional.of(String.join("\n", ways));
+    }
+    boolean isPaid =
+        bookings.stream().allMatch(own -> own.purchase().balance().toPay() == 0)
+            && bookings.stream()
+                .anyMatch(own -> own.purchase().balance().standing() == Standing.STANDING_PAID);
+    return isPaid ? Optional.of(formatter.text(ReplyId.NOTHING_TO_PAY)) : Optional.empty();
+  }
+
+  static boolean isUnpaid(OwnBooking own) {
+    return own.purchase().balance().unpaid() > 0;
+  }
+
+  private String howToPay(OwnBooking own) {
+    var balance = own.purchase().balance();
+    return formatter.text(
+        balance.get(Line.RESERVED) > 0 ? ReplyId.PAY_RESERVATION : ReplyId.PAY_INVOICE,
+        formatter.eventName(own.event()));
   }
 
   /** A line for each booking. Several for one event also say whether all their seats adjoin. */
@@ -144,12 +197,19 @@ record MyBookingsHandler(
       Conversation conversation, DialogueReply reply, List<OwnBooking> bookings, TurnInput input) {
     return bookings.size() == 1
         ? actions.offer(conversation, reply, bookings.getFirst(), input)
-        : actions.offerChoice(conversation, reply, bookings);
+        : actions.offerChoice(conversation, reply, bookings, input);
   }
 
   /** Reads back the booking that matches, or asks which. */
   DialogueAction cancel(Conversation conversation, SlotValues slots) {
-    return new ReadBookings(bookings -> cancel(conversation, slots, bookings));
+    return formatter.facts().caller() == TurnFacts.Caller.VISITOR
+        ? new Respond(conversation, withReturnRule(ReplyId.BOOKINGS_NEED_SESSION))
+        : cancel(conversation, slots, formatter.facts().bookings());
+  }
+
+  /** Where there is no booking to cancel, the buyer may only be asking how that works. */
+  private DialogueReply withReturnRule(ReplyId noBooking) {
+    return formatter.reply(noBooking).withPrefix(formatter.text(ReplyId.CANCELLATION_POLICY));
   }
 
   private DialogueAction cancel(
@@ -165,7 +225,7 @@ record MyBookingsHandler(
       return new Respond(conversation.withoutConfirmation().withForm(null), calledOff.get());
     }
     if (live.isEmpty()) {
-      var reply = formatter.reply(ReplyId.NOTHING_TO_CANCEL);
+      var reply = withReturnRule(ReplyId.NOTHING_TO_CANCEL);
       return new Respond(conversation.withoutConfirmation().withForm(null), reply);
     }
     var shown = meant.stream().filter(this::isShown).findFirst();
@@ -179,7 +239,7 @@ record MyBookingsHandler(
 
   /** Reads back a booking by its place in {@link #list}: a number from 1, or {@code last}. */
   DialogueAction cancelListed(Conversation conversation, String number) {
-    return new ReadBookings(
+    return withBookings(
         bookings -> {
           var keys = bookings.stream().limit(EventResolver.MAX_LINES).map(OwnBooking::key).toList();
           var listed = Form.CANCELLATION.withList(keys);
@@ -189,7 +249,7 @@ record MyBookingsHandler(
 
   /** Reads back the booking that the user chose from a list. */
   DialogueAction cancelChosen(Conversation conversation, String bookingName) {
-    return new ReadBookings(
+    return withBookings(
         bookings ->
             bookings.stream()
                 .filter(own -> isActive(own) && own.key().equals(bookingName))
@@ -245,7 +305,7 @@ record MyBookingsHandler(
     if (confirmation.attempted()) {
       return executeCancel(conversation, confirmation);
     }
-    return new ReadBookings(
+    return withBookings(
         bookings -> {
           boolean unchanged =
               bookings.stream()
@@ -398,11 +458,12 @@ record MyBookingsHandler(
   }
 
   /** The valid bookings for any date of these events' productions. */
-  List<OwnBooking> ofProductions(
+  static List<OwnBooking> ofProductions(
       List<OwnBooking> bookings, List<String> eventIds, TurnInput input) {
     var dates = EventCatalog.ids(input.catalog().performances(eventIds));
     return bookings.stream()
-        .filter(own -> isActive(own) && dates.contains(own.booking().getEventId()))
+        .filter(own -> isActive(own) && own.event().isPresent())
+        .filter(own -> dates.contains(own.booking().getEventId()))
         .toList();
   }
 
@@ -414,7 +475,7 @@ record MyBookingsHandler(
   List<OwnBooking> candidates(
       Conversation conversation, List<OwnBooking> bookings, TurnInput input) {
     var titles = titles(input);
-    var ofTitles = ofProductions(bookings, titles.stream().flatMap(List::stream).toList(), input);
+    var ofTitles = named(bookings, input);
     var left =
         ofTitles.isEmpty()
             ? bookings.stream().filter(MyBookingsHandler::isActive).toList()
@@ -424,6 +485,12 @@ record MyBookingsHandler(
       left = narrowed(left, own -> own.key().equals(conversation.task().recentBooking()));
     }
     return narrowed(left, own -> own.isAhead(input.nowMs()));
+  }
+
+  /** The valid bookings for the productions that a message names, or else describes. */
+  static List<OwnBooking> named(List<OwnBooking> bookings, TurnInput input) {
+    var titled = titles(input).stream().flatMap(List::stream).toList();
+    return ofProductions(bookings, titled.isEmpty() ? input.names().described() : titled, input);
   }
 
   private static List<OwnBooking> narrowed(List<OwnBooking> all, Predicate<OwnBooking> test) {

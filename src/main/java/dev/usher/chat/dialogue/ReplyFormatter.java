@@ -1,6 +1,7 @@
 package dev.usher.chat.dialogue;
 
 import dev.usher.chat.conversation.ConfirmationRequest;
+import dev.usher.chat.conversation.DialogueAction;
 import dev.usher.chat.conversation.DialogueReply;
 import dev.usher.chat.conversation.DialogueReply.SuggestedAction;
 import dev.usher.chat.conversation.TurnFacts;
@@ -38,6 +39,7 @@ import java.util.stream.IntStream;
  * @param inPage whether the replies are for the buyers' pages, which have buttons and a checkout
  */
 record ReplyFormatter(Language language, ZoneId zone, boolean inPage, TurnFacts facts) {
+  private static final int MAX_EARLIER = 3;
   private static final Pattern THOUSANDS = Pattern.compile("(?<=\\d)(?=(\\d{3})+$)");
 
   private static final Set<ErrorReason> WITHOUT_OUTCOME =
@@ -70,7 +72,7 @@ record ReplyFormatter(Language language, ZoneId zone, boolean inPage, TurnFacts 
                         Placeholders.fill(text, reply.bind(this::translated, values))))
             .toList();
     var plain =
-        new DialogueReply(reply, text(reply, values), List.of(), suggestions, "", List.of());
+        new DialogueReply(reply, text(reply, values), List.of(), suggestions, "", List.of(), null);
     return TICKETS_NOT_HERE.contains(reply) ? withFindTickets(plain) : plain;
   }
 
@@ -200,7 +202,11 @@ record ReplyFormatter(Language language, ZoneId zone, boolean inPage, TurnFacts 
 
   /** Without the year, for buttons and periods. */
   String shortStart(ReplyId form, Event event) {
-    return date(language.replies().getOrDefault(form, ""), event.startTimeMs(), zoneOf(event));
+    return shortStart(form, event.startTimeMs(), zoneOf(event));
+  }
+
+  String shortStart(ReplyId form, long startMs, ZoneId eventZone) {
+    return date(language.replies().getOrDefault(form, ""), startMs, eventZone);
   }
 
   private String date(String form, long timeMs, ZoneId eventZone) {
@@ -253,6 +259,20 @@ record ReplyFormatter(Language language, ZoneId zone, boolean inPage, TurnFacts 
     return areTogether(eventId, seatIds)
         .map(together -> text(together ? ReplyId.SEATS_TOGETHER : ReplyId.SEATS_APART, names))
         .orElse(names);
+  }
+
+  /** Says that an order leaves these bookings as they are. Names the three newest. */
+  String alreadyBooked(List<DialogueAction.OwnBooking> bookings) {
+    return bookings.stream()
+        .limit(MAX_EARLIER)
+        .map(
+            own ->
+                text(
+                    ReplyId.EARLIER_STAYS,
+                    performance(own.event().orElseThrow()),
+                    tickets(own.booking().getSeatIdsCount()),
+                    seats(own.booking().getEventId(), own.booking().getSeatIdsList())))
+        .collect(Collectors.joining(" "));
   }
 
   /** Empty for a single seat, for standing places, and if the plan is gone. */

@@ -77,9 +77,22 @@ record ShopHandler(ReplyFormatter formatter, Lexicon lexicon) {
             ? formatter.reply(ReplyId.NO_SUBSCRIPTIONS)
             : formatter.withLink(reply, ReplyId.LINK_SUBSCRIPTIONS, page);
       }
+      case ACCOUNT_OPTIONAL -> facts.hasMail() ? reply : formatter.reply(ReplyId.ACCOUNT_NEEDED);
+      case PASSWORD_FORGOTTEN ->
+          facts.hasMail() ? reply : formatter.reply(ReplyId.PASSWORD_WITHOUT_MAIL);
       case BASKET -> formatter.withLink(reply, ReplyId.LINK_BASKET, "basket");
       default -> reply;
     };
+  }
+
+  /** Guests and the link for a new password both need mail. */
+  DialogueReply logIn() {
+    boolean mail = formatter.facts().hasMail();
+    return formatter
+        .reply(ReplyId.LOG_IN)
+        .withSuffix(formatter.text(mail ? ReplyId.ACCOUNT_OPTIONAL : ReplyId.ACCOUNT_NEEDED))
+        .withSuffix(
+            formatter.text(mail ? ReplyId.PASSWORD_BY_LINK : ReplyId.PASSWORD_WITHOUT_MAIL));
   }
 
   private String title(SeriesRecord series) {
@@ -134,12 +147,15 @@ record ShopHandler(ReplyFormatter formatter, Lexicon lexicon) {
   /** Begins with a yes or a no if the message names a way. */
   DialogueReply waysToPay(Conversation conversation, TurnInput input) {
     var reply = formatter.reply(ReplyId.PAYMENT_METHODS);
+    // A booking that was opened by its link may have a balance that the assistant cannot see.
+    if (!formatter.facts().page().bookingId().isEmpty() && conversation.hold() == null) {
+      return reply.withText(waysForNewTickets(conversation, input));
+    }
     var others = otherWays(conversation, input).stream().map(WayToPay::displayName).toList();
     String verdicts = verdicts(conversation, input);
     if (!verdicts.isEmpty()) {
-      var all = Stream.concat(Stream.of(formatter.text(ReplyId.CARDS)), others.stream()).toList();
       return reply.withText(
-          verdicts + " " + formatter.text(ReplyId.WAYS_TAKEN, formatter.join(all)));
+          verdicts + " " + formatter.text(ReplyId.WAYS_TAKEN, allWays(conversation, input)));
     }
     return reply
         .withPrefix(
@@ -150,6 +166,16 @@ record ShopHandler(ReplyFormatter formatter, Lexicon lexicon) {
             others.isEmpty()
                 ? ""
                 : formatter.text(ReplyId.OTHER_WAYS_TO_PAY, String.join(", ", others)));
+  }
+
+  /** The ways to pay, in words that promise nothing about an open balance. */
+  String waysForNewTickets(Conversation conversation, TurnInput input) {
+    return formatter.text(ReplyId.WAYS_FOR_NEW_TICKETS, allWays(conversation, input));
+  }
+
+  private String allWays(Conversation conversation, TurnInput input) {
+    var others = otherWays(conversation, input).stream().map(WayToPay::displayName);
+    return formatter.join(Stream.concat(Stream.of(formatter.text(ReplyId.CARDS)), others).toList());
   }
 
   /** A sentence for each way besides cards that the message names. */

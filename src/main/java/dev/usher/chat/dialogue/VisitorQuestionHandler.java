@@ -2,7 +2,6 @@ package dev.usher.chat.dialogue;
 
 import dev.usher.chat.conversation.Conversation;
 import dev.usher.chat.conversation.DialogueAction;
-import dev.usher.chat.conversation.DialogueAction.ReadBookings;
 import dev.usher.chat.conversation.DialogueAction.ReadSeats;
 import dev.usher.chat.conversation.DialogueAction.Respond;
 import dev.usher.chat.conversation.DialogueReply;
@@ -163,7 +162,7 @@ record VisitorQuestionHandler(
     if (hold != null) {
       return describe(conversation, hold.getEventId(), hold.getSeatIdsList(), aisle);
     }
-    return new ReadBookings(
+    return bookings.withBookings(
         all ->
             bookings
                 .meant(conversation, all, input)

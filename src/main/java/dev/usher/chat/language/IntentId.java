@@ -29,6 +29,12 @@ public enum IntentId {
   REFUND_STATUS,
   DELIVERY,
   PRIVACY_POLICY,
+  /** Asks how booking works, and orders nothing. */
+  HOW_TO_BOOK,
+  /** Asks about logging in, accounts or passwords. */
+  LOG_IN,
+  /** Asks whether a seat can be sold twice. */
+  SEAT_GUARANTEE,
   HUMAN_AGENT,
   HELP,
   SMALLTALK,
@@ -53,6 +59,11 @@ public enum IntentId {
       case GREET, THANK, GOODBYE, AFFIRM, DENY, UNSURE, REPEAT, ABORT, OUT_OF_SCOPE -> false;
       default -> true;
     };
+  }
+
+  /** Whether it asks how the shop works, whatever the event. */
+  public boolean explainsShop() {
+    return this == HOW_TO_BOOK || this == LOG_IN || this == SEAT_GUARANTEE;
   }
 
   /** The name in language files and in the API. */

@@ -364,7 +364,7 @@ public record Lexicon(
    * @param followUps keep it: "what about"
    * @param anyDay a weekday stands for each such day: "any", "Fridays"
    * @param outings beside a date, these ask what is on: "birthday"
-   * @param shifts by the days that they add to a date: "the day after"
+   * @param relativeDates count from another date: "the day after"
    * @param ages phrases in which "n" is an age
    * @param genres each has the words that a message or a description may use for it
    */
@@ -384,7 +384,7 @@ public record Lexicon(
       Set<String> lastDate,
       Set<String> outings,
       Set<String> sameAge,
-      Map<Integer, Set<String>> shifts,
+      Set<String> relativeDates,
       Set<String> anyDay,
       Set<String> ages,
       Set<String> family,

@@ -28,7 +28,7 @@ final class TrainingExampleGenerator {
       new TreeMap<>(
           Map.of(
               SystemAct.UNKNOWN, 32_000,
-              SystemAct.OPENING, 6_000,
+              SystemAct.OPENING, 10_000,
               SystemAct.QUESTION, 6_000,
               SystemAct.OFFER, 6_000,
               SystemAct.ANSWER, 5_000,

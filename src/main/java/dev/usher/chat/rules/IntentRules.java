@@ -26,15 +26,6 @@ record IntentRules(RuleContext turn) {
           IntentId.AFFIRM,
           IntentId.SMALLTALK);
 
-  private static final Set<IntentId> SERVICE =
-      Set.of(
-          IntentId.PAY,
-          IntentId.PAYMENT_METHODS,
-          IntentId.DELIVERY,
-          IntentId.REFUND_POLICY,
-          IntentId.CANCELLATION_POLICY,
-          IntentId.TRANSFER_OR_SELL);
-
   /** The port counts guesses, and knows a code only after the word "code". */
   Optional<NluResult> codeAlone(NluResult message) {
     String advice = turn.language().replies().getOrDefault(ReplyId.CODE_HOW, "");
@@ -48,12 +39,15 @@ record IntentRules(RuleContext turn) {
     var readBack = turn.conversation().confirmation();
     var rest =
         turn.says(turn.lexicon().dates().untilWords()) ? message.without(SlotId.DATE) : message;
+    boolean pauses =
+        message.is(IntentId.OUT_OF_SCOPE) && !message.hasValues() && turn.says(turn.cues().pause());
     return readBack != null
         && !readBack.attempted()
         && !message.wishes().exist()
         && new QuantityRules(turn).changedNumber(message).isEmpty()
-        && new ConsentRule(turn.language().consent(), turn.filter())
-            .asksForTime(turn.input().text(), rest.entities(), readBack);
+        && (pauses
+            || new ConsentRule(turn.language().consent(), turn.filter())
+                .asksForTime(turn.input().text(), rest.entities(), readBack));
   }
 
   /** "Where are these seats?" and "are they on the aisle?" wish for no other seats. */
@@ -72,7 +66,7 @@ record IntentRules(RuleContext turn) {
         turn.conversation().confirmation() != null
             || !turn.input().isHoldOver()
             || !turn.conversation().recentEvent().isEmpty()
-            || (where && hasNoSubject);
+            || (where && hasNoSubject && !isSureOfOther(IntentId.EVENT_INFO, IntentId.MY_BOOKINGS));
     return (((where || there) && hasSeats) || (together && hasNoSubject))
             && !wishes.hasPrice()
             && afterSale(message).isEmpty()
@@ -104,37 +98,24 @@ record IntentRules(RuleContext turn) {
           default -> false;
         };
     boolean asks = !otherRequest || !message.isClear() || turn.isQuestion();
-    return asks && turn.says(turn.cues().outcome()) && !turn.says(turn.cues().afterSale().mail())
+    boolean asksHow = message.is(IntentId.PAYMENT_METHODS) && message.confidence() >= SURE;
+    return asks
+            && !asksHow
+            && turn.says(turn.cues().outcome())
+            && !turn.says(turn.cues().afterSale().mail())
         ? Optional.of(message.asOnly(IntentId.PAYMENT_ISSUE))
         : Optional.empty();
   }
 
   Optional<NluResult> afterSale(NluResult message) {
+    boolean asksForPerson = message.is(IntentId.HUMAN_AGENT) && message.isClear();
     return AfterSaleTopic.of(message, turn.wording(), turn.lexicon())
         .filter(
             topic ->
                 topic != AfterSaleTopic.SEATS_BESIDE || turn.conversation().confirmation() == null)
+        .filter(topic -> topic != AfterSaleTopic.TICKETS || !asksForPerson)
         .filter(topic -> topic != AfterSaleTopic.GENERAL || !new ShopRules(turn).orders(message))
         .map(topic -> message.withIntent(topic.intent()));
-  }
-
-  /** "Give two tickets back" is no order, whatever the model makes of it. */
-  Optional<NluResult> returnsTickets(NluResult message) {
-    var cues = turn.cues();
-    boolean some =
-        turn.says(cues.part())
-            || turn.says(cues.some())
-            || message.has(SlotId.SEAT, SlotId.QUANTITY);
-    if (turn.conversation().hold() == null && some && turn.says(cues.returns())) {
-      return Optional.of(message.withIntent(IntentId.CANCEL_BOOKING));
-    }
-    boolean ofEvent =
-        message.is(IntentId.REFUND_REQUEST) && !turn.conversation().slots().eventIds().isEmpty();
-    return (ofEvent || turn.says(cues.returns()))
-            && turn.isQuestion()
-            && !message.is(IntentId.CANCEL_BOOKING)
-        ? Optional.of(message.withIntent(IntentId.CANCELLATION_POLICY))
-        : Optional.empty();
   }
 
   /** Neither "how long" nor "until tonight" is about the event. The offer has the answer. */
@@ -171,7 +152,13 @@ record IntentRules(RuleContext turn) {
     if (turn.says(turn.cues().staff()) || (!question && !trade && turn.says(turn.cues().past()))) {
       return message.withIntent(IntentId.HUMAN_AGENT);
     }
-    if (sure && trade && SERVICE.contains(intent)) {
+    if (isSureOfOther(
+        IntentId.OUT_OF_SCOPE,
+        IntentId.FIND_EVENTS,
+        IntentId.EVENT_INFO,
+        IntentId.INFORM,
+        IntentId.AFFIRM,
+        IntentId.CHECK_AVAILABILITY)) {
       return message;
     }
     if (VAGUE.contains(intent)
@@ -197,19 +184,6 @@ record IntentRules(RuleContext turn) {
         : message;
   }
 
-  /** A rejected message may still name an event, or ask for a pause at a read-back. */
-  NluResult unclearMessage(NluResult message) {
-    if (message.is(IntentId.OUT_OF_SCOPE) && message.has(SlotId.EVENT)) {
-      return message.withIntent(turn.isQuestion() ? IntentId.EVENT_INFO : IntentId.INFORM);
-    }
-    return message.is(IntentId.OUT_OF_SCOPE)
-            && turn.conversation().confirmation() != null
-            && !message.hasValues()
-            && turn.says(turn.cues().pause())
-        ? message.withIntent(IntentId.UNSURE)
-        : message;
-  }
-
   /** Phrases that leave no doubt, such as "waiting list". An order or a cancellation stays one. */
   NluResult knownPhrase(NluResult message) {
     boolean acts =
@@ -220,6 +194,14 @@ record IntentRules(RuleContext turn) {
         .find(turn.cues().intents())
         .filter(intent -> !acts || (turn.isQuestion() && (intent != IntentId.PAY || earlier)))
         .filter(intent -> !turn.says(turn.cues().elsewhere()))
+        .filter(
+            intent ->
+                !isSureOfOther(
+                    IntentId.OUT_OF_SCOPE,
+                    IntentId.BOOK_TICKETS,
+                    IntentId.INFORM,
+                    IntentId.TRANSFER_OR_SELL,
+                    IntentId.CANCEL_BOOKING))
         .map(message::withIntent)
         .orElse(
             turn.says(turn.cues().waitlist())
@@ -366,6 +348,12 @@ record IntentRules(RuleContext turn) {
             && !message.has(SlotId.EVENT)
             && kinds.counts(turn.input()).size() < 2;
     return (some ? message.without(SlotId.QUANTITY) : message).withIntent(IntentId.BOOK_TICKETS);
+  }
+
+  /** Whether the model is sure of an intent besides these, which a phrase must then not replace. */
+  private boolean isSureOfOther(IntentId... open) {
+    var said = turn.input().nluResult();
+    return said.confidence() >= SURE && !said.is(open);
   }
 
   /** Whether the message can be about the seats of a booking in progress. */

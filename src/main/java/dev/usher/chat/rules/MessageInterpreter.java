@@ -16,7 +16,7 @@ public final class MessageInterpreter {
   public static final String ASKS_FOR_TIME = "asks_for_time";
   public static final String SEAT_LOCATION = "seat_location";
   public static final String AFTER_SALE = "after_sale";
-  public static final String UNCLEAR_MESSAGE = "unclear_message";
+  public static final String RELATIVE_DATE = "relative_date";
 
   private MessageInterpreter() {}
 
@@ -55,15 +55,12 @@ public final class MessageInterpreter {
         finalRule("payment_outcome", intents::paymentOutcome),
         finalRule(AFTER_SALE, intents::afterSale),
         rule("described_event", events::described),
+        finalRule(RELATIVE_DATE, events::relativeDate),
         rule("days_of_event", events::daysOfEvent),
-        rule("shifted_date", events::shiftedDate),
-        finalRule("returns_tickets", intents::returnsTickets),
         rule("time_of_hold", intents::timeOfHold),
         finalRule("repeats_amount", numbers::repeatedAmount),
         finalRule("changes_number", numbers::changedNumber),
         rule("complaint_or_visit", intents::complaintOrVisit),
-        rule(UNCLEAR_MESSAGE, intents::unclearMessage),
-        rule("only_values", numbers::onlyValues),
         rule("search", events::search),
         rule("kinds_add_up", numbers::sumOfKinds),
         rule("number_is_order", numbers::order),

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** The rules of {@link MessageInterpreter} that decide what the numbers of a message mean. */
 record QuantityRules(RuleContext turn) {
@@ -76,30 +77,6 @@ record QuantityRules(RuleContext turn) {
         .or(() -> implied ? companions() : Optional.empty())
         .map(change -> Math.max(0, before + change))
         .map(message.withIntent(IntentId.BOOK_TICKETS)::withQuantity);
-  }
-
-  /** An unclear message that consists mostly of values supplies those values: "the Friday one". */
-  NluResult onlyValues(NluResult message) {
-    boolean answers = !turn.isQuestion() && !turn.conversation().listedEvents().isEmpty();
-    boolean values =
-        switch (message.decision()) {
-          case ACCEPT -> false;
-          case UNCLEAR ->
-              answers
-                  || message.is(
-                      IntentId.INFORM,
-                      IntentId.AFFIRM,
-                      IntentId.DENY,
-                      IntentId.REQUEST_ALTERNATIVES)
-                  || (turn.conversation().requestedSlot() == SlotId.CHOICE && !turn.isQuestion());
-          case FALL_BACK ->
-              (answers && message.has(SlotId.DATE)) || words().stream().allMatch(this::isOfValue);
-        };
-    return values && !message.entities().isEmpty() ? message.withIntent(IntentId.INFORM) : message;
-  }
-
-  private boolean isOfValue(String word) {
-    return number(word) > 0 || turn.lexicon().words().contains(word) || isFiller(List.of(word));
   }
 
   /** "One full price and two reduced" are three tickets, and "under 16" is no budget. */
@@ -183,13 +160,26 @@ record QuantityRules(RuleContext turn) {
     }
     if (part
         || message.wishes().has(SeatPreferences.Wish.ACCESSIBLE)
-        || new KindWishes(turn.lexicon()).areAskedFor(turn.input())) {
+        || (new KindWishes(turn.lexicon()).areAskedFor(turn.input())
+            && isStatedTotal(message, Collections.max(numbers)))) {
       return message.withQuantity(Collections.max(numbers));
     }
     // The "no" of "no, six or seven" corrects the last reply, and not the six.
     int first = message.entitiesOf(SlotId.QUANTITY).getFirst().end();
     var rest = new PhraseMatcher(turn.input().text().substring(first), List.of());
     return message.withQuantity(rest.has(turn.cues().corrections()) ? numbers.getLast() : 0);
+  }
+
+  /** Whether the number comes first or counts tickets, as in "four tickets, two reduced". */
+  private boolean isStatedTotal(NluResult message, int number) {
+    var words = words();
+    var quantities = turn.lexicon().quantities();
+    return IntStream.range(0, words.size() - 1)
+            .anyMatch(
+                at ->
+                    number(words.get(at)) == number
+                        && quantities.ticketNouns().contains(words.get(at + 1)))
+        || numbers(message).getFirst() == number;
   }
 
   /** In "a space for her and a seat for me" the number is that of the last person alone. */

@@ -8,6 +8,7 @@ import dev.usher.chat.understanding.NluResult;
 import dev.usher.chat.understanding.SeatPreferences.Wish;
 import dev.usher.seats.SeatGroupView.Event;
 import java.time.LocalDate;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -35,22 +36,52 @@ public record SubjectRules(RuleContext turn) {
     return applies ? Optional.of(message.withIntent(task)) : Optional.empty();
   }
 
-  /** "The day before" and "a week later" count from the date that was talked about. */
-  NluResult shiftedDate(NluResult message) {
+  /**
+   * "A week later" may count from the date in question or from today. So may "Saturday", if the
+   * production has several. Such a message asks for the production's dates.
+   */
+  Optional<NluResult> relativeDate(NluResult message) {
     var events = turn.matching(turn.conversation().slots());
-    var days = turn.wording().find(turn.cues().schedule().shifts());
-    if (days.isEmpty()
+    if (turn.conversation().slots().eventIds().isEmpty()
         || !EventCatalog.isOneProduction(events)
         || (message.isClear()
             && message.intent().isQuestion()
-            && !IntentRules.BROWSING.contains(message.intent()))) {
-      return message;
+            && !IntentRules.BROWSING.contains(message.intent())
+            && !message.is(IntentId.CHANGE_BOOKING))) {
+      return Optional.empty();
     }
-    var day = day(events.getFirst()).plusDays(days.get());
-    return message
-        .without(SlotId.CHOICE)
-        .with(SlotId.DATE, List.of(day.toString()))
-        .withIntent(IntentId.INFORM);
+    var dates = turn.input().catalog().performances(EventCatalog.ids(events));
+    var ids = EventCatalog.ids(dates);
+    boolean isSameProduction =
+        message.entitiesOf(SlotId.EVENT).stream().allMatch(one -> ids.containsAll(one.values()));
+    boolean isRelative =
+        turn.says(turn.cues().schedule().relativeDates())
+            || (turn.conversation().hold() != null
+                && !message.has(SlotId.EVENT)
+                && isOpenWeekday(message, day(events.getFirst()), dates));
+    return isSameProduction && isRelative
+        ? Optional.of(message.asOnly(IntentId.FIND_EVENTS).with(SlotId.EVENT, ids))
+        : Optional.empty();
+  }
+
+  /** Whether the message names only a weekday, other than the held one, that has several dates. */
+  private boolean isOpenWeekday(NluResult message, LocalDate held, List<Event> dates) {
+    var named = message.entitiesOf(SlotId.DATE);
+    if (named.size() != 1 || !named.getFirst().value().matches("[0-9-]+")) {
+      return false;
+    }
+    var words = named.getFirst().wordsIn(turn.input().text());
+    var weekday = LocalDate.parse(named.getFirst().value()).getDayOfWeek();
+    var grammar = turn.lexicon().dates();
+    return weekday != held.getDayOfWeek()
+        && grammar.weekdays().get(weekday.getValue() - 1).contains(words.getLast())
+        && Collections.disjoint(words, grammar.thisWords())
+        && dates.stream()
+                .map(this::day)
+                .filter(day -> day.getDayOfWeek() == weekday)
+                .distinct()
+                .count()
+            > 1;
   }
 
   /** "The first night", "die letzte Vorstellung". */
@@ -138,9 +169,7 @@ public record SubjectRules(RuleContext turn) {
       return named.withIntent(IntentId.INFORM);
     }
     boolean stays =
-        message.isClear()
-            && (asksAboutEvent(message)
-                || message.is(IntentId.BOOK_TICKETS, IntentId.CANCEL_BOOKING));
+        message.isClear() && !message.is(IntentId.INFORM, IntentId.REQUEST_ALTERNATIVES);
     return stays && !(beginsAnew() && message.is(IntentId.EVENT_INFO))
         ? named
         : named.withIntent(IntentId.FIND_EVENTS);

@@ -177,6 +177,12 @@ public final class RequestSplitter {
     if (one == Kind.OTHER || other == Kind.OTHER) {
       return false;
     }
+    // In "I can't come. Can a friend go?" the first sentence is only the reason.
+    if (one == Kind.CANCELLATION
+        && second.is(IntentId.TRANSFER_OR_SELL, IntentId.CHANGE_BOOKING)
+        && !second.has(SlotId.EVENT)) {
+      return false;
+    }
     if (one != other) {
       return true;
     }

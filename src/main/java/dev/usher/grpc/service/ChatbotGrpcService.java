@@ -327,6 +327,14 @@ final class ChatbotGrpcService {
                 .setBegin(slot.begin())
                 .setEnd(slot.end()));
       }
+      for (var line : reply.orderLines()) {
+        message
+            .addOrderLinesBuilder()
+            .setName(line.name())
+            .setValue(line.value())
+            .setLabel(line.label())
+            .setText(line.text());
+      }
       for (var suggestion : reply.suggestions()) {
         message.addSuggestedActions(action(conversation, reply, suggestion));
       }

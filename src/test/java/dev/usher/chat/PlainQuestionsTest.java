@@ -1,0 +1,114 @@
+package dev.usher.chat;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.common.io.Resources;
+import dev.usher.TestRandom;
+import dev.usher.auth.AuthActorMessages.Principal;
+import dev.usher.auth.TestPrincipal;
+import dev.usher.chat.language.Language;
+import dev.usher.chat.language.LanguageReader;
+import dev.usher.chat.language.ReplyId;
+import dev.usher.seats.proto.SeatCommand;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Asks the first questions in {@code chat/questions}: language, topic and question, model-written
+ * and model-labelled. Each goes to two houses. A visitor asks a house with a whole season, and a
+ * customer with a saved card asks a house with one event on sale.
+ */
+@Tag("slow")
+class PlainQuestionsTest {
+  private static final ChatDirectoryFixture DIRECTORY = new ChatDirectoryFixture();
+  private static final ActorTestKit KIT = DIRECTORY.startNode("questions");
+  private static final Map<String, Language> LANGUAGES =
+      Map.of("en", LanguageReader.loadBundled("en"), "de", LanguageReader.loadBundled("de"));
+
+  /** The replies that answer each topic. Among several events, a list with prices asks which. */
+  private static final Map<String, List<ReplyId>> ANSWERS =
+      Map.of(
+          "programme", List.of(ReplyId.EVENTS_FOUND),
+          "how_to_book", List.of(ReplyId.HOW_TO_BOOK),
+          "prices",
+              List.of(ReplyId.PRICES, ReplyId.KIND_PRICES, ReplyId.KINDS_VARY, ReplyId.WHICH_EVENT),
+          "free_seats", List.of(ReplyId.MANY_FREE, ReplyId.WHICH_EVENT),
+          "login", List.of(ReplyId.LOG_IN, ReplyId.ACCOUNT_OPTIONAL, ReplyId.PASSWORD_FORGOTTEN),
+          "paying", List.of(ReplyId.PAYMENT_METHODS, ReplyId.WAYS_TAKEN, ReplyId.PAY),
+          "failed_payment", List.of(ReplyId.IF_PAYMENT_FAILS),
+          "sold_twice", List.of(ReplyId.SEAT_GUARANTEE),
+          "cancelling", List.of(ReplyId.CANCELLATION_POLICY));
+
+  @AfterAll
+  static void stop() {
+    KIT.shutdownTestKit();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"seen.tsv"})
+  void eachQuestionIsAnsweredAndHoldsNoSeat(String file) throws IOException {
+    var season = new ChatFixture(DIRECTORY, true);
+    var single = new ChatFixture(DIRECTORY);
+    List.of("hamlet-sat", "jazz", "tempest").forEach(id -> cancel(single, id));
+    var rows =
+        Resources.readLines(
+            Resources.getResource("chat/questions/" + file), StandardCharsets.UTF_8);
+    var missed = new ArrayList<String>();
+
+    for (var row : rows) {
+      var cells = row.split("\t", -1);
+      var ofSeason = ask(season, ChatClient.Turn.VISITOR, cells[0], cells[2]);
+      var ofSingle = ask(single, TestPrincipal.customer("anna"), cells[0], cells[2]);
+      // The programme of one event is that event's line.
+      boolean isSingleAnswered =
+          cells[1].equals("programme")
+              ? ofSingle.text().contains("Hamlet: ")
+              : answers(ofSingle, cells[1]);
+      if (!answers(ofSeason, cells[1]) || !isSingleAnswered || !ofSingle.orderLines().isEmpty()) {
+        missed.add(
+            row + "\n  " + ofSeason.reasons() + " " + ofSeason.text() + "\n  " + ofSingle.text());
+      }
+    }
+
+    assertThat(rows).hasSize(100);
+    assertThat(missed).isEmpty();
+    assertThat(single.freeSeats("hamlet-fri")).isEqualTo(16);
+  }
+
+  private static void cancel(ChatFixture house, String eventId) {
+    var command = SeatCommand.newBuilder();
+    command.getCancelEventBuilder().setEventId(eventId).setStaffUserId("olga").setReason("storm");
+    house.propose(command.build());
+  }
+
+  private static boolean answers(ChatClient.Reply reply, String topic) {
+    var language = requireNonNull(LANGUAGES.get(reply.language()));
+    return requireNonNull(ANSWERS.get(topic)).stream()
+        .map(id -> language.pageReplies().getOrDefault(id, language.replies().getOrDefault(id, "")))
+        .map(sentence -> sentence.split("\\{\\w+}", -1))
+        .anyMatch(words -> Stream.of(words).allMatch(reply.text()::contains));
+  }
+
+  private static ChatClient.Reply ask(
+      ChatFixture house, Principal user, String language, String question) {
+    String id = "node-1~question-" + TestRandom.id();
+    var chat = KIT.spawn(ChatbotActor.create(id, house.deps));
+    var turn =
+        new ChatClient.Turn(
+            user, id, question, "pm_visa", "", "first", language, true, false, "", "", false, "",
+            null, List.of());
+    var probe = KIT.<ChatbotActor.TurnReply>createTestProbe();
+    chat.tell(new ChatbotActor.ProcessTurn(turn, ChatFixture.TIMEOUT, probe.ref()));
+    return probe.receiveMessage(ChatFixture.TIMEOUT.multipliedBy(2)).reply();
+  }
+}

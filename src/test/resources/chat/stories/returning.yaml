@@ -1,0 +1,96 @@
+a buyer who comes back about booked tickets gets the booking, and no second sale:
+  season: true
+  in_page: true
+  steps:
+    - { say: "two tickets for Hamlet on 10 January" }
+    - { say: "Yes", press: 1 }
+    - new_talk: true
+      say: "Can I move my Hamlet tickets to 17 January?"
+      hear: ["Hamlet, Saturday 10 January", "seats 6 and 7", "£108.00", "Nothing is left to pay"]
+      labels: [Cancel the booking, Another date, Return some tickets, Send to a friend, A seat beside, More tickets, Open the booking, Book something else]
+    - { new_talk: true, say: "I have two tickets for Hamlet", rule: shows_booking }
+    - { new_talk: true, say: "I need one more ticket for Hamlet", rule: shows_booking }
+    - { new_talk: true, say: "only one for Hamlet after all", rule: shows_booking }
+    - { new_talk: true, say: "I bought 2 tickets for Hamlet but need them for 17 January", rule: shows_booking }
+    - { new_talk: true, say: "Can we get better seats for the Shakespeare?", rule: shows_booking }
+    - { new_talk: true, say: "can we come on the 17th instead?", rule: shows_booking }
+    - { new_talk: true, say: "tickets please", looking_at: hamlet-4, rule: shows_booking }
+    - { new_talk: true, say: "Kann ich meine Hamlet-Karten auf den 17. Januar verschieben?", rule: shows_booking }
+    - { new_talk: true, say: "Wir brauchen für Hamlet eine Karte weniger", rule: shows_booking, offers: [Weitere Karten] }
+    - { new_talk: true, say: "I want a refund for the Shakespeare", hear: ["Cancel Hamlet"] }
+
+only the button or a whole order begins a second sale, whose read-back names the first:
+  in_page: true
+  steps:
+    - { say: "two tickets for Hamlet on Friday" }
+    - { say: "Yes", press: 1 }
+    - { new_talk: true, say: "I'd like tickets for Hamlet", rule: shows_booking }
+    - { choose: More tickets, missing: [event] }
+    - { choose: "Saturday 10 January, 19:30", missing: [quantity] }
+    - say: "3"
+      hear: ["Your booking of 2 tickets (Stalls, row A, seats 3 and 4) for Hamlet, Friday 9 January"]
+      lines:
+        - "Hamlet, Saturday 10 January, 19:30 > Another date"
+        - "3 tickets, besides the 2 that you have > More or fewer"
+        - "Stalls, row A, seats 1, 2 and 3 > Other seats"
+        - "£135.00 > Other seats"
+    - { say: "never mind", lines: [] }
+    - { new_talk: true, say: "Hamlet on Saturday instead?", rule: shows_booking }
+    - { choose: More tickets, missing: [quantity], slots: { event: events/hamlet-sat } }
+    - { new_talk: true, say: "two tickets for Hamlet on Saturday", hear: ["stays as it is"], button: ["Pay £90.00"] }
+
+a buyer with tickets still gets answers, and orders other productions as anybody does:
+  - { say: "two tickets for the Tempest" }
+  - { say: "yes" }
+  - { new_talk: true, say: "How long is the Tempest?", hear: ["150 minutes"], never: ["Your booking"] }
+  - { new_talk: true, say: "When does the Tempest start?", hear: ["19:30"], never: ["Your booking"] }
+  - { new_talk: true, say: "Are there seats left for the Tempest?", hear: ["Your booking", "14 free seats"] }
+  - { new_talk: true, say: "I'd like two tickets", missing: [event], never: ["Your booking"] }
+  - { say: "Hamlet", missing: [event], never: ["Your booking"] }
+  - { say: "Can I move my Tempest tickets to 8 February?", rule: shows_booking }
+  - { new_talk: true, as: berta, say: "I'd like tickets for the Tempest", missing: [quantity] }
+
+an open balance is never said to be payable at the checkout:
+  in_page: true
+  steps:
+    - { event: tempest, invoiced: A-3, say: "Can I pay the rest by card?", hear: ["£35.00", "as the invoice says"], never: ["Yes"] }
+    - { new_talk: true, say: "Can I pay by card?", hear: ["£35.00", "For new tickets"], never: ["Yes"] }
+    - { new_talk: true, say: "can I pay at the box office?", hear: ["£35.00", "or at the box office"] }
+    - { new_talk: true, say: "how much do I still owe", hear: ["£35.00"], never: ["Nothing is left"] }
+    - { new_talk: true, say: "How much do I still owe for the Tempest?", hear: ["£35.00"], never: ["Tickets for"] }
+    - { new_talk: true, say: "Kann ich den Rest mit Karte zahlen?", hear: ["35,00", "auf der Rechnung"] }
+    - { new_talk: true, as: visitor, say: "Can I pay the rest by card?", hear: ["can't see your bookings"], never: ["Yes"] }
+
+the order's lines follow each correction, also for a guest:
+  season: true
+  in_page: true
+  language: de
+  steps:
+    - { say: "Zwei Karten für Hamlet am 10. Januar", guest_seats: 9 }
+    - { choose: Kartenarten, guest_seats: 9, lines: [] }
+    - choose: "1 × Under 16"
+      guest_seats: 9
+      lines:
+        - "Hamlet, Samstag, 10. Januar, 19:30 > Anderer Termin"
+        - "2 Karten (1 × Under 16) > Andere Anzahl"
+        - "Stalls, Reihe A, Plätze 6 und 7 > Andere Plätze"
+        - "81,00 £ > Kartenarten"
+
+a weekday with several dates and a party with several numbers are asked about:
+  season: true
+  in_page: true
+  steps:
+    - { say: "two tickets for Hamlet on 22 January" }
+    - { say: "the following Saturday instead", hear: ["Which date"], button: [], offers: ["Saturday 10 January, 19:30"] }
+    - { choose: Leave it as it is, hear: ["22 January"] }
+    - { say: "Saturday instead", hear: ["Which date"], button: [] }
+    - { new_talk: true, say: "We are two seniors bringing our two grandchildren to Hamlet on 10 January", missing: [quantity] }
+
+a question about how something works holds no seat:
+  - { say: "How do I book two tickets for the Tempest?", intent: how_to_book, hear: ["Nothing is booked"], free: 16 }
+  - { choose: Book tickets, hear: ["2 tickets for The Tempest"], free: 14 }
+  - { say: "How do I log in?", intent: log_in, hear: ["as a guest", "Shall I book"] }
+  - { say: "Can a seat be sold twice?", intent: seat_guarantee, hear: ["never sold twice", "Shall I book"] }
+
+no phrase replaces a sure question about free seats:
+  - { accessible_event: true, say: "Is a wheelchair space free for Macbeth? I bring a companion", hear: ["free seats"], never: ["cost"] }
