@@ -30,7 +30,7 @@ intents:
       - "(neuer buchung|ein neuer buchung|ein buchung|buchung) (machen|anlegen|starten|vornehmen|beginnen|tätigen) [für {event}]"
       - "<ich_kaufe> [ein|neuer] buchung (machen|vornehmen|tätigen|aufgeben) [für {event}|für {quantity} person] [<hilfe>]"
       - "(buche|buchen|karte|kartenkauf|karte buchen|ticketkauf|jetzt buchen|kaufen)"
-      - "[<ich_kaufe>] (der|es|hier|online|im internet|bei dir) buchen [<hilfe>]"
+      - "[<ich_kaufe>] (der|es|hier) buchen [<hilfe>]"
       - "[<hilfe>] beim (kauf|buchen|kartenkauf|ticketkauf|bestellen) [von karte|von ein karte] [helfen|für {event}]"
       - "ich (brauche|möchte) hilfe beim (kauf|buchen|kartenkauf|ticketkauf) [von karte|für {event}]"
       - "für {event} (brauche|möchte|hätte|nehme|bräuchte) (ich|wir) {quantity} (karte|platz)"
@@ -158,7 +158,8 @@ intents:
       - "[<ich_will>] [mein|der|ein] (buchung|karte|platz|rechnung|betrag|restbetrag|summe|kosten|bestellwert) [für {event}|jetzt|gleich|nachträglich] (bezahlen|begleichen|überweisen) [<hilfe>]"
       - "[<ich_will>] [ein|der] zahlung (machen|vornehmen|leisten|tätigen|durchführen|abschließen|ausführen|senden|auslösen|veranlassen) [<hilfe>]"
       - "(bezahlen|zur kasse|zur kasse gehen|zahlung abschließen|ab zur kasse|auschecken|checkout)"
-      - "(wie|wo|wann) (bezahle|zahle|zahl|überweise) ich [mein|der] [karte|buchung|betrag|der]"
+      - "(wie|wo|wann) (bezahle|zahle|zahl|überweise) ich [mein buchung|der buchung|der betrag|der]"
+      - "(wo|wann) bezahle ich (mein|der) karte"
       - "(wie|wo|wann) muss ich [mein|der] [karte|buchung|der|es] bezahlen"
       - "(ich brauche|kannst du mir) hilfe (beim|bei der) (bezahlen|zahlung)"
       - "(ich bezahle|ich zahle|wir bezahlen|wir zahlen) [jetzt|sofort|gleich] [mein karte]"
@@ -169,7 +170,7 @@ intents:
   payment_methods:
     description: Fragen, womit man bezahlen kann
     examples: ["Welche Zahlungsarten gibt es?", "Kann ich mit Karte zahlen?"]
-    when: { unknown: 110, opening: 25, question: 1, offer: 2, answer: 3, confirmation_request: 5, booking_suggestion: 3, done: 2, failed: 3, anything_else: 3 }
+    when: { unknown: 120, opening: 45, question: 1, offer: 2, answer: 3, confirmation_request: 5, booking_suggestion: 3, done: 2, failed: 3, anything_else: 3 }
     templates:
       - "(welcher|was für|was sind) [der] (zahlungsarten|zahlungsmethoden|zahlungsmöglichkeiten|zahlungsmittel|zahlungsweisen|bezahlmöglichkeiten|bezahlarten|kreditkarte|währungen|zahlarten|zahlungsoptionen) (gibt es|hast du|nimmst du|kann ich nutzen|sind möglich|werden akzeptiert|stehen zur verfügung|bietest du|unterstützt du) [an]"
       - "[<infos>] [der|dein] (zahlungsarten|zahlungsmethoden|zahlungsmöglichkeiten|zahlungsmittel|bezahlmöglichkeiten|zahlarten|bezahlarten)"
@@ -188,11 +189,22 @@ intents:
       - "wie (funktioniert|läuft) [hier] der (zahlung|bezahlen) [ab]"
       - "(welcher|was für) (möglichkeiten|optionen|wege) (gibt es|habe ich) (zu|zum|für der) (bezahlen|zahlung)"
       - "(welcher|was für) kreditkarte (nimmst du|gehen|wird akzeptiert) [an]"
+      - "<frage> wie (bezahle ich|kann ich) (meine|die) (karten|plätze) [bezahlen]"
+      - "(wo|wie) gebe ich meine (kreditkarte|kartendaten|kartennummer|zahlungsdaten) (ein|an)"
+      - "(brauche ich|braucht man) [zum bezahlen|zum buchen] (eine|{quantity}) (kreditkarte|debitkarte|bankkarte)"
+      - "gibt es (andere|weitere|noch andere) (zahlungsarten|zahlungsmöglichkeiten|möglichkeiten zu bezahlen|wege zu bezahlen)"
+      - "wie (wird [hier|bei euch] bezahlt|bezahlt man [hier|bei euch]|werden die karten bezahlt)"
+      - "(kann ich|ich möchte) (mit|per) (karte|{quantity} karte) bezahlen"
+      - "<frage> wie (führe ich die zahlung durch|wird abgerechnet|erfolgt die (zahlung|abrechnung)|schließe ich die zahlung ab|leiste ich die zahlung)"
+      - "(nehmt ihr|geht|akzeptiert ihr) (amex|american express|maestro|kreditkarte|debitkarten|ausländische karten|prepaid karten)"
+      - "auf (welche arten|welche art|welchen wegen) kann ich bezahlen"
+      - "(welche|was für) (bezahlmethoden|bezahloptionen|bezahlverfahren|zahlungsverfahren|zahlungswege|zahlmethoden|bezahlweisen|zahlungsformen) (gibt es|habt ihr|bietet ihr an|nehmt ihr|sind möglich|kann ich nutzen)"
+      - "wie (zahlt man|bezahlt man|soll ich zahlen|können wir zahlen) [hier|bei euch|online]"
 
   payment_issue:
     description: Ein Problem mit einer Zahlung melden
     examples: ["Meine Zahlung wurde abgelehnt", "Mir wurde zweimal abgebucht"]
-    when: { unknown: 120, opening: 30, question: 1, offer: 2, answer: 2, confirmation_request: 4, booking_suggestion: 2, done: 6, failed: 12, anything_else: 4 }
+    when: { unknown: 130, opening: 50, question: 1, offer: 2, answer: 2, confirmation_request: 4, booking_suggestion: 2, done: 6, failed: 12, anything_else: 4 }
     templates:
       - "mein (kreditkarte|bankkarte|zahlung|girokarte|ec karte|debitkarte) (wird|ist|wurde) [ständig|immer|wieder] (abgelehnt|gesperrt|nicht akzeptiert|fehlgeschlagen|nicht angenommen) [was nun|<hilfe>|warum]"
       - "[mein|der] (zahlung|abbuchung|bezahlvorgang|kreditkarte|kartenzahlung|paypal zahlung) (funktioniert|funktionierte|hat|ging|läuft) [leider|immer noch] nicht [funktioniert|durch|durchgegangen|geklappt] [<hilfe>]"
@@ -217,3 +229,16 @@ intents:
       - "(verliere ich|behalte ich|bleiben|sind) (mein|der) platz [weg|gebucht] wenn der zahlung (fehlschlägt|scheitert|nicht funktioniert|abgelehnt wird)"
       - "(kann ich es noch (einmal|nochmal) versuchen|wird [trotzdem] abgebucht) wenn der zahlung (fehlschlägt|scheitert|fehlgeschlagen ist)"
       - "(beim bezahlen|bei der zahlung) (ist|lief|funktioniert) (etwas|was) (schiefgelaufen|schief|schiefgegangen|schief gelaufen)"
+      - "(die seite|der shop|das system|die kasse) (nimmt|akzeptiert) meine (kreditkarte|zahlung|bankkarte) nicht [an]"
+      - "(ich konnte|ich kann) (die|meine) zahlung nicht (abschließen|beenden|durchführen|ausführen)"
+      - "was (ist|passiert) wenn (mein konto|meine karte|meine kreditkarte) nicht (gedeckt ist|genug deckung hat|funktioniert|angenommen wird)"
+      - "was (ist|passiert) wenn (beim bezahlen|während der zahlung) (die verbindung abbricht|das internet ausfällt|die seite abstürzt|etwas schiefgeht|ein fehler auftritt)"
+      - "(meine|die) bank (hat die zahlung (abgelehnt|blockiert|gestoppt|nicht freigegeben)|lehnt die zahlung ab)"
+      - "[wie] kann ich (die|eine|meine) [fehlgeschlagene|abgelehnte] zahlung (wiederholen|erneut versuchen|nochmal versuchen)"
+      - "(wurde|ist) (meine karte|meine kreditkarte|mein konto) [bereits] belastet [worden]"
+      - "(wurde|ist|habt ihr) [mir] [bereits] (das geld|der betrag|etwas) [bereits] abgebucht [worden]"
+      - "(ich wollte|ich habe versucht zu) bezahlen (aber|und) (es (ging|funktioniert) nicht|es hat nicht geklappt|es kam ein fehler|nichts ist passiert)"
+      - "(die seite|der browser|die verbindung|die app) ist (beim bezahlen|während der zahlung) (abgestürzt|abgebrochen|hängen geblieben|eingefroren)"
+      - "(zahlungsfehler|zahlungsproblem|zahlung abgelehnt) (hilfe|was tun|was nun)"
+      - "[da steht|es heißt|angeblich] (meine|die) (kreditkarte|kartennummer|bankkarte) (ist|sei|wäre) (ungültig|abgelaufen|gesperrt|nicht gültig|nicht gedeckt)"
+      - "(die|meine) (kartenprüfung|autorisierung|freigabe|bestätigung der bank|verifizierung|authentifizierung) (ist fehlgeschlagen|schlägt fehl|hat nicht geklappt|ist gescheitert)"

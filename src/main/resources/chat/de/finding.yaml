@@ -40,6 +40,13 @@ intents:
       - "(gibt es|läuft|spielt du) <wann> [noch] (etwas|was)"
       - "(guten {date}|guten tag|guten abend|hallo) was (läuft|gibt es) [bei dir|hier]"
       - "(welcher|was für) (veranstaltung|stück|konzert|show|oper) (gibt es|läuft|hast du|spielt du) [bei dir|hier|gerade|demnächst]"
+      - "<frage> (habt ihr|gibt es|spielt ihr|zeigt ihr|kommen|laufen|macht ihr) (bald|demnächst|in nächster zeit|wieder|zurzeit|in dieser spielzeit|in den nächsten wochen) [wieder|irgendwelche] <sparte> [im programm|im angebot]"
+      - "(stehen [bald|demnächst] <sparte> (an|auf dem spielplan)|sind [bald|demnächst] <sparte> (geplant|im programm|zu sehen))"
+      - "(welche|was für) <sparte> (kommen|stehen|sind|gibt es|habt ihr) [bald|demnächst|als nächstes] [an|geplant|im programm]"
+      - "(habt ihr|spielt ihr|zeigt ihr|bietet ihr) <sparte> [im programm|im angebot|an]"
+      - "(erzähl mir|erzählen sie mir|ich möchte mehr) (von den|über die|etwas über die) (kommenden|nächsten|aktuellen) (vorstellungen|stücke) [wissen]"
+      - "(gib mir|zeig mir|gibt es|habt ihr) eine (liste|übersicht|aufstellung) (der|aller|eurer|mit allen) (vorstellungen|stücke|termine)"
+      - "was (führt ihr|führen sie) [<wann>] auf"
 
   event_info:
     description: Mehr über eine Veranstaltung erfahren
@@ -76,7 +83,7 @@ intents:
   ask_price:
     description: Fragen, was eine Karte kostet
     examples: ["Was kostet eine Karte für Hamlet?", "Wie teuer sind die Karten?"]
-    when: { unknown: 40, opening: 35, offer: 170, answer: 50, confirmation_request: 6, booking_suggestion: 6, done: 3, anything_else: 4, question: 2 }
+    when: { unknown: 50, opening: 45, offer: 170, answer: 50, confirmation_request: 6, booking_suggestion: 6, done: 3, anything_else: 4, question: 2 }
     templates:
       - "(was|wie viel) kostet [{quantity}|ein|der|der günstigster] [karte|platz|es|eintritt|spaß] [für|in|im|bei|zu] [{event}|{section}|der <ding>|{quantity} person|kinder|der <ding> am {date}]"
       - "(was|wie viel) kostet ({event}|es|der|der eintritt|der karte|der <ding>|{section}|{quantity} karte|{quantity} karte für {event}|ein platz)"
@@ -99,6 +106,10 @@ intents:
       - "wie (teuer|hoch) (sind|ist) [bei dir] (der|dein|{quantity}) (karte|platz|preis|eintritt|<ding>) [bei dir]"
       - "(mit welcher preis|mit welcher kostet) muss ich rechnen"
       - "(wo (finde|sehe) ich|kannst du mir|zeig mir) (der|dein) (preis|preisliste) [nennen|zeigen|sagen]"
+      - "(in welcher|wie ist die|wie groß ist die) (preisspanne|preislage|preisklasse) [liegen die karten|bewegen sich die karten]"
+      - "(wo|bei wie viel) (liegen|beginnen|starten|fangen) (die|eure) preise [an]"
+      - "(habt ihr|gibt es|wo finde ich) (eine|die) (preisübersicht|preistabelle|preisliste|preisinformation)"
+      - "(für|ab) wie viel gibt es (plätze|karten)"
 
   check_availability:
     description: Sehen, wie viele Plätze frei sind
@@ -132,6 +143,10 @@ intents:
       - "(wie|wo) (sehe|erkenne|erfahre|finde) ich (freie platz|der freien platz|welcher platz [noch] frei sind|ob [noch] (platz|etwas) frei (sind|ist))"
       - "(bist du|ist alle|sind alle (platz|karte|veranstaltung)) [bereits] (ausverkauft|ausgebucht|weg|vergeben|belegt)"
       - "(gibt es|hast du) [noch] (restplätze|restkarten|freie platz|freie karte|kapazitäten)"
+      - "wie (voll|gut besucht|ausgelastet|ausgebucht) (ist|seid) (es|ihr|der saal|das haus|die vorstellung|{event})"
+      - "(woran|wie|wo) (erkenne|sehe|merke|weiß) ich (ob|welche) [{quantity}|der] (platz|karte) [noch] (belegt|frei|besetzt|vergeben|weg|verkauft) (ist|sind)"
+      - "(ist es zu spät|habe ich noch eine chance|ist es noch möglich|besteht noch die chance) [um] [noch] (karten|{quantity} platz) zu (bekommen|kriegen|ergattern)"
+      - "(welche|wie viele) (plätze|karten) sind (noch nicht|bereits|) (verkauft|vergeben|belegt|besetzt|gebucht)"
 
   request_alternatives:
     description: Etwas anderes sehen als das Vorgeschlagene

@@ -130,7 +130,7 @@ rejection_fillers: [so, zu, ganz, allzu, direkt, weit, alle, gerade, nah, unbedi
 cues:
   questions: [was, wann, wo, wer, wen, wie, welche, welcher, warum, worum, ist, sind, gibt, gibts, kann, können, darf, dürfen, habt, hat, haben sie, geht, gibt es, wieviel, welches, wohin]
   staff: [beschwerde, beschweren, reklamation, unfreundlich, unverschämt, unverschämtheit, frechheit, zumutung, dreckig, schmutzig, enttäuscht, katastrophe, war kaputt, liegen lassen, liegen gelassen, fundbüro, telefonnummer, öffnungszeiten, kasse geöffnet, kasse offen, theaterkasse geöffnet, die kasse erreichen, erreiche ich, anrufen, habt ihr geöffnet, haben sie geöffnet, verspäten uns, im stau, getrennt zahlen, getrennt bezahlen]
-  programme: [läuft, laufen, spielt, gespielt, programm, spielplan, veranstaltungen, vorstellungen, stücke, konzert, konzerte, was, etwas, irgendwas, welche, sehen, empfehlen, suche, zeig]
+  programme: [läuft, laufen, spielt, gespielt, programm, spielplan, veranstaltungen, vorstellungen, aufführungen, events, stücke, konzert, konzerte, was, etwas, irgendwas, welche, sehen, empfehlen, suche, zeig]
   also: [auch, außerdem, und noch, dann noch, danach, zusätzlich, dazu, ja und, hinzu, hinzufügen, obendrauf, ebenfalls, noch eine für, noch zwei für, noch eine karte für]
   instead: [stattdessen, statt, lieber, doch, ändern, sondern]
   part: [davon, darunter, von uns, nur eine, nur einen, eine der, eine von, nur noch]
@@ -138,7 +138,7 @@ cues:
   hold: [halten, hältst, reserviert, zurücklegen, ich zeit, wir zeit]
   unsupported: [links, rechts, linke seite, rechte seite, beinfreiheit, ausgang, gute sicht, guter sicht, säule, treppen, akustik, lautsprecher, toilette, toiletten, aufzug, freie sicht, freier sicht, zugluft, induktionsschleife]
   past: [gestern, vorgestern, letztes mal, letzten mal, letzte woche]
-  trade: [karte, karten, ticket, tickets, platz, plätze, buchen, buchung, kaufen, reservieren, bestellen, zahlen, bezahlen, viel, kostet, kosten, preis, preise, teuer, frei, noch, ausverkauft, sehen, stornieren, geld]
+  trade: [karte, karten, ticket, tickets, platz, plätze, buchen, buchung, kaufen, reservieren, bestellen, zahlen, bezahlen, viel, kostet, kosten, preis, preise, teuer, frei, noch, ausverkauft, sehen, stornieren, geld, zahlung, bezahlung, stornierung, erstattung, sitz, sitze, zahle, kreditkarte, visa, mastercard, amex]
   pause: [moment, sekunde, augenblick, warte, überlegen, nachfragen]
   elsewhere: [hotel, hotels, restaurant, taxi, flug, flüge, pizza]
   # ob eine Zahlung geklappt hat

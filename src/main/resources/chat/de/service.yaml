@@ -4,7 +4,7 @@ intents:
   cancellation_policy:
     description: Nach den Stornobedingungen fragen
     examples: ["Wie sind die Stornobedingungen?", "Kostet eine Stornierung etwas?"]
-    when: { unknown: 130, opening: 25, offer: 2, answer: 2, confirmation_request: 4, booking_suggestion: 2, done: 2, anything_else: 2 }
+    when: { unknown: 130, opening: 45, offer: 2, answer: 2, confirmation_request: 4, booking_suggestion: 2, done: 2, anything_else: 2 }
     templates:
       - "[<infos>] [der|dein] (stornobedingungen|stornierungsbedingungen|stornoregeln|stornierungsrichtlinien|stornierungsrichtlinie|stornogebühren|stornierungsgebühren|stornogebühr|stornokosten|stornofristen|stornofrist|stornierungsfrist|rücktrittsbedingungen|stornierungskosten|stornierungsregeln|stornierungsgebühr)"
       - "[<infos>] [der|dein] (regeln|bedingungen|richtlinien|gebühren|fristen|kosten|konditionen) (für|bei|zu|zur) [ein] stornierung"
@@ -23,6 +23,12 @@ intents:
       - "wie (funktioniert|läuft) [der|ein] (rückgabe|kartenrückgabe|stornieren|zurückgeben) [von karte] [ab]"
       - "(ist|wäre) (ein|{quantity}|der) (rückgabe|kartenrückgabe|rücktritt) [der karte|von karte] (möglich|erlaubt)"
       - "kann ich (von der|vom|von mein) (buchung|kauf) zurücktreten"
+      - "<frage> kann ich nach (dem bezahlen|der zahlung|dem kauf|der buchung) [noch] (stornieren|zurücktreten)"
+      - "kann ich [noch] stornieren (wenn|nachdem|obwohl) ich (bezahlt|gebucht) habe"
+      - "was (ist|passiert) wenn (ich es mir anders überlege|ich meine meinung ändere|sich meine pläne ändern|mir etwas dazwischenkommt|ich die karten nicht mehr (brauche|will)|ich verhindert bin)"
+      - "(ist|sind) (der kauf|die buchung|eine buchung|gekaufte karten|karten) (endgültig|bindend|stornierbar)"
+      - "wie viel [geld] (bekomme ich|bekommt man|gibt es) [bei einer stornierung] zurück [wenn ich storniere]"
+      - "(wann|was) ist (der letzte tag|der späteste termin|die frist|der letzte zeitpunkt|der stichtag) (zum|fürs|für die|für eine) (stornieren|stornierung|rückgabe|zurückgeben)"
 
   refund_request:
     description: Das Geld zurückverlangen
@@ -45,7 +51,7 @@ intents:
   refund_policy:
     description: Nach Erstattungen fragen
     examples: ["Wie sind die Erstattungsregeln?", "Bekomme ich mein Geld zurück, wenn ich absage?"]
-    when: { unknown: 120, opening: 20, offer: 2, answer: 2, confirmation_request: 4, booking_suggestion: 2, done: 2, anything_else: 2 }
+    when: { unknown: 120, opening: 30, offer: 2, answer: 2, confirmation_request: 4, booking_suggestion: 2, done: 2, anything_else: 2 }
     templates:
       - "[<infos>] [der|dein] (erstattungsregeln|erstattungsbedingungen|erstattungsrichtlinie|erstattungsrichtlinien|rückerstattungsbedingungen|rückgaberecht|rückgabebedingungen|rückgaberegeln|geld zurück garantie|widerrufsrecht|rückerstattungsrichtlinie|rückerstattungsregeln|rückgaberichtlinie)"
       - "[<infos>] [der|dein] (regeln|bedingungen|richtlinien|konditionen) (für|bei|zu|zur) [ein] (erstattung|rückgabe|rückgaben)"
@@ -55,10 +61,11 @@ intents:
       - "(ist|sind) [mein|der] (karte|buchung) (erstattbar|rückerstattbar|erstattungsfähig|vom umtausch ausgeschlossen|rückgabefähig)"
       - "(kann ich|darf ich) [mein|der] (karte|platz) (zurückgeben|erstatten lassen) [wenn ich nicht kann|wenn ich krank bin]"
       - "wie (funktioniert|läuft) [ein|der|bei dir] erstattung [ab]"
-      - "wie lange (dauert|braucht) [ein|der] erstattung"
       - "(in welchen fällen|unter welchen umständen|unter welchen bedingungen) (bekomme ich|gibt es|kann ich|bekommt man|habe ich anspruch auf) [ein|mein] (erstattung|geld zurück) [beantragen|bekommen]"
       - "(erstattung|erstattungen|rückgabe|erstattungsregeln|erstattungspolitik|rückgaberecht|widerruf)"
       - "was (passiert|ist) wenn (ich nicht kommen kann|ich krank werde|der veranstaltung ausfällt|der veranstaltung abgesagt wird|der veranstaltung verschoben wird|es regnet)"
+      - "<frage> (kann ich (eine|{quantity}) erstattung (bekommen|erhalten)|ist (eine|{quantity}) erstattung möglich|werden karten erstattet|erstattet ihr [karten|den preis])"
+      - "was [ist|passiert] wenn (ich|wir) nicht (hingehen|kommen|teilnehmen|dabei sein) (kann|können)"
 
   refund_status:
     description: Fragen, wie weit eine Erstattung ist
@@ -76,6 +83,7 @@ intents:
       - "(ich habe|ich hab|wir haben) mein (erstattung|geld) (noch|immer noch|bisher) nicht [zurück] (bekommen|erhalten|gesehen|zurückbekommen|auf dem konto)"
       - "(gibt es|hast du) [etwas] (neues|neuigkeiten|news|updates) (zu|von|über|bei) mein (erstattung|stornierung|geld)"
       - "(habt ihr|hast du) mein geld (überwiesen|zurücküberwiesen|angewiesen|zurückgeschickt)"
+      - "wie komme ich an (das|mein) geld [ich habe (bar|mit karte|per überweisung|an der kasse) bezahlt]"
 
   delivery:
     description: Fragen, wie und wann Karten kommen
@@ -102,9 +110,9 @@ intents:
     when: { unknown: 120, opening: 6, offer: 1, answer: 2, confirmation_request: 1, booking_suggestion: 1, done: 2, anything_else: 2 }
     templates:
       - "[<infos>] [der|dein] (datenschutz|impressum|agb|nutzungsbedingungen|geschäftsbedingungen|allgemeine geschäftsbedingungen|rechtlichen hinweise|dsgvo|cookie richtlinie|cookies|datensicherheit|rechtliche hinweise)"
-      - "was (machst du|macht ihr|passiert|geschieht|machen sie|wird) [denn] mit mein (daten|persönlichen daten|angaben|adresse|e mail|kundendaten|informationen|gespräch|kreditkarte daten) [gemacht]"
+      - "was (machst du|macht ihr|passiert|geschieht|machen sie|wird) [denn] mit mein (daten|persönlichen daten|angaben|adresse|e mail|kundendaten|informationen|gespräch) [gemacht]"
       - "(wie|wo|wie lange) (speicherst du|speichert ihr|nutzt ihr|verwendest du|wird|werden|schützt ihr|schützt du|speichern sie|gehst du|verarbeitest du) [mit] mein (daten|persönlichen daten|angaben|informationen) [gespeichert|um|verwendet|geschützt|verarbeitet]"
-      - "(ist|sind) mein (daten|persönlichen daten|angaben|kartendaten|kreditkartendaten|gespräch|informationen) [bei dir|hier] (sicher|geschützt|geheim|vertraulich|gespeichert|verschlüsselt)"
+      - "(ist|sind) mein (daten|persönlichen daten|angaben|gespräch|informationen) [bei dir|hier] (sicher|geschützt|geheim|vertraulich|gespeichert|verschlüsselt)"
       - "(gibst du|gebt ihr|geben sie|verkaufst du|teilst du|teilt ihr|gibst) [mein|der] daten [an dritte|an anderer|an jemand] [weiter|weitergeben]"
       - "(wird|werden) mein daten [an dritte] (verkauft|weitergegeben|gespeichert|gelöscht|verarbeitet)"
       - "(speicherst du|speichert ihr|sammelst du|speichern sie|zeichnest du|merkst du dir) [mein|der] (daten|gespräch|unterhaltung|persönlichen daten|angaben|e mail) [auf]"
@@ -144,3 +152,4 @@ intents:
       - "(ich musste|wir mussten|ich habe|wir haben) {quantity} (minuten|stunden) [im *|draußen|am einlass|vor *] (warten|gewartet|gestanden) [ich will mein geld zurück]"
       - "(mein|unser) (sitz|platz|sicht) war (kaputt|schmutzig|besetzt|schlecht|verdeckt|nass)"
       - "(das|euer|ihr) personal (war|ist) (unfreundlich|unhöflich|frech|furchtbar)"
+      - "ich habe (telefonisch|am telefon|an der kasse) karten (zurücklegen lassen|reservieren lassen) [bis wann|wann|wo] [muss ich die abholen]"

@@ -154,6 +154,8 @@ intents:
       - "and [on|for|in|at] ({date}|{city}|{venue}|{time}|{section}|{event}|{quantity})"
       - "in row *"
       - "[just|only] {quantity} thank you"
+      - "[no|ok] (the best|the cheapest|the cheaper|the better) (ones|seats) (then|instead)"
+      - "i already have (the|a|my) (voucher|code|*) {date} (is fine|works|is ok)"
     after:
       question:
         - "[well|yes|ok] (i want to|i need to|i will need to|i just want to|just|please) (buy|order|get|reserve|secure|purchase|book) [me] {quantity} [ticket|seats] [please|to the event|to it]"

@@ -4,7 +4,7 @@ intents:
   book_tickets:
     description: Book tickets
     examples: ["Two tickets for Hamlet, please", "I'd like to book seats A-3 and A-4 for Hamlet"]
-    when: { unknown: 170, opening: 330, question: 8, offer: 80, answer: 65, confirmation_request: 4, booking_suggestion: 6, done: 6, failed: 80, anything_else: 9 }
+    when: { unknown: 200, opening: 330, question: 8, offer: 105, answer: 75, confirmation_request: 4, booking_suggestion: 6, done: 6, failed: 80, anything_else: 9 }
     templates:
       - "[<buy>|i want|i need] {quantity} (ticket|seats) [for|to] [{event}] [but|ideally|preferably|and] <wish>"
       - "{quantity} (ticket|seats) <wish> [for|to] ({event}|{date})"
@@ -34,7 +34,7 @@ intents:
       - "ticket [for|to] [{event}|<a_thing>] [on {date}]"
       - "{seat} for {event}"
       - "{event} {seat}"
-      - "{section} for {event}"
+      - "[the] {section} [seats|ticket] for {event} [on {date}]"
       - "i want to (see|go to|attend|watch|visit) {event} [on {date}] [with {quantity} (people|friends)]"
       - "[<ok>] i (want|need|will take|am looking for|am buying|am after|could use) [to get|to have] ({quantity}|some|a|the|a few|event|event's|a couple of) [<thing>|event] (ticket|seats) [to|for] [<a_thing>|it|that|{event}|this event|an event|me and *|that event] [<here>] [<when>]"
       - "i want {event}"
@@ -43,7 +43,7 @@ intents:
       - "i want {quantity} for {event}"
       - "(make|start|place|new) [a|me a] [new] booking [for] [{event}|<a_thing>|{quantity}] [people]"
       - "i want to (make|place) a [new] booking [for] [{event}|{quantity} people|<a_thing>]"
-      - "(can i|may i|i want to|could i) book [it|that|this|online|here|now]"
+      - "(can i|may i|i want to|could i) book [it|that|this|here|now]"
       - "(take|come|bring|get) {quantity} [people] to {event}"
       - "[<ok>] [now] [<can_you>] (get|buy|book|reserve|purchase|grab|order|secure) [me|us] [{quantity}|a|some|the] (ticket|seats) [to|for] [it|that|this|that event|this event|the event|the game|the concert|the match|me] [please|now] [you found|you just found|then] [for me]"
       - "[<ok>] [yes] i want to (buy|book|reserve|purchase|get|order) [{quantity}|a|some|the] (ticket|seats) [to|for] [it|that|this|that event|this event|the event|the game|the concert] [please|now] [on {date}] [you found [for me]]"
@@ -61,6 +61,9 @@ intents:
       - "(i want to|i need (help|assistance) to) (buy|purchase) [{quantity}] ticket for <a_thing> [<here>] <help_me>"
       - "{quantity} ticket for {event} [and] (where|how) do i pay"
       - "cancel (that|it) and (book|get me) {quantity} [ticket] for {event} [on] {date}"
+      - "(i need|i want|we need|can i (get|have)|get me) {quantity} (more|extra|additional) (ticket|seat|seats) for {event} [on {date}]"
+      - "(i need|i want|we need) ticket for {event} (some|some of them|a few|partly) for (children|kids|students|seniors)"
+      - "(get|book|give|reserve|buy) (me|us) {quantity} (ticket|seats)"
     after:
       offer:
         - "[yes|ok|perfect] (that|it|this) (is|sounds|works|looks|would be) [like] [a] [really|just] (<good>|good|perfect|what i need|what i want|for me|deal|it) [can you|i want to|i will|go ahead and|help me|now|please|let us] (get|buy|book|purchase|reserve) [me|us] [{quantity}|some|the|those] ticket [please|for it|for that one|now]"
@@ -94,7 +97,8 @@ intents:
       - "(is my booking|are my ticket) confirmed"
       - "<i_want_to> (find|see|view|check|look at|look up|get|download|print|look for|locate|show|access|consult|retrieve|display) <my_ticket> [<help_me>]"
       - "<i_am_doing> (finding|seeing|viewing|checking|looking for|locating|downloading) <my_ticket> [<help_me>]"
-      - "where (do|can|could) i (find|see|get|check|download) <my_ticket>"
+      - "where (do|can|could) i (find|see|check|download) <my_ticket>"
+      - "where (do|can|could) i get (my|our) ticket for <a_thing> [<here>]"
       - "i (can not|could not|do not|did not) (find|see|have|receive|get) <my_ticket> [in my (email|account|inbox)]"
       - "where (is|are) <my_ticket>"
       - "[hello] [this is *] i (have|made|already have|already made|had|placed) (a|an|another|the) [existing] (booking|booking under *|booking for {quantity}|booking for {quantity} people|room booking) [for *|on {date}|under the name *|under the same name|from {date}|under *|already]"
@@ -170,6 +174,7 @@ intents:
       - "(i|we) (only need|need only|booked too many and need|now only need) {quantity} (of (my|our|the) [{quantity}] [{event}] ticket|ticket for {event} after all)"
       - "(can i|can we|i want to) (move|change|switch|swap) (my|our) [{quantity}] ({event} ticket|ticket for {event}) to {date}"
       - "cancel (that|it) and (book|get me) {quantity} [ticket] instead"
+      - "(can|could) (i|we) (get|have) (better|other|different) seats for ({event}|the *)"
 
   transfer_or_sell:
     description: Give or sell your tickets to somebody else
@@ -203,11 +208,12 @@ intents:
       - "(take me to|where is) the (checkout|payment page|payment screen|cash desk)"
       - "(settle|complete|finish|make) (the|my|a|an) (payment|bill|invoice|purchase|transfer) [now] [for my ticket]"
       - "(when|where|at what point) do (i|we) [have to] pay [for (the|my) ticket]"
+      - "how (do|can) (i|we) (make|complete) (the|my) payment"
 
   payment_methods:
     description: Ask how one can pay
     examples: ["Which cards do you take?", "Can I pay by credit card?"]
-    when: { unknown: 110, opening: 25, question: 1, offer: 2, answer: 3, confirmation_request: 5, booking_suggestion: 3, done: 2, failed: 3, anything_else: 3 }
+    when: { unknown: 120, opening: 45, question: 1, offer: 2, answer: 3, confirmation_request: 5, booking_suggestion: 3, done: 2, failed: 3, anything_else: 3 }
     templates:
       - "<info_about> (your|the|) (accepted|available|possible|) (payment|paying) (options|methods|method|possibilities|ways|types|choices) [<info_help>]"
       - "<info_about> (your|the|) (ways of paying|ways to pay|modes of payment|methods of payment|forms of payment|options for payment|means of payment) [<info_help>]"
@@ -224,11 +230,24 @@ intents:
       - "(what|which) (ways|options|methods) (are there|do i have|can i use) (to pay|for paying|for payment|of paying)"
       - "(what|how) (can|do) (i|we) pay with"
       - "how (does|do) (payment|paying|the payment|payments) work [here]"
+      - "<i_ask> how (can|do) (i|we) pay for (my|our|the) (ticket|seats)"
+      - "how (can|do) i pay for (my|the) ticket"
+      - "<i_ask> do you (take|accept) (visa|mastercard|amex|american express|maestro|cards|credit cards|debit cards|foreign cards|prepaid cards)"
+      - "(where|how) do i (enter|put in|type in|give) my (card|card details|card number|credit card|payment details)"
+      - "(do i need|must i have|do i have to (have|use)) (a|{quantity}) (card|credit card|debit card) [to (pay|book|buy ticket)]"
+      - "(can|could|may) (i|we) use (a|my|{quantity}) <means> [to pay|here]"
+      - "(are there|do you have|is there) (other|any other|another|different) (way|ways|options|methods) (to pay|of paying|of payment)"
+      - "(how (is|are) (payment|payments) (made|handled)|how are ticket paid [for]|(explain|tell me about) (the payment process|paying|how paying works))"
+      - "<i_ask> (can|could|do) (i|we) pay (online|on the website|on this site|in the chat|by phone|with my phone)"
+      - "(which|what) (cards|credit card|card types|means of payment|payment types|kinds of payment) (work|are supported|are possible|are allowed|can be used) [here]"
+      - "is (card|credit card|paying by card) the only (way to pay|option|payment method)"
+      - "what is the (way|best way|easiest way|usual way|procedure|process) (to pay|of paying|for paying|for payment)"
+      - "how (does one|do people|do you|should i|am i supposed to) pay [here]"
 
   payment_issue:
     description: Report trouble with a payment
     examples: ["My card was declined", "I was charged twice"]
-    when: { unknown: 120, opening: 30, question: 1, offer: 2, answer: 2, confirmation_request: 4, booking_suggestion: 2, done: 6, failed: 12, anything_else: 4 }
+    when: { unknown: 130, opening: 50, question: 1, offer: 2, answer: 2, confirmation_request: 4, booking_suggestion: 2, done: 6, failed: 12, anything_else: 4 }
     templates:
       - "<trouble> [and] [<report>]"
       - "my (card|credit card|debit card|payment) (was declined|was refused|was rejected|did not work|did not go through)"
@@ -246,4 +265,19 @@ intents:
       - "(something went wrong|it failed|it did not work|the page froze) (with|during|at) [my|the] (payment|checkout)"
       - "(card|payment|credit card) (not accepted|not working|declined|rejected|refused)"
       - "(i|we) (could not|can not) pay"
+      - "(it|the site|the shop|the checkout|the system) (will not|does not|did not|would not) (take|accept) my (card|credit card|payment)"
+      - "i (could not|can not|was unable to|did not manage to|failed to) (complete|finish|make|get through) (the|my) (payment|checkout)"
+      - "what (if|happens if) (i do not have enough|there is not enough|i have insufficient) (money|funds) (on|in) my (card|account) [to pay]"
+      - "<i_ask> what (happens|do i do|should i do|now) (after|with|in case of|about|on) (a|my) (failed|declined|rejected|unsuccessful|refused|interrupted) (payment|transaction|card)"
+      - "what (if|happens if|happens when) (i lose (my|the) connection|my internet (drops|fails)|the (page|browser) (crashes|closes|freezes)|something goes wrong) (during|while|in the middle of) [the] (payment|paying|checkout|i am paying)"
+      - "(my|the) bank (declined|rejected|refused|blocked|did not approve|stopped) (the|my) (payment|transaction|card)"
+      - "(can|how do|how can) i (retry|repeat|redo) (the|my|a) [failed] payment"
+      - "(has|was) (my card|the money|the payment|anything) [already] [been] (charged|debited|taken) [yet|already]"
+      - "((have|was) i [already] [been] charged|did (i get charged|you charge (me|my card)|you take (the|my) money)) [yet|already|for it]"
+      - "my (card|credit card|debit card|payment) (is not|will not|does not|has not) (going through|go through|gone through|being accepted|being taken)"
+      - "(i tried to pay|i wanted to pay|i entered my card|i pressed pay) (but|and) (it (failed|did not work|was declined|was refused)|nothing happened|got an error)"
+      - "what does (payment|card) (declined|failed|refused) mean"
+      - "(will|is|does) (money|anything|my card|the money) [be|get] (taken|charged|debited) [anyway] (if|when) (it|the payment) (fails|is declined|does not work)"
+      - "(it says|the site says|i am told) [that] (my|the) (card|credit card|card number|payment) (is|was|has) (invalid|not valid|expired|declined|not supported|blocked)"
+      - "(my|the) (card|bank|3d secure|security) (verification|authentication|check|confirmation|authorisation|authorization) (failed|did not work|timed out)"
 

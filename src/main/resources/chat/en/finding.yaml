@@ -74,6 +74,13 @@ intents:
       - "what (can|could) (i|we) (book|buy ticket for|get ticket for) [here|<when>]"
       - "(is|do you have) [there] (anything|something) (on|playing|showing|coming up|on sale|planned) [<when>]"
       - "[is there] anything in the (morning|afternoon|evening)"
+      - "<i_ask> (do you have|have you got|are there|is there|will there be|got|) (any|some) <genre> (coming up|on|planned|scheduled|in the programme|on the way|lined up) [soon|this season|<when>]"
+      - "(are|is) [there] [any] <genre> (coming up|planned|scheduled|coming) [soon|this season]"
+      - "(what|which) <genre> (are coming up|is coming up|are planned|do you have [coming up|lined up]|are on|are next) [soon|this season]"
+      - "(do you|will you|are you going to) (put on|stage|show|do|have|offer) [any] <genre> [soon|this season]"
+      - "<i_ask> what (have you got|do you have|are you putting|is) (on|lined up|planned|coming up|in store) [at the moment|this season|soon|next]"
+      - "what (is|are|will be) [being] (performed|played|staged|shown|put on|presented|offered) [here|this season|<when>|at the moment]"
+      - "what (are you|will you be|do you) (performing|playing|showing|staging|presenting|perform|play|stage) [here|this season|<when>|at the moment]"
     after:
       opening:
         - "[also|and|one more thing|next] [can you|i want to|i also want to|i would also like to] (know|find|see|search for|find out) [what] [there is|is there|something|things|stuff|event] [<good>|interesting|fun] to do (on that day|that day|there|in there|when i get there|over there|while i am there)"
@@ -82,7 +89,7 @@ intents:
   event_info:
     description: Hear more about one event
     examples: ["When does Hamlet start?", "Where is it?"]
-    when: { unknown: 70, opening: 70, question: 3, offer: 340, answer: 60, confirmation_request: 130, booking_suggestion: 65, done: 38, failed: 50, anything_else: 76 }
+    when: { unknown: 70, opening: 70, question: 8, offer: 340, answer: 60, confirmation_request: 130, booking_suggestion: 65, done: 38, failed: 50, anything_else: 76 }
     templates:
       - "[<ok>] how long (is|does|will|runs) ({event}|it|the <thing>|the performance) [last|take|run|go on]"
       - "[<ok>] (what is the|what's the) (duration|running time|run time|length) [of] [{event}|the <thing>|it]"
@@ -119,6 +126,7 @@ intents:
       - "[what is|tell me what] {event} [is] about"
       - "(can i|could i|may i) (have|get|know) the (address|time|location|date|venue|start time|details|venue and time) [of (the|this) (venue|event|theater)|please]"
       - "[i want to (watch|see)] {event} (on|for) {date} [at {venue}] what times are there"
+      - "[and|so] when is {event} [on]"
     after:
       opening:
         - "[please] [<can_you>] [help me] (find|get|search|look up|tell|check) [me] [some|the|any|available] (dates|date|schedule|timings) (for|of) (the|that|{event}|the * *|* vs *) [event|<thing>] [<here>]"
@@ -150,7 +158,7 @@ intents:
   ask_price:
     description: Ask what a ticket costs
     examples: ["How much is a ticket for Hamlet?", "What do the tickets cost?"]
-    when: { unknown: 40, opening: 35, offer: 170, answer: 50, confirmation_request: 6, booking_suggestion: 6, done: 3, anything_else: 4, question: 2 }
+    when: { unknown: 50, opening: 45, offer: 170, answer: 50, confirmation_request: 6, booking_suggestion: 6, done: 3, anything_else: 4, question: 2 }
     templates:
       - "[<ok>] what (is|are|would be|will be) the (price|cost|ticket price|fare|price range|ticket cost|ticket fare|charge) [of|for] [the|a|one|each|{quantity}] [ticket|{event}|{section}|seat]"
       - "(price|cost) (of|for) [{event}|{section}|{quantity}|the|a] [ticket|{event}|seat] [in] [{section}]"
@@ -177,6 +185,12 @@ intents:
       - "(what|how much) (do you charge|would i pay|do i pay|will i pay|should i expect to pay|do i have to pay|must i pay) [for|per] [{quantity}] [ticket|seat|seats|entry|person]"
       - "(what|which) (is|are) (the|your) (entry fee|entrance fee|price of entry|price categories|price bands|rates|lowest price|seat price|starting price)"
       - "(<can_you> (show me|list|give me)|show me|(can|could) i (see|have|get)|where (can|do) i (see|find)) (the|your|a) [ticket|seat] (price|price list|rates)"
+      - "how much (is|are|does|do) {quantity} ticket [cost]"
+      - "how much (money|) (do|should|will|must) (i|we) (need|need to budget|budget|expect to spend|have to spend|plan to spend|set aside) for [{quantity}] (ticket|seat|seats|visit|evening)"
+      - "(how are (ticket|seats) priced|do (price|ticket price) (differ|vary|depend) [by|on|with] [the] [seat|row|day|section])"
+      - "(what is|what are|tell me) the (range of price|going rate|average price|usual price|typical price|entry price|cost of entry|cost of a visit) [for {quantity} (ticket|seat)]"
+      - "how much (is|are) [{quantity}|a] (child's|children's|child|student|senior|reduced|adult) (ticket|seat)"
+      - "what (is|are) (the|your) (ticket|entry|entrance) (charge|charges|rate|rates)"
 
   check_availability:
     description: See how many seats are free
@@ -211,6 +225,16 @@ intents:
       - "(show me|list|are there [any]|any|do you have [any]) [the] (free|empty|open|vacant|available|remaining|unsold|spare) (seats|places|ticket) [left] [for {event}]"
       - "(are you|is everything|is it all|are all (seats|ticket|<things>)) [already|completely] (sold out|fully booked|taken|gone|full)"
       - "(what|which) (seats|places|ticket) (are|can i) still (free|available|open|left|get|book|to be had)"
+      - "how (full|busy|booked up) (is|are) (it|you|the (house|hall|theater|show)|{event}) [already]"
+      - "<i_ask> how (do|can) i (know|tell|see|find out) (if|whether|which|what) [{quantity}|the] (seat|seats|ticket) (is|are) [still|already] (taken|free|available|gone|sold|occupied|left)"
+      - "(is it too late|is there still time|is it still possible|is there [still] a chance|any chance) (to get|to buy|to book|of getting|for) [{quantity}] (ticket|seats|seat) [for {event}]"
+      - "(how many|what|which) (ticket|seats) (remain|are unsold|are not (taken|sold|booked) [yet]|have not been (sold|taken|booked) [yet]|are [already] (taken|occupied))"
+      - "(have|are) (you|the ticket|all the ticket|all the seats|the seats) [already|all] (sold out|gone|been sold|been taken|run out) [yet]"
+      - "(is|are) (everything|it all|all the seats|the whole (house|hall|show)) [already] (booked|sold|reserved|booked up)"
+      - "how (do|can) i (know|tell|see) (if|whether) {quantity} seat is (taken|free|available)"
+      - "(where|how) (do|can) i (see|check|find out) what is [still] (free|left|taken|sold out)"
+      - "is there [still] (room|space) for (me|us)"
+      - "[and] is (this|that|the) (concert|show|play|performance|event|one) [already] sold out"
 
   request_alternatives:
     description: See something other than what was proposed
@@ -231,6 +255,7 @@ intents:
       - "(what|how) about (another day|a different date|other dates|the other days|other events|the others|something else|the next one)"
       - "(next|next one|others|alternatives|more options|other options|any others|any alternatives)"
       - "(is there|are there|do you have|have you got) (anything|something|any seats|seats|any other seats) [a bit|a little] (cheaper|closer|better|further forward|further back|less expensive|nearer) [than that|than these]"
+      - "(what|which) other (dates|days|times) (are there|do you have)"
     after:
       confirmation_request:
         - "(is there|are there|do you have|have you got) (anything|something|any seats|seats|other seats) (cheaper|closer|better|further forward|less expensive|nearer|else)"

@@ -130,7 +130,7 @@ rejection_fillers: [so, too, that, very, right, at, to, want, like, sit, be, far
 cues:
   questions: [what, what's, whats, when, where, where's, who, how, which, why, is, are, do you, do i, do we, does, can, could, may, will, is there, are there, who's, when's, how's, would it, would that, should i, should we]
   staff: [complain, complaint, rude, filthy, dirty, disgusting, disgrace, unacceptable, appalling, worst, ruined, disappointed, furious, was terrible, was awful, was broken, were terrible, were awful, i left my, lost property, lost and found, can i call, do i call, i can call, i can ring, can i ring, can i contact, do i contact, phone number, box office open, box office hours, opening hours, reach the box office, contact the box office, call the box office, your email address, telephone number, theatre open, theater open, are you open, opening times, running late, stuck in traffic, pay separately, split the payment]
-  programme: [on, playing, showing, shows, plays, events, event, a show, a play, concert, concerts, programme, program, schedule, anything, something, see, watch, recommend, suggest, what, what's, whats, which, find, looking, coming up, any]
+  programme: [on, performances, playing, showing, shows, plays, events, event, a show, a play, concert, concerts, programme, program, schedule, anything, something, see, watch, recommend, suggest, what, what's, whats, which, find, looking, coming up, any]
   also: [also, as well, and then, plus, after that, yes and, and another, add, adding, in addition, additionally, on top, please too, one too, xxx too]
   instead: [instead, rather, make it, make that, change, switch]
   part: [of them, of whom, of which, one of, including, just one, only one]
@@ -138,7 +138,7 @@ cues:
   hold: [hold, held, holding, keep them, to decide, time do i have, long do i have, reserved]
   unsupported: [on the left, on the right, left side, right side, legroom, leg room, exit, good view, pillar, stairs, acoustics, acoustic, speakers, toilet, toilets, the bar, the lift, draught, sightline, sightlines, overhang, unobstructed, clear view, hearing loop]
   past: [yesterday, last night, last time, last week]
-  trade: [ticket, tickets, seat, seats, book, booking, buy, reserve, pay, cash, card, much, cost, costs, price, prices, expensive, left, available, sold, free, room, space, see, go, get, refund, cancel, send, money]
+  trade: [ticket, tickets, seat, seats, book, booking, buy, reserve, pay, cash, card, much, cost, costs, price, prices, expensive, left, available, sold, free, room, space, see, go, get, refund, cancel, send, money, booked, payment, paying, cancelling, cancellation, visa, mastercard, amex]
   pause: [let me, hang on, hold on, second, sec, moment, minute, to ask, to check, to think]
   elsewhere: [hotel, hotels, restaurant, restaurants, taxi, cab, flight, flights, pizza]
   # whether a payment has worked

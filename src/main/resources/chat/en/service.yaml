@@ -4,7 +4,7 @@ intents:
   cancellation_policy:
     description: Ask about cancelling
     examples: ["What is your cancellation policy?", "Is there a cancellation fee?"]
-    when: { unknown: 130, opening: 25, offer: 2, answer: 2, confirmation_request: 4, booking_suggestion: 2, done: 2, anything_else: 2 }
+    when: { unknown: 130, opening: 45, offer: 2, answer: 2, confirmation_request: 4, booking_suggestion: 2, done: 2, anything_else: 2 }
     templates:
       - "<info_about> (your|the|a|any|) cancellation (policy|policies|fee|fees|penalty|penalties|charge|charges|terms|rules|conditions|costs|deadline|clause|cost|policys|period) [<info_help>]"
       - "<info_about> (your|the|any|) (policy|rules|terms|conditions|fee|fees|penalty|penalties|charges) (on|for|about|of) (a|) (cancellation|cancelling|cancelling a booking|cancelling ticket|cancelling my ticket) [<info_help>]"
@@ -20,6 +20,18 @@ intents:
       - "how (does|do) (cancel|cancellation|a cancellation|returns|returning ticket|ticket returns) work"
       - "(do you (take|accept)|is it possible to give) (ticket back|returns|cancellation)"
       - "(do you allow|are there|is there a way to make) (cancellation|returns)"
+      - "<i_ask> (can|could|may) (i|we) [still] cancel (after|once) (i have paid|paying|payment|i have booked|booking|buying|the purchase|i paid)"
+      - "what (if|happens if) (i|we) (change (my|our) (mind|minds|plans)|do not want (the|my) ticket any more|no longer (want|need) (the|my) ticket|(get|am|fall) (ill|sick)|want to cancel)"
+      - "(can|could|may) (i|we) (change (my|our) mind|back out|withdraw) (after (booking|buying|paying)|of {quantity} booking|from (a|the) purchase)"
+      - "(are|is) [all] (ticket sales|sales|booking|purchases|ticket|my booking) (final|binding|cancellable|returnable)"
+      - "how much (money|of the price|) (do|will|would) (i|we) get back [if i cancel|when i cancel|after a cancellation]"
+      - "<i_ask> how (do|would|should) (i|we) go about (cancelling|returning ticket|a cancellation)"
+      - "(can|could) (a|my|an|the) (booking|order|purchase) be (undone|reversed|withdrawn|revoked|called off) [later|afterwards]"
+      - "(what is|what are|explain|tell me) (the|your) (process|procedure|steps) (for|of|to) (cancel|a cancellation|returning ticket)"
+      - "(am i allowed|are we allowed|do i have the (right|option)|is there (a way|an option)) to (cancel|return ticket|give ticket back) [later]"
+      - "(is there a|what is the|how long is the) (time limit|deadline|cut off|last day|notice period|cooling off period) [for|to] (cancel|cancellation|returns)"
+      - "(what|how much) does (cancelling|a cancellation|it) cost (me|to cancel)"
+      - "(what|how much) does (cancelling|a cancellation) cost"
 
   refund_request:
     description: Ask for the money back
@@ -40,7 +52,7 @@ intents:
   refund_policy:
     description: Ask about refunds
     examples: ["What is your refund policy?", "Do you give refunds?"]
-    when: { unknown: 120, opening: 20, offer: 2, answer: 2, confirmation_request: 4, booking_suggestion: 2, done: 2, anything_else: 2 }
+    when: { unknown: 120, opening: 30, offer: 2, answer: 2, confirmation_request: 4, booking_suggestion: 2, done: 2, anything_else: 2 }
     templates:
       - "<info_about> (your|the|a|any|) (refund|money back|return|reimbursement|refunding) (policy|policies|rules|terms|conditions|guarantee|guarantees|clause) [<info_help>]"
       - "<info_about> (your|the|any|) (policy|rules|terms|conditions|guarantee) (on|for|about|of|regarding) (refund|returns|getting money back|giving money back) [<info_help>]"
@@ -51,12 +63,15 @@ intents:
       - "(is|are) [my|the|these] (ticket|booking|seats) (refundable|non refundable|nonrefundable)"
       - "refundable"
       - "how (do|does|would) (refund|a refund) work"
-      - "how long does (a|the|my) refund take"
       - "(in what cases|in which cases|in which situations|under what circumstances) (can|could|do) i (get|ask for|request|receive) (a|my) (refund|money back)"
       - "what (happens|if) [if] i can not (come|make it|attend|go)"
       - "are there any exceptions to the refund policy"
       - "(do|will|would|can) (i|we) get (my money back|a refund|refunded|a full refund) (if|when) (i|we) (cancel|return (them|my ticket)|can not (come|go|make it))"
       - "do i (need|have) to do (anything|something) (to get|for) (my|a|the) (refund|money back)"
+      - "(do|will|would) (i|we) get (everything|it all|all of it|all my money|the full (price|amount)|the fees) back"
+      - "how (is|will) (the|my) money [be] (returned|refunded|paid back)"
+      - "(what|how much) (do you refund|is refunded|gets refunded)"
+      - "(can|do) (i|we) get (a refund|refunded)"
 
   refund_status:
     description: Ask how far a refund is
@@ -69,10 +84,11 @@ intents:
       - "(what is|tell me|check|show|show me|see) the (status|state|progress) of my (refund|cancellation) [<help_me>]"
       - "<i_want_to> (check|see|track|know|view|follow) my (refund|cancellation|refund status|cancellation status) [<help_me>]"
       - "(refund|cancellation|my refund|my cancellation) (status|progress|tracking|state)"
-      - "(where is|when will i get|when do i get|how long until i get|when does|what happened to|when should i expect) (my|the) (refund|money|money back|refund arrive)"
+      - "(where is|when will i get|when do i get|when does|what happened to|when should i expect) (my|the) (refund|money|money back|refund arrive)"
       - "(has|have|was|is|did) (my|the) (refund|refund request|cancellation|money) (been|) (processed|sent|approved|issued|done|made|go through|gone through|arrived|confirmed|completed)"
       - "i (am still waiting for|have not received|have not got|did not get|did not receive|am waiting for) my (refund|money back|money) [yet]"
       - "any (news|update|word) (on|about|regarding) my (refund|cancellation)"
+      - "how (do|will) i get (the|my) money [i paid (cash|in cash|by card|by transfer|at the box office)]"
 
   delivery:
     description: Ask how and when tickets arrive
@@ -101,7 +117,7 @@ intents:
       - "<info_about> (your|the|) (terms of service|terms and conditions|terms of use|imprint|legal notices|legal notice|legal terms|policy on privacy|privacy practices|privacy) [<info_help>]"
       - "(privacy policy|privacy|legal notices|data protection|terms and conditions|terms of service|gdpr|legal notice)"
       - "(what|how) (do you|are you going to|will you) (do with|use|store|share|keep|handle|treat|protect) (my|our) (data|personal data|information|details|email|personal information)"
-      - "(is|are) my (data|details|personal data|information|personal information|card details|conversation) (safe|secure|private|protected|shared|sold|stored|recorded|kept)"
+      - "(is|are) my (data|details|personal data|information|personal information|conversation) (safe|secure|private|protected|shared|sold|stored|recorded|kept)"
       - "(do you|are you) (share|sell|store|keep|record|sharing|selling|collecting|recording|collect|track) [my|our|any] (data|personal data|information|conversations|details|personal information|email)"
       - "(delete|erase|remove|forget|export) [all] my (data|account|personal data|information|personal information)"
       - "(do not|never) (sell|share) my (data|information) [to anybody|with anyone]"

@@ -128,7 +128,7 @@ intents:
       - "[<thanks>|ok|<good>] [that is all] i (do not need|will not need|need|require|do not want|want) (anything else|nothing else|any more help|nothing more|anything more|any further help|further help|more help|anything|any other help) [<thanks>|for now|right now|{date}|bye]"
       - "[<thanks>|ok] (nothing else|nothing more|i am done|we are done|i am (good|fine|all set|all good|set|good for now|all set for now|done here|finished)|all (done|good|set)) [<thanks>|now|for now|bye]"
       - "[i think] (we have|i have|you have) (everything|all) (covered|i need|i needed|we need|done|i wanted) [now|for now] [<thanks>]"
-      - "[ok] (thank you bye|thank you and bye|hang up|end the call|end call|end this chat|close the chat|end the conversation|let us end this)"
+      - "[ok] (thank you bye|thank you and bye|thank you that is (all|it|everything) for {date}|hang up|end the call|end call|end this chat|close the chat|end the conversation|let us end this)"
     after:
       done:
         - "<thanks> [for (everything|all|all your help|the help|your help|your assistance)] (i am all set|good day|that will do it|that is good|that is what i wanted|that is what i needed|that does it|have a great day)"

@@ -44,6 +44,7 @@ a buyer with tickets still gets answers, and orders other productions as anybody
   - { say: "yes" }
   - { new_talk: true, say: "How long is the Tempest?", hear: ["150 minutes"], never: ["Your booking"] }
   - { new_talk: true, say: "When does the Tempest start?", hear: ["19:30"], never: ["Your booking"] }
+  - { say: "I'd like tickets for the Tempest", rule: shows_booking }
   - { new_talk: true, say: "Are there seats left for the Tempest?", hear: ["Your booking", "14 free seats"] }
   - { new_talk: true, say: "I'd like two tickets", missing: [event], never: ["Your booking"] }
   - { say: "Hamlet", missing: [event], never: ["Your booking"] }
@@ -91,6 +92,28 @@ a question about how something works holds no seat:
   - { choose: Book tickets, hear: ["2 tickets for The Tempest"], free: 14 }
   - { say: "How do I log in?", intent: log_in, hear: ["as a guest", "Shall I book"] }
   - { say: "Can a seat be sold twice?", intent: seat_guarantee, hear: ["never sold twice", "Shall I book"] }
+  - { say: "How are seats chosen?", intent: choose_seats, hear: ["on the map", "Shall I book"], free: 14 }
+  - { say: "When is my card charged?", intent: card_charge, hear: ["when you confirm", "Shall I book"], free: 14 }
+  - { say: "Why was I logged out?", intent: log_out, hear: ["ends by itself", "Shall I book"] }
+  - { say: "How soon is money paid back?", intent: refund_time, hear: ["five to ten working days", "Shall I book"] }
+
+the price of a ticket is no order:
+  - { say: "price of a ticket for the Tempest", hear: ["£45.00"], free: 16 }
+
+each question about the shop gets its own answer, in German:
+  language: de
+  steps:
+    - { say: "Wie wähle ich meinen Platz aus?", hear: ["Saalplan"] }
+    - { say: "Wann wird meine Karte belastet?", hear: ["wenn Sie bestätigen"] }
+    - { say: "Warum wurde ich abgemeldet?", hear: ["von selbst"] }
+    - { say: "Ist das Bezahlen hier sicher?", hear: ["Zahlungsdienstleister"] }
+    - { say: "Wie lange dauert eine Rückzahlung?", hear: ["fünf bis zehn Werktage"] }
+
+a credit card is not the buyer's credit, and a charge that has been made is no general question:
+  - { say: "My credit card was declined", hear: ["nothing is charged"], never: ["voucher"] }
+  - { say: "two tickets for the Tempest, on my credit card", hear: ["2 tickets"], never: ["voucher"] }
+  - { say: "yes" }
+  - { say: "Has my card been charged?", hear: ["£90.00 was charged"] }
 
 no phrase replaces a sure question about free seats:
   - { accessible_event: true, say: "Is a wheelchair space free for Macbeth? I bring a companion", hear: ["free seats"], never: ["cost"] }

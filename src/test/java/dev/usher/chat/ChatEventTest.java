@@ -5,6 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import dev.usher.auth.TestPrincipal;
+import dev.usher.chat.conversation.Conversation;
+import dev.usher.chat.language.IntentId;
+import dev.usher.chat.understanding.NluResult;
+import dev.usher.chat.understanding.SeatPreferences;
 import dev.usher.directory.proto.JournalValue;
 import java.io.IOException;
 import java.time.Duration;
@@ -85,6 +89,37 @@ class ChatEventTest {
 
     assertThat(read(written, cbor.writeValueAsBytes(event)))
         .isEqualTo(read(written, written.getData().toByteArray()));
+  }
+
+  @Test
+  void aReplyOfTheLastReleaseIsReadWithoutOrderLines() throws IOException {
+    var written = written("no-lines");
+    var cbor = new CBORMapper();
+    var event = cbor.readTree(written.getData().toByteArray());
+    assertThat(((ObjectNode) event.path("reply")).remove("orderLines")).hasSize(4);
+
+    var turn = (ChatState.ChatEvent.TurnCompleted) read(written, cbor.writeValueAsBytes(event));
+
+    assertThat(turn.reply().orderLines()).isEmpty();
+  }
+
+  @Test
+  void aPostponedRequestHasNoIntentThatTheLastReleaseLacks() {
+    var message =
+        new NluResult(
+            IntentId.LOG_IN,
+            IntentId.LOG_IN,
+            IntentId.HELP,
+            NluResult.Decision.ACCEPT,
+            "",
+            1,
+            0,
+            List.of(),
+            List.of(),
+            "",
+            SeatPreferences.NONE);
+
+    assertThat(Conversation.Request.of(message).intent()).isEqualTo(IntentId.HELP);
   }
 
   private static Object read(JournalValue written, byte[] data) {

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -38,16 +39,27 @@ class PlainQuestionsTest {
   /** The replies that answer each topic. Among several events, a list with prices asks which. */
   private static final Map<String, List<ReplyId>> ANSWERS =
       Map.of(
-          "programme", List.of(ReplyId.EVENTS_FOUND),
-          "how_to_book", List.of(ReplyId.HOW_TO_BOOK),
+          "programme", List.of(ReplyId.EVENTS_FOUND, ReplyId.ONE_EVENT, ReplyId.NOTHING_THAT_DAY),
+          "how_to_book", List.of(ReplyId.HOW_TO_BOOK, ReplyId.SEAT_MAP),
           "prices",
               List.of(ReplyId.PRICES, ReplyId.KIND_PRICES, ReplyId.KINDS_VARY, ReplyId.WHICH_EVENT),
           "free_seats", List.of(ReplyId.MANY_FREE, ReplyId.WHICH_EVENT),
-          "login", List.of(ReplyId.LOG_IN, ReplyId.ACCOUNT_OPTIONAL, ReplyId.PASSWORD_FORGOTTEN),
-          "paying", List.of(ReplyId.PAYMENT_METHODS, ReplyId.WAYS_TAKEN, ReplyId.PAY),
+          "login",
+              List.of(
+                  ReplyId.LOG_IN,
+                  ReplyId.LOG_OUT,
+                  ReplyId.ACCOUNT_OPTIONAL,
+                  ReplyId.PASSWORD_FORGOTTEN),
+          "paying",
+              List.of(
+                  ReplyId.PAYMENT_METHODS,
+                  ReplyId.WAYS_TAKEN,
+                  ReplyId.PAY,
+                  ReplyId.PAY_LATER,
+                  ReplyId.CARD_CHARGE),
           "failed_payment", List.of(ReplyId.IF_PAYMENT_FAILS),
           "sold_twice", List.of(ReplyId.SEAT_GUARANTEE),
-          "cancelling", List.of(ReplyId.CANCELLATION_POLICY));
+          "cancelling", List.of(ReplyId.CANCELLATION_POLICY, ReplyId.REFUND_TIME));
 
   @AfterAll
   static void stop() {
@@ -55,7 +67,7 @@ class PlainQuestionsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"seen.tsv"})
+  @ValueSource(strings = {"seen.tsv", "unseen.tsv"})
   void eachQuestionIsAnsweredAndHoldsNoSeat(String file) throws IOException {
     var season = new ChatFixture(DIRECTORY, true);
     var single = new ChatFixture(DIRECTORY);
@@ -67,22 +79,38 @@ class PlainQuestionsTest {
 
     for (var row : rows) {
       var cells = row.split("\t", -1);
-      var ofSeason = ask(season, ChatClient.Turn.VISITOR, cells[0], cells[2]);
-      var ofSingle = ask(single, TestPrincipal.customer("anna"), cells[0], cells[2]);
-      // The programme of one event is that event's line.
-      boolean isSingleAnswered =
-          cells[1].equals("programme")
-              ? ofSingle.text().contains("Hamlet: ")
-              : answers(ofSingle, cells[1]);
-      if (!answers(ofSeason, cells[1]) || !isSingleAnswered || !ofSingle.orderLines().isEmpty()) {
+      var ofSeason = ask(season.deps, ChatClient.Turn.VISITOR, cells[0], cells[2]);
+      var ofSingle = ask(single.deps, TestPrincipal.customer("anna"), cells[0], cells[2]);
+      assertThat(ofSingle.orderLines()).as(row).isEmpty();
+      if (!(answers(ofSeason, cells[1]) && answers(ofSingle, cells[1]))) {
         missed.add(
-            row + "\n  " + ofSeason.reasons() + " " + ofSeason.text() + "\n  " + ofSingle.text());
+            String.join(
+                "\n  ", row, ofSeason.reasons().toString(), ofSeason.text(), ofSingle.text()));
       }
     }
 
     assertThat(rows).hasSize(100);
     assertThat(missed).isEmpty();
     assertThat(single.freeSeats("hamlet-fri")).isEqualTo(16);
+  }
+
+  @Test
+  void aHouseWithoutMailPromisesNoGuestCheckoutAndNoLinkForAPassword() {
+    var house = new ChatFixture(DIRECTORY);
+    var deps =
+        ChatbotActor.ChatDependencies.of(
+            ChatFixture.LANGUAGES,
+            house.deps.zone(),
+            house.deps.clock(),
+            new ActionExecutor(house.seats, DIRECTORY.directory, house.bookings, false, List.of()));
+
+    assertThat(ask(deps, ChatClient.Turn.VISITOR, "en", "How do I log in?").text())
+        .contains("You need an account", "box office can give you a new one")
+        .doesNotContain("guest", "link");
+    assertThat(ask(deps, ChatClient.Turn.VISITOR, "en", "Do I need an account?").text())
+        .startsWith("You need an account");
+    assertThat(ask(deps, ChatClient.Turn.VISITOR, "de", "Passwort vergessen").text())
+        .contains("Theaterkasse ein neues geben");
   }
 
   private static void cancel(ChatFixture house, String eventId) {
@@ -100,9 +128,9 @@ class PlainQuestionsTest {
   }
 
   private static ChatClient.Reply ask(
-      ChatFixture house, Principal user, String language, String question) {
+      ChatbotActor.ChatDependencies deps, Principal user, String language, String question) {
     String id = "node-1~question-" + TestRandom.id();
-    var chat = KIT.spawn(ChatbotActor.create(id, house.deps));
+    var chat = KIT.spawn(ChatbotActor.create(id, deps));
     var turn =
         new ChatClient.Turn(
             user, id, question, "pm_visa", "", "first", language, true, false, "", "", false, "",

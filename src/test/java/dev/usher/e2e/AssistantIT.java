@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.CreatePromoCodeRequest;
 import dev.usher.api.payment.v1.CreatePaymentMethodRequest;
 import dev.usher.api.payment.v1.PaymentServiceGrpc;
 import dev.usher.cli.client.TestCard;
 import java.io.IOException;
+import java.util.Collections;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -32,10 +34,23 @@ class AssistantIT {
       BrowserBuyer.pay(tab, BrowserBuyer.GOOD_CARD);
       tab.locator(".ticket").first().waitFor();
 
+      tab.reload();
       click(tab, "Assistant");
+      tab.locator(".assistant .mine").getByText("two tickets for this show").waitFor();
+      assertThat(tab.locator(".read-back").count()).isZero();
       say(tab, "has the payment worked?");
-      tab.locator(".assistant").getByText("was charged for it").waitFor();
+      tab.locator(".assistant").getByText("€90.00 was charged").waitFor();
+      say(tab, "can we come on another day instead?");
+      tab.locator(".assistant").getByText("More tickets").waitFor();
       assertThat(buyer.charges()).hasSize(1);
+
+      tab.navigate(fixture.site() + "/account");
+      click(tab, "Log out");
+      tab.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Log in")).waitFor();
+      assertThat(tab.evaluate("sessionStorage.getItem('usher.talk')")).isNull();
+      click(tab, "Assistant");
+      tab.locator(".assistant li").waitFor();
+      assertThat(tab.locator(".assistant .mine").count()).isZero();
       assertThat(buyer.scriptErrors).isEmpty();
     }
   }
@@ -50,7 +65,18 @@ class AssistantIT {
       var tab = askForTickets(buyer);
       click(tab, "More or fewer");
       click(tab, "3 tickets");
-      tab.getByText("3 tickets for").waitFor();
+      tab.locator(".read-back").getByText("3 tickets").waitFor();
+      tab.setViewportSize(360, 640);
+      assertOrderIsInSight(tab);
+      click(tab, "Close");
+      click(tab, "DE: Deutsch");
+      click(tab, "Hilfe");
+      say(tab, "doch lieber zwei Karten");
+      tab.locator(".read-back").getByText("Zahlungspflichtig").waitFor();
+      assertOrderIsInSight(tab);
+      tab.keyboard().press("Escape");
+      click(tab, "EN: English");
+      click(tab, "Assistant");
       say(tab, "yes");
       tab.getByText("please press the button").waitFor();
 
@@ -75,7 +101,7 @@ class AssistantIT {
       assertThat(window.cookies()).isEmpty();
 
       say(tab, "two tickets please");
-      tab.locator(".assistant").getByText(", row ").waitFor();
+      tab.locator(".read-back").getByText(", row ").waitFor();
       tab.getByText("Go to the checkout").click();
       tab.locator(".contact input").waitFor();
     }
@@ -99,6 +125,20 @@ class AssistantIT {
 
       tab.locator(".contact input").waitFor();
     }
+  }
+
+  /** Nothing covers or clips the four lines and the button. */
+  private static void assertOrderIsInSight(Page tab) {
+    var inSight =
+        tab.locator(".read-back .order-line, .read-back .primary")
+            .evaluateAll(
+                """
+                (parts) => parts.map((part) => {
+                  const { left, width, top, bottom } = part.getBoundingClientRect();
+                  return [top + 1, bottom - 1].every((y) => part.contains(document.elementFromPoint(left + width / 2, y)));
+                })
+                """);
+    assertThat(inSight).isEqualTo(Collections.nCopies(5, true));
   }
 
   private static Page askForTickets(BrowserBuyer buyer) {

@@ -52,14 +52,21 @@ record AfterSaleHandler(
               case TICKETS, SEATS_BESIDE -> mail ? ReplyId.DELIVERY_BY_MAIL : ReplyId.DELIVERY;
             },
             "");
-    var events = conversation.slots().eventIds();
-    if (reply.id() == ReplyId.SEAT_MAP && events.size() == 1) {
-      reply = formatter.withLink(reply, ReplyId.LINK_EVENT, "events/" + events.getFirst());
+    if (reply.id() == ReplyId.SEAT_MAP) {
+      reply = withSeatMap(conversation, reply);
     }
     return topic == AfterSaleTopic.GENERAL
         ? new Respond(
             conversation, new ShopHandler(formatter, lexicon).asOffered(reply, conversation, input))
         : withBooking(conversation, input, reply);
+  }
+
+  /** Leads to the map of the conversation's event, if it has exactly one. */
+  DialogueReply withSeatMap(Conversation conversation, DialogueReply reply) {
+    var events = conversation.slots().eventIds();
+    return events.size() == 1
+        ? formatter.withLink(reply, ReplyId.LINK_EVENT, "events/" + events.getFirst())
+        : reply;
   }
 
   /** Leads to the booking that a reply speaks of, or to where its link is mailed. */

@@ -18,7 +18,6 @@ import dev.usher.chat.rules.AfterSaleTopic;
 import dev.usher.chat.rules.MessageInterpreter;
 import dev.usher.chat.rules.MessageInterpreter.Interpretation;
 import dev.usher.chat.rules.ShopTopic;
-import dev.usher.chat.understanding.NluResult;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +56,7 @@ record AfterSaleRule(
         && before.confirmation() == null
         && !read.message().is(IntentId.BOOK_TICKETS)
         && !(unpaid.isEmpty() && named(all).isEmpty())) {
-      return showBalance(unpaid.isEmpty() ? meant : unpaid);
+      return showBalance(unpaid.isEmpty() ? named(all) : unpaid);
     }
     if (meant.isEmpty() || !(before.isIdle() || leavesForm(all))) {
       return usual.get().mapResponse(done -> orEnded(all, withEarlier(all, done)));
@@ -248,7 +247,9 @@ record AfterSaleRule(
         Collections.disjoint(named, open)
             && !MyBookingsHandler.ofProductions(all, named, input).isEmpty();
     // After a fact about a booked production, only a bare answer goes on towards an order.
-    boolean isBare = !message.templateId().isEmpty() || input.nluResult().has(SlotId.CHOICE);
+    boolean isBare =
+        (!message.templateId().isEmpty() && named.isEmpty())
+            || input.nluResult().has(SlotId.CHOICE);
     boolean movesBooking =
         (changes() || !(isBare || before.bookingSuggested()))
             && !before.concernsBooking()
@@ -286,10 +287,11 @@ record AfterSaleRule(
 
   private boolean isClear(List<OwnBooking> all) {
     var message = read.message();
+    // A message that leaves an open form asks for a change.
     if (!before.isIdle()) {
       return false;
     }
-    // A new conversation that names no booked production leaves these to the usual answer.
+    // Until a booking is the subject, only a wish for a change is taken to be about one.
     boolean isNew = !isAfterSale() && ofEvents(all).isEmpty() && named(all).isEmpty();
     if (isNew && !changes() && !message.is(IntentId.CHANGE_BOOKING)) {
       return true;
@@ -306,8 +308,7 @@ record AfterSaleRule(
                   || (message.isClear() && words().size() <= MAX_COURTESY_WORDS));
       case DENY -> before.lastAct() == SystemAct.ANYTHING_ELSE && !message.templateId().isEmpty();
       case CHANGE_BOOKING, REQUEST_ALTERNATIVES, ABORT, UNSURE -> false;
-      case CANCEL_BOOKING, REFUND_REQUEST ->
-          message.decision() == NluResult.Decision.ACCEPT || named(all).isEmpty();
+      case CANCEL_BOOKING, REFUND_REQUEST -> message.isClear() || named(all).isEmpty();
       default -> message.isClear() || !message.intent().isQuestion();
     };
   }
@@ -332,6 +333,7 @@ record AfterSaleRule(
             cues.some(),
             cues.returns(),
             cues.corrections(),
+            cues.afterSale().oneMore(),
             lexicon().quantities().less());
     return (said.has(SlotId.EVENT) || !isAfterSale())
         && message.has(SlotId.QUANTITY, SlotId.SEAT)

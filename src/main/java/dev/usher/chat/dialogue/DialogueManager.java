@@ -617,6 +617,15 @@ public final class DialogueManager {
       case HOW_TO_BOOK -> explainBooking(conversation, input);
       case LOG_IN -> new Respond(conversation, shop.logIn());
       case SEAT_GUARANTEE -> respond(conversation, ReplyId.SEAT_GUARANTEE);
+      case CHOOSE_SEATS ->
+          new Respond(
+              conversation, afterSale.withSeatMap(conversation, formatter.reply(ReplyId.SEAT_MAP)));
+      case LOG_OUT -> respond(conversation, ReplyId.LOG_OUT);
+      case CARD_CHARGE ->
+          outcomes
+              .openPayment(conversation, input)
+              .orElseGet(() -> respond(conversation, ReplyId.CARD_CHARGE));
+      case REFUND_TIME -> respond(conversation, ReplyId.REFUND_TIME);
       case PRIVACY_POLICY -> respond(conversation, ReplyId.PRIVACY_POLICY);
       case REPEAT ->
           interruptionHandler
@@ -634,7 +643,8 @@ public final class DialogueManager {
           conversation.outcomePending()
               ? respond(conversation, ReplyId.OUTCOME_PENDING)
               : afterSale.bookBeside(conversation, input, () -> book(conversation, input));
-      case MY_BOOKINGS, REFUND_STATUS -> myBookingsHandler.list(conversation, input);
+      case MY_BOOKINGS -> myBookingsHandler.list(conversation, input);
+      case REFUND_STATUS -> describeRefunds(conversation, input);
       case CANCEL_BOOKING, REFUND_REQUEST ->
           conversation.outcomePending()
               ? respond(conversation, ReplyId.OUTCOME_PENDING)
@@ -648,6 +658,17 @@ public final class DialogueManager {
       case INFORM -> informHandler.handle(conversation, input);
       case HUMAN_AGENT, OUT_OF_SCOPE -> new Respond(conversation, formatter.handOver());
     };
+  }
+
+  /** Where there is no booking, the buyer may only be asking how long a refund takes. */
+  private DialogueAction describeRefunds(Conversation conversation, TurnInput input) {
+    var listed =
+        formatter.facts().caller() == TurnFacts.Caller.VISITOR
+            ? respond(conversation, ReplyId.BOOKINGS_NEED_SESSION)
+            : myBookingsHandler.list(conversation, input);
+    return formatter.facts().bookings().isEmpty()
+        ? listed.mapResponse(none -> none.withPrefix(formatter.text(ReplyId.REFUND_TIME)))
+        : listed;
   }
 
   /** Holds nothing. If the question names a production, a button begins its order. */

@@ -52,9 +52,12 @@ record HandOverRule(
           IntentId.CANCEL_BOOKING,
           IntentId.CANCELLATION_POLICY,
           IntentId.REFUND_REQUEST,
-          IntentId.REFUND_POLICY);
+          IntentId.REFUND_POLICY,
+          IntentId.REFUND_TIME);
 
-  private static final Set<IntentId> PAYMENTS = EnumSet.range(IntentId.PAY, IntentId.PAYMENT_ISSUE);
+  private static final Set<IntentId> PAYMENTS =
+      EnumSet.of(
+          IntentId.PAY, IntentId.PAYMENT_METHODS, IntentId.PAYMENT_ISSUE, IntentId.CARD_CHARGE);
 
   /** Returns the answer, or the hand-over in its place. */
   DialogueAction apply(Supplier<DialogueAction> answer) {
@@ -89,6 +92,10 @@ record HandOverRule(
     boolean ofTickets = says(lexicon.cues().trade());
     boolean clear = isSure(message) || (message.isClear() && ofTickets);
     boolean accepted = message.decision() == NluResult.Decision.ACCEPT;
+    // An explanation names its subject, so a mistake is seen and does no harm.
+    if (message.intent().explainsShop()) {
+      return message.isClear() || (accepted && ofTickets);
+    }
     return switch (message.intent()) {
       case OUT_OF_SCOPE, HUMAN_AGENT -> false;
       case INFORM -> message.hasValues();
@@ -127,7 +134,11 @@ record HandOverRule(
       case SUBSCRIPTIONS -> particular || (isLong && !asked && !ShopTopic.namesSeries(input));
       case VOUCHER_HOW ->
           input.wording().isQuestion(lexicon) ? goesOn || (isLong && !asked) : particular || !asked;
-      case PAYMENT_METHODS -> goesOn || isAboutOtherSeats();
+      // "My tickets" may be those that the buyer is about to order.
+      case PAYMENT_METHODS ->
+          goesOn
+              || (isAboutOtherSeats()
+                  && (says(lexicon.cues().hold()) || !says(lexicon.cues().shop().tickets())));
       case VOUCHER_VALIDITY, GIFTS -> goesOn;
       case NO_BOOKINGS -> goesOn && !isTemplate;
       // After a topic, "where do I get it?" is not about tickets.

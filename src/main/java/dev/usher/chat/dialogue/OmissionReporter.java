@@ -173,7 +173,7 @@ record OmissionReporter(
     var mentioned =
         Stream.of(
                 series.stream(),
-                wording.findAll(cues.answers()),
+                wording.answers(formatter.language().lexicon()),
                 wording.findAll(cues.shop().asides()))
             .flatMap(ids -> ids)
             .filter(id -> id != ReplyId.HAND_OVER)

@@ -28,7 +28,7 @@ record ShopHandler(ReplyFormatter formatter, Lexicon lexicon) {
   DialogueReply answer(Conversation conversation, TurnInput input) {
     var topic =
         ShopTopic.named(input, lexicon).or(() -> ShopTopic.last(conversation)).orElseThrow();
-    var named = input.wording().find(lexicon.cues().answers()).filter(topic::hasReply);
+    var named = input.wording().answers(lexicon).findFirst().filter(topic::hasReply);
     var id =
         named
             .filter(one -> one != ReplyId.SUBSCRIPTIONS && one != ReplyId.VOUCHER_HOW)
@@ -77,7 +77,9 @@ record ShopHandler(ReplyFormatter formatter, Lexicon lexicon) {
             ? formatter.reply(ReplyId.NO_SUBSCRIPTIONS)
             : formatter.withLink(reply, ReplyId.LINK_SUBSCRIPTIONS, page);
       }
-      case ACCOUNT_OPTIONAL -> facts.hasMail() ? reply : formatter.reply(ReplyId.ACCOUNT_NEEDED);
+      case ACCOUNT_OPTIONAL ->
+          (facts.hasMail() ? reply : formatter.reply(ReplyId.ACCOUNT_NEEDED))
+              .withSuffix(formatter.text(ReplyId.LOG_IN));
       case PASSWORD_FORGOTTEN ->
           facts.hasMail() ? reply : formatter.reply(ReplyId.PASSWORD_WITHOUT_MAIL);
       case BASKET -> formatter.withLink(reply, ReplyId.LINK_BASKET, "basket");

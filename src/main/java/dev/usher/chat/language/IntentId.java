@@ -35,6 +35,14 @@ public enum IntentId {
   LOG_IN,
   /** Asks whether a seat can be sold twice. */
   SEAT_GUARANTEE,
+  /** Asks how seats are chosen, and orders nothing. */
+  CHOOSE_SEATS,
+  /** Asks how to log out, or why a session has ended. */
+  LOG_OUT,
+  /** Asks when a card is charged, or whether paying is safe. */
+  CARD_CHARGE,
+  /** Asks how long any refund takes. */
+  REFUND_TIME,
   HUMAN_AGENT,
   HELP,
   SMALLTALK,
@@ -63,7 +71,11 @@ public enum IntentId {
 
   /** Whether it asks how the shop works, whatever the event. */
   public boolean explainsShop() {
-    return this == HOW_TO_BOOK || this == LOG_IN || this == SEAT_GUARANTEE;
+    return switch (this) {
+      case HOW_TO_BOOK, LOG_IN, SEAT_GUARANTEE, CHOOSE_SEATS, LOG_OUT, CARD_CHARGE, REFUND_TIME ->
+          true;
+      default -> false;
+    };
   }
 
   /** The name in language files and in the API. */

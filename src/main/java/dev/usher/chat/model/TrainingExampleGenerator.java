@@ -27,8 +27,8 @@ final class TrainingExampleGenerator {
   private static final Map<SystemAct, Integer> COUNTS =
       new TreeMap<>(
           Map.of(
-              SystemAct.UNKNOWN, 32_000,
-              SystemAct.OPENING, 10_000,
+              SystemAct.UNKNOWN, 48_000,
+              SystemAct.OPENING, 24_000,
               SystemAct.QUESTION, 6_000,
               SystemAct.OFFER, 6_000,
               SystemAct.ANSWER, 5_000,

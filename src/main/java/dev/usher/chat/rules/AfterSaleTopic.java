@@ -66,7 +66,8 @@ public enum AfterSaleTopic {
       NluResult message, PhraseMatcher wording, Lexicon lexicon) {
     boolean code = wording.has(lexicon.cues().promo()) && !message.has(SlotId.QUANTITY);
     return wording
-        .find(lexicon.cues().answers())
+        .answers(lexicon)
+        .findFirst()
         .or(() -> Optional.of(ReplyId.CODE_HOW).filter(reply -> code));
   }
 

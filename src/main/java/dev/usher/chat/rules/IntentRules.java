@@ -98,7 +98,10 @@ record IntentRules(RuleContext turn) {
           default -> false;
         };
     boolean asks = !otherRequest || !message.isClear() || turn.isQuestion();
-    boolean asksHow = message.is(IntentId.PAYMENT_METHODS) && message.confidence() >= SURE;
+    boolean asksHow =
+        message.confidence() >= SURE
+            && (message.is(IntentId.PAYMENT_METHODS, IntentId.CANCELLATION_POLICY)
+                || message.intent().explainsShop());
     return asks
             && !asksHow
             && turn.says(turn.cues().outcome())
@@ -109,7 +112,9 @@ record IntentRules(RuleContext turn) {
 
   Optional<NluResult> afterSale(NluResult message) {
     boolean asksForPerson = message.is(IntentId.HUMAN_AGENT) && message.isClear();
+    boolean asksHow = message.intent().explainsShop() && message.confidence() >= SURE;
     return AfterSaleTopic.of(message, turn.wording(), turn.lexicon())
+        .filter(topic -> topic != AfterSaleTopic.PASS_ON || !asksHow)
         .filter(
             topic ->
                 topic != AfterSaleTopic.SEATS_BESIDE || turn.conversation().confirmation() == null)

@@ -114,6 +114,10 @@ record QuantityRules(RuleContext turn) {
     if (!message.has(SlotId.QUANTITY) || turn.isQuestion() || turn.says(turn.cues().price())) {
       return message;
     }
+    // "The price of a ticket" counts no tickets.
+    if (message.is(IntentId.ASK_PRICE) && numbers(message).equals(List.of(1))) {
+      return message;
+    }
     // "I want to speak to a person" has the number one, but only as an article.
     if (message.is(IntentId.OUT_OF_SCOPE)
         && message.entities().size() == 1

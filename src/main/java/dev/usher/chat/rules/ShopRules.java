@@ -51,7 +51,7 @@ public record ShopRules(RuleContext turn) {
       var values = message.entitiesOf(slot);
       if (values.size() == 2 && message.entitiesOf(SlotId.EVENT).size() < 2) {
         var between = text.substring(values.getFirst().end(), values.getLast().begin());
-        if (new PhraseMatcher(between, List.of()).find(lexicon.cues().answers()).isPresent()) {
+        if (new PhraseMatcher(between, List.of()).answers(lexicon).findAny().isPresent()) {
           kept.remove(values.getLast());
         }
       }
@@ -78,7 +78,7 @@ public record ShopRules(RuleContext turn) {
   /** Whether it orders seats, whatever else it mentions. */
   boolean orders(NluResult message) {
     var cues = turn.cues();
-    var answers = turn.wording().findAll(cues.answers()).toList();
+    var answers = turn.wording().answers(turn.lexicon()).toList();
     boolean ofBooking =
         cancels(message)
             || turn.says(cues.outcome())
@@ -122,7 +122,9 @@ public record ShopRules(RuleContext turn) {
 
   /** "Two for Hamlet, and a voucher for €50" is an order, and the amount is not its budget. */
   NluResult requestWithAside(NluResult message) {
-    if (named().isEmpty() && !namesWay() && turn.wording().find(turn.cues().answers()).isEmpty()) {
+    if (named().isEmpty()
+        && !namesWay()
+        && turn.wording().answers(turn.lexicon()).findAny().isEmpty()) {
       return message;
     }
     if (!orders(message)) {
@@ -154,7 +156,7 @@ public record ShopRules(RuleContext turn) {
 
   private boolean follows(ReplyId asked, NluResult message) {
     var cues = turn.cues();
-    var answer = turn.wording().find(cues.answers());
+    var answer = turn.wording().answers(turn.lexicon()).findFirst();
     if (namesWay()
         || answer.filter(id -> id != ReplyId.REFUND_TIME && id != ReplyId.IF_CANCELLED).isPresent()
         || (!turn.conversation().isIdle() && !turn.isQuestion())) {
@@ -175,7 +177,7 @@ public record ShopRules(RuleContext turn) {
         orders(message)
             || cancels(message)
             || turn.says(turn.cues().outcome())
-            || turn.wording().find(turn.cues().answers()).isPresent()
+            || turn.wording().answers(turn.lexicon()).findAny().isPresent()
             || (message.isClear() && AFTER_SALE.contains(message.intent()));
     return (namesWay() || card) && !other
         ? Optional.of(message.asOnly(IntentId.PAYMENT_METHODS))

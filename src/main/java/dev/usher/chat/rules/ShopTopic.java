@@ -58,7 +58,7 @@ public enum ShopTopic {
   }
 
   public static Optional<ShopTopic> named(TurnInput input, Lexicon lexicon) {
-    var answers = input.wording().findAll(lexicon.cues().answers());
+    var answers = input.wording().answers(lexicon);
     return namesSeries(input)
         ? Optional.of(SUBSCRIPTIONS)
         : answers.filter(id -> id != ReplyId.HAND_OVER).findFirst().flatMap(ShopTopic::of);

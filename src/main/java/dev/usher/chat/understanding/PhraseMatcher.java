@@ -1,6 +1,7 @@
 package dev.usher.chat.understanding;
 
 import dev.usher.chat.language.Lexicon;
+import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.language.Tokenizer;
 import java.util.List;
@@ -76,6 +77,11 @@ public final class PhraseMatcher {
 
   public <T> Stream<T> findAll(Map<T, Set<String>> phrases) {
     return phrases.keySet().stream().filter(key -> has(phrases.getOrDefault(key, Set.of())));
+  }
+
+  /** The replies whose phrases the message has. "My credit card" does not speak of "my credit". */
+  public Stream<ReplyId> answers(Lexicon lexicon) {
+    return without(lexicon.cues().shop().cards()).findAll(lexicon.cues().answers());
   }
 
   public boolean beginsWith(Set<String> phrases) {

@@ -2,12 +2,14 @@ package dev.usher.grpc.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
+import static org.assertj.core.api.Assertions.tuple;
 
 import com.google.protobuf.Empty;
 import dev.usher.api.chatbot.v1.ChatbotService;
 import dev.usher.api.chatbot.v1.Intent;
 import dev.usher.api.chatbot.v1.ListIntentsRequest;
 import dev.usher.api.chatbot.v1.ListIntentsResponse;
+import dev.usher.api.chatbot.v1.OrderLine;
 import dev.usher.api.chatbot.v1.ResetConversationRequest;
 import dev.usher.api.chatbot.v1.SendMessageRequest;
 import dev.usher.api.chatbot.v1.SendMessageResponse;
@@ -30,6 +32,10 @@ class ChatbotServiceTest {
     assertThat(reply.getSlots(0).getValue()).isEqualTo("events/hamlet");
     assertThat(reply.getMissingSlotsList()).containsExactly("count");
     assertThat(reply.getSuggestedActions(0).getText()).isEqualTo("two");
+    assertThat(reply.getOrderLinesList())
+        .extracting(
+            OrderLine::getName, OrderLine::getValue, OrderLine::getLabel, OrderLine::getText)
+        .containsExactly(tuple("tickets", "2 tickets", "More", "press:number"));
   }
 
   @Test

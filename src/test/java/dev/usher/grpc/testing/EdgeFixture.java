@@ -828,6 +828,9 @@ public final class EdgeFixture implements AutoCloseable {
                     "model-1",
                     List.of("template echo-1"),
                     turn.languageCode().isEmpty() ? "en" : turn.languageCode(),
+                    List.of(
+                        new DialogueReply.OrderLine(
+                            "tickets", "2 tickets", "More", "press:number")),
                     seatUse(turn)));
       };
     }
