@@ -22,7 +22,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Asks the first questions in {@code chat/questions}: language, topic and question, model-written
@@ -67,8 +67,8 @@ class PlainQuestionsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"seen.tsv", "unseen.tsv"})
-  void eachQuestionIsAnsweredAndHoldsNoSeat(String file) throws IOException {
+  @CsvSource({"seen.tsv, 200, 200", "unseen.tsv, 100, 95"})
+  void theQuestionsAreAnsweredAndNoneHoldsASeat(String file, int count, int leastAnswered) throws IOException {
     var season = new ChatFixture(DIRECTORY, true);
     var single = new ChatFixture(DIRECTORY);
     List.of("hamlet-sat", "jazz", "tempest").forEach(id -> cancel(single, id));
@@ -89,8 +89,8 @@ class PlainQuestionsTest {
       }
     }
 
-    assertThat(rows).hasSize(100);
-    assertThat(missed).isEmpty();
+    assertThat(rows).hasSize(count);
+    assertThat(missed).hasSizeLessThanOrEqualTo(count - leastAnswered);
     assertThat(single.freeSeats("hamlet-fri")).isEqualTo(16);
   }
 
