@@ -95,6 +95,9 @@ join_two() {
 
 share_address() {
   local machine
+  for machine in clone two; do must $machine apt-get install keepalived; done
+  must clone /usr/lib/usher/bin/setup-keepalived 10.0.0.101
+  require_refusal "has the floating address 10.0.0.101" two /usr/lib/usher/bin/setup-keepalived "$floating"
   for machine in clone two; do recipe $machine three-machines "One address for all"; done
   must three apt-get install keepalived
   require_refusal "has the floating address $floating" three /usr/lib/usher/bin/setup-keepalived 10.0.0.10
