@@ -117,3 +117,34 @@ a credit card is not the buyer's credit, and a charge that has been made is no g
 
 no phrase replaces a sure question about free seats:
   - { accessible_event: true, say: "Is a wheelchair space free for Macbeth? I bring a companion", hear: ["free seats"], never: ["cost"] }
+
+a reservation that the assistant cannot see begins no order:
+  season: true
+  in_page: true
+  steps:
+    - { say: "I reserved two seats by phone for Hamlet, I'd like to pay for them now", hear: ["no new seats"], lines: [] }
+    - { new_talk: true, say: "two tickets for Hamlet on 10 January, the box office has reserved them for me", hear: ["no new seats"], lines: [] }
+    - { new_talk: true, say: "We have a reservation for Hamlet and want to pay", hear: ["no new seats"] }
+    - { new_talk: true, say: "Zwei Karten für Hamlet am 10. Januar, die hatte ich telefonisch zurücklegen lassen", hear: ["keine neuen Plätze"], lines: [] }
+    - { new_talk: true, as: visitor, say: "Ich habe schon eine Reservierung und möchte die bezahlen", hear: ["keine neuen Plätze"] }
+    - { new_talk: true, as: berta, card: none, say: "Please reserve two seats for Hamlet on 10 January", hear: ["2 tickets for Hamlet"] }
+    - { as: berta, card: none, say: "How do I pay for my reservation?", never: ["no new seats"] }
+
+a buyer who cannot come and asks for another day is not asked to cancel:
+  in_page: true
+  steps:
+    - { say: "two tickets for Hamlet on Friday" }
+    - { say: "Yes", press: 1 }
+    - { new_talk: true, say: "Wir können am Freitag leider nicht. Geht auch Samstag?", rule: shows_booking, offers: [Anderer Termin] }
+    - { new_talk: true, say: "We can't make it on Friday. Would Saturday work?", rule: shows_booking, offers: [Another date] }
+    - { new_talk: true, say: "Cancel my tickets for Sunday", hear: ["Which"] }
+    - { say: "I want to change the date of my booking", offers: [Another date], never: ["Which"] }
+
+another production takes the place of held seats only if the buyer says so:
+  in_page: true
+  steps:
+    - { as: berta, card: none, say: "two tickets for the Tempest" }
+    - { as: berta, card: none, say: "Oh no, I'd rather see Hamlet on Friday", hear: ["no longer hold the earlier seats for The Tempest", "2 tickets for Hamlet"] }
+    - { as: berta, card: none, say: "two tickets for the Tempest", hear: ["in the basket"] }
+    - { as: berta, card: none, say: "Hamlet möchte ich nicht mehr", hear: ["nichts geändert", "Tempest"] }
+    - { as: berta, card: none, say: "Vergiss es", hear: ["zurückgegeben"] }

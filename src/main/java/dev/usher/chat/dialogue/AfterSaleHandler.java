@@ -45,6 +45,7 @@ record AfterSaleHandler(
               case GENERAL ->
                   AfterSaleTopic.generalAnswer(input.nluResult(), input.wording(), lexicon)
                       .orElseThrow();
+              case RESERVATION -> ReplyId.RESERVED_EARLIER;
               case RECEIPT -> ReplyId.RECEIPT;
               case PASS_ON -> mail ? ReplyId.TRANSFER_OR_SELL : ReplyId.TRANSFER_WITHOUT_MAIL;
               case NUMBER -> ReplyId.BOOKING_NUMBER;

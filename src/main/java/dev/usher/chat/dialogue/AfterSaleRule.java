@@ -106,17 +106,21 @@ record AfterSaleRule(
     return before.knowsBooking() || !formatter.facts().page().bookingId().isEmpty();
   }
 
-  /** Whether the message turns from an open question to a booking for another production. */
+  /** Whether the message turns from an open question to the change of a booking. */
   private boolean leavesForm(List<OwnBooking> all) {
     var said = input.nluResult();
     var open = MyBookingsHandler.ofProductions(all, before.slots().eventIds(), input);
+    boolean asksWhichToCancel =
+        before.concerns(IntentId.CANCEL_BOOKING) && before.confirmation() == null;
     return (said.is(IntentId.CHANGE_BOOKING) || read.message().is(IntentId.CHANGE_BOOKING))
-        && !named(all).isEmpty()
+        && (asksWhichToCancel || !named(all).isEmpty())
         && (!before.concernsBooking() || Collections.disjoint(named(all), open));
   }
 
   private boolean asksHowToPay() {
     return read.message().is(IntentId.PAY, IntentId.PAYMENT_METHODS)
+        || (read.message().is(IntentId.DELIVERY)
+            && input.wording().has(lexicon().cues().afterSale().reserved()))
         || AfterSaleTopic.generalAnswer(read.message(), input.wording(), lexicon())
             .equals(Optional.of(ReplyId.PAY_LATER));
   }
@@ -233,8 +237,11 @@ record AfterSaleRule(
 
   /** With nothing in progress to drop, the words that confirm a cancellation ask for one. */
   private boolean saysCancel() {
-    return read.message().is(IntentId.ABORT)
-        && formatter.language().consent().has(ConsentPhrases.Kind.CANCELLATION, words());
+    return read.message().is(IntentId.ABORT) && hasWordOfCancelling();
+  }
+
+  private boolean hasWordOfCancelling() {
+    return formatter.language().consent().has(ConsentPhrases.Kind.CANCELLATION, words());
   }
 
   /** A choice from a list of events, or an answer to "Would you like to book?", goes on there. */
@@ -289,6 +296,14 @@ record AfterSaleRule(
     var message = read.message();
     // A message that leaves an open form asks for a change.
     if (!before.isIdle()) {
+      return false;
+    }
+    // "We can't come on Friday. Is Saturday possible?" asks for no cancellation.
+    if (message.is(IntentId.CANCEL_BOOKING)
+        && message.has(SlotId.DATE)
+        && (input.wording().isQuestion(lexicon()) || message.entitiesOf(SlotId.DATE).size() > 1)
+        && !hasWordOfCancelling()
+        && !input.wording().has(lexicon().cues().returns())) {
       return false;
     }
     // Until a booking is the subject, only a wish for a change is taken to be about one.

@@ -7,7 +7,9 @@ import dev.usher.chat.conversation.DialogueAction.Respond;
 import dev.usher.chat.conversation.TurnInput;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.ReplyId;
+import dev.usher.chat.understanding.EventCatalog;
 import java.util.List;
+import java.util.Optional;
 
 /** Handles the answers that are no consent: a no, a stop, courtesy, and an unclear or late yes. */
 record AnswerHandler(
@@ -72,6 +74,21 @@ record AnswerHandler(
       return abandonAttempt(conversation, input);
     }
     var hold = conversation.hold();
+    var titles = MyBookingsHandler.titles(input).stream().flatMap(List::stream).toList();
+    // Whoever gives up another production by its name must not lose these seats.
+    var kept =
+        Optional.ofNullable(hold)
+            .filter(held -> !input.isHoldOver() && !titles.isEmpty())
+            .filter(
+                held ->
+                    !EventCatalog.ids(input.catalog().performances(titles))
+                        .contains(held.eventId()))
+            .flatMap(held -> input.catalog().event(held.eventId()));
+    if (kept.isPresent()) {
+      var reply = formatter.reply(ReplyId.OTHER_ORDER_STAYS, formatter.performance(kept.get()));
+      return interruptionHandler.remind(
+          conversation, input, formatter.withLink(reply, ReplyId.LINK_BASKET, "basket"));
+    }
     if (hold != null && hold.atCheckout() && conversation.confirmation() == null) {
       return outcomes.stop(conversation, hold, input);
     }

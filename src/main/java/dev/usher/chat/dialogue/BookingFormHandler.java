@@ -186,7 +186,7 @@ record BookingFormHandler(
       var before = conversation.form();
       if (!held.get().getEventId().equals(eventId)) {
         // The buyer may still pay for the earlier seats, unless the new ones take their place.
-        next = replaces(conversation, held.get(), eventId, input) ? next : next.withHold(null);
+        next = replaces(conversation, held.get(), input) ? next : next.withHold(null);
       } else if (before != null
           && before.slots().equals(form.slots())
           && (conversation.task().promoCode().isEmpty()
@@ -201,12 +201,9 @@ record BookingFormHandler(
     return searchSeats(new SeatSearch(next, form, input, prefix, 1), eventId);
   }
 
-  /** Whether the message moves the held order to another date of its production. */
-  private boolean replaces(
-      Conversation conversation, HoldRecord held, String eventId, TurnInput input) {
-    var dates = input.catalog().performances(List.of(held.getEventId()));
-    return EventCatalog.ids(dates).contains(eventId)
-        && conversation.slots().eventIds().equals(List.of(held.getEventId()))
+  /** Whether the message asks for another event in place of the held one. */
+  private boolean replaces(Conversation conversation, HoldRecord held, TurnInput input) {
+    return conversation.slots().eventIds().equals(List.of(held.getEventId()))
         && input.wording().has(kinds.lexicon().cues().instead())
         && !input.wording().has(kinds.lexicon().cues().also());
   }

@@ -394,6 +394,7 @@ public record Lexicon(
    * Requests about a booking that exists.
    *
    * @param paying with these words an invoice is a way to pay
+   * @param reserved seats that the box office has put by: "reserved by phone"
    * @param beside more seats next to those of the booking
    * @param oneMore one seat, whatever other numbers there are: "a fourth"
    * @param passOn a ticket goes to somebody else, if a word of {@code recipients} is there too
@@ -404,6 +405,7 @@ public record Lexicon(
       Set<String> paying,
       Set<String> mail,
       Set<String> wrongAddress,
+      Set<String> reserved,
       Set<String> beside,
       Set<String> oneMore,
       Set<String> passOn,

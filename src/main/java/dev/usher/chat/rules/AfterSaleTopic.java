@@ -15,6 +15,7 @@ import java.util.Optional;
 public enum AfterSaleTopic {
   /** Has the same answer for everybody. */
   GENERAL,
+  RESERVATION,
   RECEIPT,
   ADDRESS,
   PASS_ON,
@@ -27,6 +28,11 @@ public enum AfterSaleTopic {
     var cues = lexicon.cues().afterSale();
     if (wording.has(cues.beside())) {
       return Optional.of(SEATS_BESIDE);
+    }
+    if (wording.has(cues.reserved())
+        && (message.hasValues() || wording.has(cues.paying()))
+        && !message.is(IntentId.CANCEL_BOOKING, IntentId.CHANGE_BOOKING)) {
+      return Optional.of(RESERVATION);
     }
     // "Cancel booking number 2", "two for Hamlet, with a receipt"
     boolean acts =
@@ -76,7 +82,7 @@ public enum AfterSaleTopic {
     return switch (this) {
       case SEATS_BESIDE -> IntentId.BOOK_TICKETS;
       case PASS_ON -> IntentId.TRANSFER_OR_SELL;
-      case GENERAL, RECEIPT, ADDRESS, NUMBER, TICKETS -> IntentId.DELIVERY;
+      case GENERAL, RESERVATION, RECEIPT, ADDRESS, NUMBER, TICKETS -> IntentId.DELIVERY;
     };
   }
 }

@@ -118,6 +118,7 @@ record IntentRules(RuleContext turn) {
         .filter(
             topic ->
                 topic != AfterSaleTopic.SEATS_BESIDE || turn.conversation().confirmation() == null)
+        .filter(topic -> topic != AfterSaleTopic.RESERVATION || turn.input().isHoldOver())
         .filter(topic -> topic != AfterSaleTopic.TICKETS || !asksForPerson)
         .filter(topic -> topic != AfterSaleTopic.GENERAL || !new ShopRules(turn).orders(message))
         .map(topic -> message.withIntent(topic.intent()));
