@@ -103,6 +103,8 @@ intents:
       - "ich (möchte|will|mag) (nicht mehr|nicht weitermachen|aufhören|von vorne anfangen|neu anfangen|von vorn beginnen|abbrechen)"
       - "(von vorne|von vorn|noch ein von vorne|neu anfangen|alles auf anfang|fangen wir neu an|fang von vorne an|nochmal von vorne|ganz von vorne|lass uns neu anfangen)"
       - "[nein] (vergiss es|lass es|stopp|lass gut sein|doch lieber nicht mehr|abbrechen|der lassen wir) [der ist mir zu teuer|ich habe es mir anders überlegt]"
+      - "[ach|nee|nein|der ist mir zu teuer] (lass mal|lass mal sein|lassen wir der) [danke|trotzdem danke]"
+      - "[ach] [stimmt] (der|der karten) (hab|habe|haben) (ich|wir) [ja] (schon|bereits)"
       - "(ich lasse|ich lass) (es|der) [lieber|doch] (sein|bleiben)"
       - "(kommando zurück|alle zurück|alle stop|alle abbrechen|nichts wie weg|der wird mir zu viel)"
       - "(storniere|lösche) (der anfrage|der vorgang|dies gespräch|der eingabe)"

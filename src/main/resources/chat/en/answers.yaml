@@ -132,6 +132,7 @@ intents:
     when: { unknown: 40, opening: 6, question: 900, offer: 8, answer: 8, confirmation_request: 14, booking_suggestion: 8, done: 1, failed: 10, anything_else: 4 }
     templates:
       - "[no] ({event}|{quantity}|{date}|{seat}|{section}|{choice}|{time}|{money}) [please]"
+      - "[but] (that|it) is (over|more than) {money} [though]"
       - "[no|ok|yes] [on|for|at|in] ({date}|{time}|{date} {time}|{date} at {time}) [please|would be <good>|works|is fine|works for me]"
       - "[no] [in|at] ({city}|{venue}) [please]"
       - "[no] [i mean] {event} [on] {date}"

@@ -56,7 +56,7 @@ intents:
       - "i want to go to (a|an) <thing> [<here>] <help_me> (buy|purchase|buying|purchasing|book|get|getting) [me] [{quantity}|the] ticket"
       - "[reserve|booking|i want] (places|seats|a table of seats) for {quantity} [people|adults|persons] (at|for|to) (<a_thing>|{event}) [<when>]"
       - "i (want|need) {quantity} adult ticket [and {quantity} child ticket] [for {event}|for {date}]"
-      - "{quantity} adults [and {quantity} (child|children|kids)] [for {event}|for {date}]"
+      - "{quantity} adults [and {quantity} (child|children|kids)|and a (3|5|8|12) year old] [for {event}|for {date}]"
       - "(i want to|i need (help|assistance) to|can i|help me) (buy|purchase|book|get) [{quantity}] ticket (for|to) (a|an) (event|show|concert|game|movie|play) [<here>] [<help_me>]"
       - "(i want to|i need (help|assistance) to) (buy|purchase) [{quantity}] ticket for <a_thing> [<here>] <help_me>"
       - "{quantity} ticket for {event} [and] (where|how) do i pay"

@@ -241,6 +241,7 @@ intents:
     examples: ["Is there anything else?", "What other dates are there?"]
     when: { unknown: 24, opening: 1, offer: 360, answer: 110, confirmation_request: 8, booking_suggestion: 8, done: 6, failed: 10, anything_else: 10, question: 2 }
     templates:
+      - "(do you have|have you got|are there) any (others|other ones)"
       - "[<ok>|no|no thank you|not really] [but] [what|are there|is there|do you have|have you got|how about|what about] [any|some|] (other|different|more|alternative) (event|<things>|dates|times|options|choices|places|venues|days|ones|shows|suggestions|theaters|concert) [available] [<here>] [<when>]"
       - "[<ok>|no|no thank you] [but] (is|are) there (anything|something|anyone) else [that] [i might like|<here>|<when>|available|playing|showing|to do|happening|on|i can see|you can find]"
       - "[<ok>|no] [but] what else (is|are|do you have|have you got|can you find|can i see|could i see|is there|is playing|is showing|is on) [<here>] [<when>|playing|there|available|on offer]"

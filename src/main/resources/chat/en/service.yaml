@@ -54,6 +54,7 @@ intents:
     examples: ["What is your refund policy?", "Do you give refunds?"]
     when: { unknown: 120, opening: 30, offer: 2, answer: 2, confirmation_request: 4, booking_suggestion: 2, done: 2, anything_else: 2 }
     templates:
+      - "(do|would) (i|we) get (my|our|the) money back or not"
       - "<info_about> (your|the|a|any|) (refund|money back|return|reimbursement|refunding) (policy|policies|rules|terms|conditions|guarantee|guarantees|clause) [<info_help>]"
       - "<info_about> (your|the|any|) (policy|rules|terms|conditions|guarantee) (on|for|about|of|regarding) (refund|returns|getting money back|giving money back) [<info_help>]"
       - "(refund policy|refund|refund rules|return policy|money back guarantee|refund terms|money back policy)"

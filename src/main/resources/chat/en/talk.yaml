@@ -160,6 +160,8 @@ intents:
     examples: ["Never mind", "Stop"]
     when: { unknown: 130, opening: 2, question: 5, offer: 4, answer: 3, confirmation_request: 8, booking_suggestion: 6, done: 3, failed: 6, anything_else: 2 }
     templates:
+      - "[oh|sorry|no|that is more than i expected|that is too much] (i|we) will (leave it|pass|give it a miss) [then|for now] [thanks|thank you]"
+      - "[oh] [right|sorry] (i|we) already have (those|them|these) [thanks]"
       - "[no|actually|just|ok|please|oops|sorry|wait] (stop|abort|quit|exit|reset|halt|end|terminate|discontinue|undo|cease|hold on|freeze|scratch) [it|that|this|now|please|everything|right now|immediately|already|talking|there|doing that|what you are doing|all of it]"
       - "[no|actually|just|ok|oops] cancel [that|this|it|please|everything|that last (command|request|task|one|input|action)|the (command|request|process|current task|task|action|last thing i said|last request|input|last one)|what you are doing|my last request|your current task]"
       - "[no|actually|oh] (forget|leave|drop|scrap|ignore|disregard|scratch|abandon) [about] (it|that|this|everything|what i said|the whole thing|my last message|the last thing|what i just said|my request) [i do not need it|please]"

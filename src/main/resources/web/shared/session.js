@@ -11,7 +11,7 @@ import { loadConfig } from './config.js';
 import { newRequestId } from './ids.js';
 import { forgetBookings } from './kept-bookings.js';
 import { call } from './rpc.js';
-import { deviceStorage, siteData } from './storage.js';
+import { deviceStorage, siteData, tabStorage } from './storage.js';
 import { Store } from './store.js';
 import { language, w } from './words.js';
 
@@ -112,6 +112,7 @@ export async function logOut() {
     if (!isSessionOver(error)) throw error;
   });
   forgetBookings();
+  tabStorage.removeItem('usher.talk');
   setUser(null);
 }
 

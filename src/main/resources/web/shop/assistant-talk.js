@@ -26,6 +26,7 @@ import { Store } from '../shared/store.js';
  * @property {string} [code] the tab's promo code at the last answer
  */
 
+/** `logOut` removes this too, since this module may not be loaded. */
 const KEY = 'usher.talk';
 const MAX_MESSAGES = 100;
 /** The server deletes a conversation after this time without a message. */
@@ -77,8 +78,5 @@ function endForeignTalk() {
   talk.set({ messages: [] });
 }
 
-/** Ends the talk at a logout, also while the panel is closed. */
-export function endTalkWithSession() {
-  if (!hasSession()) endForeignTalk();
-  user.subscribe(endForeignTalk);
-}
+if (user.value || !hasSession()) endForeignTalk();
+user.subscribe(endForeignTalk);

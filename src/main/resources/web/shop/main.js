@@ -1,7 +1,6 @@
 /** The frame around the buyer's pages. Start here, and with `pages.json`, which says which address shows what. */
 import '../shared/focus.js';
 import { html, render, useState } from '../shared/preact.js';
-import { endTalkWithSession } from './assistant-talk.js';
 import { loadConfig } from '../shared/config.js';
 import { Connection } from '../shared/connection.js';
 import { Footer } from './footer.js';
@@ -71,7 +70,6 @@ loadConfig().then(
   () => {}, // The page goes on with this node, and asks again when a card is entered.
 );
 takeCodeFromAddress();
-endTalkWithSession();
 loadUser();
 Promise.all([wordsLoaded, loadPage(path.value), awaitTranslations()]).then(() => {
   const root = document.getElementById('app');

@@ -124,6 +124,7 @@ a reservation that the assistant cannot see begins no order:
   steps:
     - { say: "I reserved two seats by phone for Hamlet, I'd like to pay for them now", hear: ["no new seats"], lines: [] }
     - { new_talk: true, say: "two tickets for Hamlet on 10 January, the box office has reserved them for me", hear: ["no new seats"], lines: [] }
+    - { new_talk: true, say: "I rang the box office yesterday and they put two seats aside for Hamlet. Can I pay here?", hear: ["no new seats"], never: ["Which date"] }
     - { new_talk: true, say: "We have a reservation for Hamlet and want to pay", hear: ["no new seats"] }
     - { new_talk: true, say: "Zwei Karten für Hamlet am 10. Januar, die hatte ich telefonisch zurücklegen lassen", hear: ["keine neuen Plätze"], lines: [] }
     - { new_talk: true, as: visitor, say: "Ich habe schon eine Reservierung und möchte die bezahlen", hear: ["keine neuen Plätze"] }
@@ -148,3 +149,19 @@ another production takes the place of held seats only if the buyer says so:
     - { as: berta, card: none, say: "two tickets for the Tempest", hear: ["in the basket"] }
     - { as: berta, card: none, say: "Hamlet möchte ich nicht mehr", hear: ["nichts geändert", "Tempest"] }
     - { as: berta, card: none, say: "Vergiss es", hear: ["zurückgegeben"] }
+    - { new_talk: true, as: carla, card: none, say: "two tickets for the Tempest" }
+    - { as: carla, card: none, say: "On second thought we'd rather see Hamlet", hear: ["no longer hold the earlier seats for The Tempest"], missing: [event] }
+
+a buyer who gives up is rid of the seats, or is told how to be:
+  in_page: true
+  steps:
+    - { as: berta, card: none, say: "two tickets for the Tempest" }
+    - { as: berta, card: none, say: "Oh that's more than I thought. I'll leave it, thanks", hear: ["given the seats back"], free: 16 }
+    - { as: berta, card: none, say: "two tickets for the Tempest" }
+    - { as: berta, card: none, say: "Oh right, I already have those", hear: ["given the seats back"] }
+    - { as: berta, card: none, say: "two tickets for the Tempest" }
+    - { as: berta, card: none, say: "my goldfish has other plans", hear: ["still holding the seats"], offers: [Never mind] }
+    - { new_talk: true, as: carla, card: none, say: "Zwei Karten für Hamlet am Freitag" }
+    - { as: carla, card: none, say: "Lass mal, danke", hear: ["zurückgegeben"] }
+    - { as: carla, card: none, say: "Zwei Karten für Hamlet am Freitag" }
+    - { as: carla, card: none, say: "Ach stimmt, die hab ich ja schon", hear: ["zurückgegeben"] }

@@ -106,6 +106,18 @@ record BookingFormHandler(
     var slots = kinds.merge(known, input);
     var next = conversation.withoutConfirmation();
     var dates = eventResolver.candidates(slots, input.catalog());
+    var hold = conversation.hold();
+    // The answer that settles the new date no longer says "instead", so the seats go back now.
+    if (hold != null
+        && conversation.isAtCheckout()
+        && dates.size() > 1
+        && EventCatalog.isOneProduction(dates)
+        && !EventCatalog.ids(input.catalog().performances(EventCatalog.ids(dates)))
+            .contains(hold.eventId())
+        && replaces(conversation, hold.eventId(), input)) {
+      return new DialogueAction.Release(
+          hold, () -> continueForm(conversation.withHold(null), known, input));
+    }
     if (EventCatalog.isOneProduction(dates)
         && dates.stream().allMatch(date -> saleNotice(next, date, input).isPresent())) {
       return continueWithEvent(next, Form.booking(slots), dates.getFirst(), input);
@@ -186,7 +198,7 @@ record BookingFormHandler(
       var before = conversation.form();
       if (!held.get().getEventId().equals(eventId)) {
         // The buyer may still pay for the earlier seats, unless the new ones take their place.
-        next = replaces(conversation, held.get(), input) ? next : next.withHold(null);
+        next = replaces(conversation, held.get().getEventId(), input) ? next : next.withHold(null);
       } else if (before != null
           && before.slots().equals(form.slots())
           && (conversation.task().promoCode().isEmpty()
@@ -202,8 +214,8 @@ record BookingFormHandler(
   }
 
   /** Whether the message asks for another event in place of the held one. */
-  private boolean replaces(Conversation conversation, HoldRecord held, TurnInput input) {
-    return conversation.slots().eventIds().equals(List.of(held.getEventId()))
+  private boolean replaces(Conversation conversation, String heldEventId, TurnInput input) {
+    return conversation.slots().eventIds().equals(List.of(heldEventId))
         && input.wording().has(kinds.lexicon().cues().instead())
         && !input.wording().has(kinds.lexicon().cues().also());
   }

@@ -510,10 +510,9 @@ public final class DialogueManager {
     var hold = conversation.hold();
     if (hold != null && hold.atCheckout()) {
       boolean offersRelease = reply.id() == ReplyId.HAND_OVER && !input.purchases().isBeingPaid();
+      var stays = formatter.reply(ReplyId.HOLD_STAYS);
       return formatter.withLink(
-          offersRelease
-              ? reply.withButtons(formatter.reply(ReplyId.HOLD_STAYS).suggestions())
-              : reply,
+          offersRelease ? reply.withSuffix(stays.text()).withButtons(stays.suggestions()) : reply,
           ReplyId.LINK_CHECKOUT,
           DialogueReply.holdName(hold.eventId(), hold.holdId()));
     }

@@ -280,7 +280,8 @@ record IntentRules(RuleContext turn) {
     }
     boolean cancels = readBack instanceof OfCancellation;
     if (cancels && !message.has(SlotId.EVENT)) {
-      if (message.is(IntentId.REQUEST_ALTERNATIVES) && !question) {
+      boolean some = turn.says(turn.cues().part()) || turn.says(turn.cues().some());
+      if (message.is(IntentId.REQUEST_ALTERNATIVES) && !question && !some) {
         return message.withIntent(IntentId.CANCEL_BOOKING);
       }
       if (message.has(SlotId.QUANTITY)) {
