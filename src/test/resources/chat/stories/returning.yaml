@@ -44,7 +44,7 @@ a buyer with tickets still gets answers, and orders other productions as anybody
   - { say: "yes" }
   - { new_talk: true, say: "How long is the Tempest?", hear: ["150 minutes"], never: ["Your booking"] }
   - { new_talk: true, say: "When does the Tempest start?", hear: ["19:30"], never: ["Your booking"] }
-  - { say: "I'd like tickets for the Tempest", rule: shows_booking }
+  - { say: "I'd like tickets for the Tempest", hear: ["stays as it is"], missing: [quantity] }
   - { new_talk: true, say: "Are there seats left for the Tempest?", hear: ["Your booking", "14 free seats"] }
   - { new_talk: true, say: "I'd like two tickets", missing: [event], never: ["Your booking"] }
   - { say: "Hamlet", missing: [event], never: ["Your booking"] }
@@ -165,3 +165,15 @@ a buyer who gives up is rid of the seats, or is told how to be:
     - { as: carla, card: none, say: "Lass mal, danke", hear: ["zurückgegeben"] }
     - { as: carla, card: none, say: "Zwei Karten für Hamlet am Freitag" }
     - { as: carla, card: none, say: "Ach stimmt, die hab ich ja schon", hear: ["zurückgegeben"] }
+
+a program orders again in several messages, and hears of the first tickets:
+  - { say: "two tickets for Hamlet on Friday" }
+  - { say: "yes" }
+  - { new_talk: true, say: "I'd like tickets for Hamlet", hear: ["stays as it is"], missing: [event] }
+  - { say: "Saturday", missing: [quantity] }
+  - { say: "2", hear: ["stays as it is", "Shall I book"] }
+  - { say: "never mind" }
+  - { new_talk: true, say: "How much is Hamlet on Saturday?" }
+  - { say: "I'll take two tickets for that then", hear: ["stays as it is", "Shall I book"] }
+  - { say: "never mind" }
+  - { new_talk: true, say: "Can I move my Hamlet tickets to Saturday?", hear: ["Your booking"], offers: [More tickets] }

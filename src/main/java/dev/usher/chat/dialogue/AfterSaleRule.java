@@ -106,6 +106,11 @@ record AfterSaleRule(
     return before.knowsBooking() || !formatter.facts().page().bookingId().isEmpty();
   }
 
+  /** Programs order in several messages. Their order goes on, and names the earlier tickets. */
+  private boolean mayOrderInSteps() {
+    return !formatter.inPage() && !isAfterSale();
+  }
+
   /** Whether the message turns from an open question to the change of a booking. */
   private boolean leavesForm(List<OwnBooking> all) {
     var said = input.nluResult();
@@ -258,7 +263,7 @@ record AfterSaleRule(
         (!message.templateId().isEmpty() && named.isEmpty())
             || input.nluResult().has(SlotId.CHOICE);
     boolean movesBooking =
-        (changes() || !(isBare || before.bookingSuggested()))
+        (changes() || !(isBare || before.bookingSuggested() || mayOrderInSteps()))
             && !before.concernsBooking()
             && !MyBookingsHandler.ofProductions(all, before.slots().eventIds(), input).isEmpty();
     boolean isAnswer = message.hasValues() || !message.templateId().isEmpty();
@@ -351,7 +356,7 @@ record AfterSaleRule(
             cues.afterSale().oneMore(),
             lexicon().quantities().less());
     return (said.has(SlotId.EVENT) || !isAfterSale())
-        && message.has(SlotId.QUANTITY, SlotId.SEAT)
+        && (message.has(SlotId.QUANTITY, SlotId.SEAT) || mayOrderInSteps())
         && said.is(IntentId.BOOK_TICKETS, IntentId.INFORM)
         && HandOverRule.isSure(said)
         && doubts.noneMatch(input.wording()::has);
