@@ -68,7 +68,8 @@ class PlainQuestionsTest {
 
   @ParameterizedTest
   @CsvSource({"seen.tsv, 200, 200", "unseen.tsv, 100, 95"})
-  void theQuestionsAreAnsweredAndNoneHoldsASeat(String file, int count, int leastAnswered) throws IOException {
+  void theQuestionsAreAnsweredAndNoneHoldsASeat(String file, int count, int leastAnswered)
+      throws IOException {
     var season = new ChatFixture(DIRECTORY, true);
     var single = new ChatFixture(DIRECTORY);
     List.of("hamlet-sat", "jazz", "tempest").forEach(id -> cancel(single, id));

@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -26,8 +27,9 @@ public final class CheckProcess implements ContinuousCopy.ReadBack {
 
   private final Path sheetFile;
   private final Path scratch;
+  private final ReentrantLock lock = new ReentrantLock();
   private Optional<Process> child = Optional.empty();
-  private boolean isStopped;
+  private volatile boolean isStopped;
 
   /**
    * @param scratch a directory that only the check uses
@@ -60,30 +62,40 @@ public final class CheckProcess implements ContinuousCopy.ReadBack {
     }
   }
 
-  private synchronized Process start(Generation generation) throws IOException {
-    if (isStopped) {
-      throw new IOException("the node is stopping");
+  private Process start(Generation generation) throws IOException {
+    lock.lock();
+    try {
+      if (isStopped) {
+        throw new IOException("the node is stopping");
+      }
+      Directories.delete(scratch);
+      Files.createDirectory(scratch);
+      var process =
+          new ProcessBuilder(command(generation))
+              .redirectError(ProcessBuilder.Redirect.DISCARD)
+              .start();
+      child = Optional.of(process);
+      return process;
+    } finally {
+      lock.unlock();
     }
-    Directories.delete(scratch);
-    Files.createDirectory(scratch);
-    var process =
-        new ProcessBuilder(command(generation))
-            .redirectError(ProcessBuilder.Redirect.DISCARD)
-            .start();
-    child = Optional.of(process);
-    return process;
   }
 
-  private synchronized void end() throws IOException {
-    if (child.isPresent()) {
-      child.get().destroyForcibly().onExit().join();
-      child = Optional.empty();
-      Directories.delete(scratch);
+  private void end() throws IOException {
+    lock.lock();
+    try {
+      if (child.isPresent()) {
+        child.get().destroyForcibly().onExit().join();
+        child = Optional.empty();
+        Directories.delete(scratch);
+      }
+    } finally {
+      lock.unlock();
     }
   }
 
   @Override
-  public synchronized void stop() {
+  public void stop() {
     isStopped = true;
     try {
       end();
