@@ -506,6 +506,7 @@ suggestions:
   confirm_free_booking: ["Ja", "Nein"]
   no_payment_method: ["Buche das", "Vergiss es"]
   hold_stays: ["Vergiss es"]
+  other_order_stays: ["Vergiss es"]
   free_at_checkout: ["Vergiss es"]
   none_beside: ["Ja", "Nein"]
   attempt_abandoned: ["Meine Buchungen"]

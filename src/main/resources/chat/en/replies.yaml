@@ -506,6 +506,7 @@ suggestions:
   confirm_free_booking: ["Yes", "No"]
   no_payment_method: ["Book it", "Never mind"]
   hold_stays: ["Never mind"]
+  other_order_stays: ["Never mind"]
   free_at_checkout: ["Never mind"]
   none_beside: ["Yes", "No"]
   attempt_abandoned: ["My bookings"]

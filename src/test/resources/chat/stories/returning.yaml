@@ -147,7 +147,7 @@ another production takes the place of held seats only if the buyer says so:
     - { as: berta, card: none, say: "two tickets for the Tempest" }
     - { as: berta, card: none, say: "Oh no, I'd rather see Hamlet on Friday", hear: ["no longer hold the earlier seats for The Tempest", "2 tickets for Hamlet"] }
     - { as: berta, card: none, say: "two tickets for the Tempest", hear: ["in the basket"] }
-    - { as: berta, card: none, say: "Hamlet möchte ich nicht mehr", hear: ["nichts geändert", "Tempest"] }
+    - { as: berta, card: none, say: "Hamlet möchte ich nicht mehr", hear: ["nichts geändert", "Tempest"], offers: [Vergiss es] }
     - { as: berta, card: none, say: "Vergiss es", hear: ["zurückgegeben"] }
     - { new_talk: true, as: carla, card: none, say: "two tickets for the Tempest" }
     - { as: carla, card: none, say: "On second thought we'd rather see Hamlet", hear: ["no longer hold the earlier seats for The Tempest"], missing: [event] }
