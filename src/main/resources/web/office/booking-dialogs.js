@@ -16,8 +16,8 @@ import { Performance } from '../staff/performance.js';
 import { exactMoney } from './amounts.js';
 import { seatText, ticketOf } from './booking-parts.js';
 import { b } from './booking-words.js';
+import { useMailMove } from './mail-move.js';
 import { o } from './order-words.js';
-import { useSameAddress } from './same-address.js';
 import { subscriptionPath } from './subscription-rows.js';
 import { t as subscriptionWords } from './subscription-words.js';
 
@@ -200,21 +200,25 @@ export function BadDebtDialog({ booking: { name, balance }, onDone, onClose }) {
 export function ResendDialog({ booking, buyer = {}, onDone, onClose }) {
   const once = useRequestId();
   const { values, field } = useValues({ email: buyer.email ?? '' });
-  const { choice, correctOthers } = useSameAddress(buyer, values.email);
+  const mail = useMailMove({
+    user: buyer.guest ? buyer.user : undefined,
+    from: buyer.email ?? '',
+    to: values.email,
+    why: 'wrong',
+  });
   const action = async () => {
-    await correctOthers();
     const { email = '' } = await (values.email === buyer.email
       ? once({ name: booking.name }, (request) => api('mail.MailService', 'ResendTickets', request))
-      : once({ name: booking.name, ...values, correctGuest: true, correctOrder: true }, (request) =>
+      : once({ name: booking.name, ...values, correctGuest: true, correctOrder: true, move: mail.move }, (request) =>
           api(BOOKINGS, 'RedirectBooking', request),
         ));
     onDone(b.resent(email));
   };
   return html`
-    <${Confirm} title=${b.resend} label=${b.resend} action=${action} onClose=${onClose} texts=${b.problems}>
+    <${Confirm} title=${b.resend} label=${b.resend} disabled=${!mail.isReady} action=${action} onClose=${onClose} texts=${b.problems}>
       <${TextField} label=${b.email} hint=${buyer.guest ? b.correctHint : b.accountHint} inputmode="email" required
         readonly=${!buyer.guest} ...${field('email')} />
-      ${choice}
+      ${mail.fields}
     <//>`;
 }
 

@@ -182,7 +182,7 @@ export const b = ownWords({
       'The house no longer owes this refund. No money moves, and this cannot be undone. To pay the buyer, use Settle instead.',
     resend: 'Send tickets again',
     correctHint:
-      'With a corrected address this booking gets a new link, and its tickets and vouchers new codes. The earlier mail stops working. If the wrong address is the buyer’s own, the other purchases on this customer’s page follow, and so do later ones. If it was given for one order, that whole order follows, with new codes.',
+      'With a corrected address this purchase always gets a new link and new codes. The earlier mail stops working.',
     accountHint: 'Only its owner can change the address of an account.',
     resent: (/** @type {string} */ email) => `The tickets are queued for ${email}.`,
     reissue: 'Reissue',
@@ -384,7 +384,7 @@ export const b = ownWords({
       'Das Haus schuldet diese Erstattung nicht mehr. Es fließt kein Geld, und das ist endgültig. Zum Auszahlen wählen Sie stattdessen Abrechnen.',
     resend: 'Karten erneut senden',
     correctHint:
-      'Mit einer korrigierten Adresse bekommt diese Buchung einen neuen Link, ihre Karten und Gutscheine neue Codes. Die frühere E-Mail gilt nicht mehr. Ist die falsche Adresse die der Person, folgen die anderen Käufe auf ihrer Seite und spätere. Galt sie für eine Bestellung, folgt diese ganz, mit neuen Codes.',
+      'Mit einer korrigierten Adresse bekommt dieser Kauf immer einen neuen Link und neue Codes. Die frühere E-Mail gilt nicht mehr.',
     accountHint: 'Die Adresse eines Kontos kann nur ändern, wem es gehört.',
     resent: (email) => `Die Karten gehen an ${email}.`,
     reissue: 'Neu ausstellen',

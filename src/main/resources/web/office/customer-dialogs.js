@@ -16,13 +16,20 @@ import {
   useDuplicateWarning,
 } from './customer-field.js';
 import { c } from './customer-words.js';
-import { usePayersAddress } from './payers-address.js';
+import { useMailMove } from './mail-move.js';
 import { SCAN } from './report-parts.js';
-import { useSameAddress } from './same-address.js';
 
 /** @import { CustomerFileJson, CustomerRecordJson as Customer, ErasureJson } from '@api/customer/v1/customer_service_pb.js' */
 
 /** @typedef {{ customer: Customer, onDone: (customer: Customer) => void, onClose: () => void }} Props */
+
+/** Returns the addresses that were typed to pay the bills of a customer who has none. @param {CustomerFileJson} [file] */
+function payersOf({ customer, merged = [], orders = [] } = {}) {
+  const paid = orders.flatMap(({ email, state }) =>
+    email && state === 'STATE_CONFIRMED' && !customer?.email ? [email] : [],
+  );
+  return [...new Set(paid)].filter((email) => !merged.some((each) => each.email === email));
+}
 
 /** @param {Props & { file?: CustomerFileJson, typed?: string }} props a customer without `name` is new */
 export function EditDialog({ customer, file, typed = '', onDone, onClose }) {
@@ -31,8 +38,14 @@ export function EditDialog({ customer, file, typed = '', onDone, onClose }) {
   const [stored, setStored] = useState(customer);
   const once = useRequestId();
   const { isNew, warning, label } = useDuplicateWarning(values, c.openKnown, onDone);
-  const { choice, correctOthers } = useSameAddress({ user: customer.name, email: customer.email }, values.email);
-  const payer = usePayersAddress(file, values.email, field('email').onChange);
+  const payers = payersOf(file);
+  const mail = useMailMove({
+    user: customer.account ? undefined : customer.name,
+    from: customer.email ?? '',
+    to: values.email,
+    why: payers.length > 0 ? 'wrong' : '',
+    payers,
+  });
   const action = async () => {
     const { name, etag } = stored;
     if (!name && !(await isNew())) return;
@@ -41,12 +54,11 @@ export function EditDialog({ customer, file, typed = '', onDone, onClose }) {
     );
     setStored(saved);
     if (name && values.email !== (customer.email ?? '')) {
-      await correctOthers();
-      await payer.correctOrders();
       await api('auth.AuthService', 'UpdateContact', {
         name: saved.name,
         email: values.email,
         removeEmail: !values.email,
+        move: mail.move,
       });
     }
     notify(c.saved);
@@ -56,9 +68,10 @@ export function EditDialog({ customer, file, typed = '', onDone, onClose }) {
   const email = customer.account ? { disabled: true, hint: c.ownEmail } : customer.email && { hint: c.emailHint };
   return html`
     <${Dialog} title=${customer.name ? c.edit : c.add} onClose=${onClose}>
-      <${Form} label=${label} texts=${c.problems} action=${action} onCancel=${onClose}>
+      <${Form} label=${label} texts=${c.problems} action=${action} disabled=${!mail.isReady} onCancel=${onClose}>
         <${CustomerDetails} field=${field} name=${{ required: !values.email || Boolean(stored.name && !stored.email) }} ...${{ email, stored }} />
-        ${choice}${payer.fields}
+        ${!values.email && payers.map((each) => html`<div key=${each}><button type="button" class="link" onClick=${() => field('email').onChange(each)}>${c.takePayersAddress(each)}</button></div>`)}
+        ${mail.fields}
         <${TextField} label=${c.note} hint=${c.noteHint} rows="3" maxlength=${500 + (customer.note?.length ?? 0)} ...${field('note')} />
         ${warning}
       <//>
@@ -143,9 +156,10 @@ export function EndLinksDialog({ customer, onDone, onClose }) {
     [customer.name],
   );
   const others = similar.value?.customers;
+  const [replaceCodes, setReplaceCodes] = useState(Boolean(customer.email));
   const action = async () => {
-    await once({ name: customer.name }, (request) => api(CUSTOMERS, 'EndCustomerLinks', request));
-    notify(c.linksEnded);
+    await once({ name: customer.name, replaceCodes }, (request) => api(CUSTOMERS, 'EndCustomerLinks', request));
+    notify(replaceCodes ? c.linksAndCodesEnded : c.linksEnded);
     onDone(customer);
   };
   return html`
@@ -157,9 +171,9 @@ export function EndLinksDialog({ customer, onDone, onClose }) {
         <p role="alert"><b>${c.mergeFirst}</b> ${c.mergeFirstText}</p>
         ${others.map((/** @type {Customer} */ other) => html`<${CustomerSummary} customer=${other} />`)}`
       }
+      <${CheckField} label=${c.replaceCodes} hint=${c.replaceCodesHint} value=${replaceCodes} onChange=${setReplaceCodes} />
       <p>${customer.email ? c.newLinksByEmail : c.newLinksByLetter}</p>
       <p><b>${c.loggedOut}</b> ${c.loggedOutText}</p>
-      <p><b>${c.codesStay}</b> ${c.codesStayText}</p>
       <p>${c.mailboxText}</p>
     <//>`;
 }
@@ -168,20 +182,23 @@ export function EndLinksDialog({ customer, onDone, onClose }) {
 export function GiveBackDialog({ customer, onDone, onClose }) {
   const { values, field } = useValues(() => ({ email: '', removeSecondFactor: false }));
   const once = useRequestId();
+  const mail = useMailMove({ user: customer.name, to: '', why: 'wrong' });
   const action = async () => {
-    await once({ name: customer.name, ...values }, (request) => api('auth.AuthService', 'GiveBackAccount', request));
+    await once({ name: customer.name, ...values, move: mail.move }, (request) =>
+      api('auth.AuthService', 'GiveBackAccount', request),
+    );
     notify(c.givenBack);
     onClose();
     onDone(customer);
   };
   return html`
     <${Dialog} title=${c.giveBack} onClose=${onClose}>
-      <${Form} label=${c.giveBack} isDanger texts=${c.problems} action=${action} onCancel=${onClose}>
+      <${Form} label=${c.giveBack} disabled=${!mail.isReady} isDanger texts=${c.problems} action=${action} onCancel=${onClose}>
         <${CustomerSummary} customer=${customer} />
         <p>${c.giveBackText}</p>
         <${TextField} label=${c.ownersEmail} hint=${c.ownersEmailHint} required inputmode="email" autocomplete="off" ...${field('email')} />
         <${CheckField} label=${c.removeFactor} hint=${c.removeFactorHint} ...${field('removeSecondFactor')} />
-        <p><b>${c.codesStay}</b> ${c.codesStayText}</p>
+        ${mail.fields}
       <//>
     <//>`;
 }

@@ -26,16 +26,8 @@ export const c = ownWords({
     edit: 'Edit',
     name: 'Name',
     email: 'Email',
-    emailHint:
-      'A new address ends the links in earlier mails, and gets new ones. An empty field ends them too. Both also count for merged duplicates with this address, except accounts.',
-    sameAddress: (/** @type {string} */ email) => `Other records with ${email}`,
-    sameAddressHint:
-      'They keep this address and their links. Tick those that are the same person to change them too. Their tickets keep their codes.',
-    sameAddressMore: 'There are more than are shown.',
+    emailHint: 'A new address ends the links in earlier mails, and gets new ones. An empty field ends them too.',
     takePayersAddress: (/** @type {string} */ email) => `Use ${email}, which was given when paying`,
-    moveOrder: (/** @type {string} */ number) => `Send order ${number} to this address too`,
-    moveOrderHint: (/** @type {string} */ email) =>
-      `It went to ${email}. The links in that mail end, and the tickets get new codes.`,
     mailGoesTo: (/** @type {string} */ email) => `Mail goes to ${email}`,
     ownEmail:
       'This address is the login of an account. Its owner changes it in the shop. An operator can give a stolen account back.',
@@ -99,10 +91,10 @@ export const c = ownWords({
     endLinksText:
       'For stolen or lost mail. Every link to a purchase of this customer or its merged duplicates stops working.',
     mergeFirst: 'These may be the same person.',
-    mergeFirstText:
-      'Their purchases are not on this page, and do not follow a new email address. Merge those that are this person first.',
-    newLinksByEmail: 'No email is sent. The customer gets new links in the shop, with “Get your tickets by email”.',
-    newLinksByLetter: 'This customer has no email address. Print the letter for open reservations again.',
+    mergeFirstText: 'Their tickets and vouchers keep their codes. Merge those that are this person first.',
+    newLinksByEmail: 'The customer gets new links in the shop, with “Get your tickets by email”.',
+    newLinksByLetter:
+      'This customer has no email address. Print the new tickets, and the letter for open reservations, again.',
     loggedOut: 'An account of this customer, or with the same address, loses its password and is logged out.',
     loggedOutText:
       'Its owner asks for a reset link at the shop’s login, and sets a new password. A second factor stays.',
@@ -113,12 +105,12 @@ export const c = ownWords({
     ownersEmailHint: 'Whoever reads this mailbox gets the account. Make sure who is asking, and check the spelling.',
     removeFactor: 'Remove the second factor',
     removeFactorHint: 'Unless the owner has set one up and still has it.',
-    givenBack: 'The account is given back. The codes of tickets and vouchers are still valid.',
-    codesStay: 'The codes in those emails stay valid.',
-    codesStayText:
-      'Open each coming booking on this page and choose “Reissue”, with “Give tickets that were sent on back to the buyer” if the thief has sent any on and this customer is the buyer. Open each voucher, also the gifts of an order, and choose “Replace the code”.',
+    givenBack: 'The account is given back.',
+    replaceCodes: 'Replace the codes of tickets and vouchers too',
+    replaceCodesHint: 'The new ones are mailed. Those that are printed already stop working.',
+    linksAndCodesEnded: 'The links have ended, and tickets and vouchers have new codes.',
     mailboxText:
-      'If somebody else can still read the mailbox, change the email address after any merge, and before you end the links.',
+      'If somebody else can still read the mailbox, change the address instead: with “Edit”, or for an account with “Give the account back”.',
     linksEnded: 'The links have ended. The codes of tickets and vouchers are still valid.',
     export: 'Export',
     erase: 'Erase',
@@ -159,15 +151,8 @@ export const c = ownWords({
     name: 'Name',
     email: 'E-Mail',
     emailHint:
-      'Eine neue Adresse beendet die Links in früheren E-Mails und erhält neue. Auch ein leeres Feld beendet sie. Beides gilt auch für zusammengeführte Dubletten mit dieser Adresse, außer für Konten.',
-    sameAddress: (email) => `Weitere Einträge mit ${email}`,
-    sameAddressHint:
-      'Sie behalten diese Adresse und ihre Links. Kreuzen Sie an, wer dieselbe Person ist, um die Adresse auch dort zu ändern. Deren Karten behalten ihre Codes.',
-    sameAddressMore: 'Es gibt mehr, als hier stehen.',
+      'Eine neue Adresse beendet die Links in früheren E-Mails und erhält neue. Auch ein leeres Feld beendet sie.',
     takePayersAddress: (email) => `${email} übernehmen (beim Bezahlen angegeben)`,
-    moveOrder: (number) => `Auch die Bestellung ${number} an diese Adresse senden`,
-    moveOrderHint: (email) =>
-      `Sie ging an ${email}. Die Links in jener E-Mail enden, und die Karten erhalten neue Codes.`,
     mailGoesTo: (email) => `E-Mails gehen an ${email}`,
     ownEmail:
       'Mit dieser Adresse meldet sich ein Konto an. Wem es gehört, ändert sie im Shop. Ein gestohlenes Konto kann die Administration zurückgeben.',
@@ -232,9 +217,10 @@ export const c = ownWords({
       'Für gestohlene oder verlorene Post. Kein Link zu einem Kauf dieser Person oder ihrer zusammengeführten Dubletten funktioniert danach noch.',
     mergeFirst: 'Das ist vielleicht dieselbe Person.',
     mergeFirstText:
-      'Diese Käufe stehen nicht auf dieser Seite und folgen keiner neuen E-Mail-Adresse. Führen Sie zuerst zusammen, was zu dieser Person gehört.',
-    newLinksByEmail: 'Es wird keine E-Mail verschickt. Neue Links gibt es im Shop unter „Karten per E-Mail erhalten“.',
-    newLinksByLetter: 'Diese Person hat keine E-Mail-Adresse. Drucken Sie den Brief zu offenen Reservierungen neu.',
+      'Deren Karten und Gutscheine behalten ihre Codes. Führen Sie zuerst zusammen, was zu dieser Person gehört.',
+    newLinksByEmail: 'Neue Links gibt es im Shop unter „Karten per E-Mail erhalten“.',
+    newLinksByLetter:
+      'Diese Person hat keine E-Mail-Adresse. Drucken Sie die neuen Karten und den Brief zu offenen Reservierungen neu.',
     loggedOut: 'Ein Konto dieser Person oder mit derselben Adresse verliert sein Passwort und wird abgemeldet.',
     loggedOutText:
       'Die Person fordert bei der Anmeldung im Shop einen Link an und wählt ein neues Passwort. Ein zweiter Faktor bleibt.',
@@ -245,12 +231,12 @@ export const c = ownWords({
     ownersEmailHint: 'Wer dieses Postfach liest, bekommt das Konto. Prüfen Sie, wer fragt, und die Schreibweise.',
     removeFactor: 'Zweiten Faktor entfernen',
     removeFactorHint: 'Außer die Person hat selbst einen eingerichtet und besitzt ihn noch.',
-    givenBack: 'Das Konto ist zurückgegeben. Die Codes der Karten und Gutscheine gelten weiter.',
-    codesStay: 'Die Codes in diesen E-Mails bleiben gültig.',
-    codesStayText:
-      'Öffnen Sie auf dieser Seite jede kommende Buchung und wählen Sie „Neu ausstellen“; geben Sie dabei Karten zurück, die ein Dieb weitergegeben hat, sofern diese Person sie gekauft hat. Öffnen Sie jeden Gutschein, auch die einer Bestellung, und wählen Sie „Code ersetzen“.',
+    givenBack: 'Das Konto ist zurückgegeben.',
+    replaceCodes: 'Auch die Codes der Karten und Gutscheine ersetzen',
+    replaceCodesHint: 'Die neuen werden per E-Mail gesendet. Schon gedruckte gelten nicht mehr.',
+    linksAndCodesEnded: 'Die Links sind gesperrt, und Karten und Gutscheine haben neue Codes.',
     mailboxText:
-      'Wenn noch jemand anderes das Postfach lesen kann, ändern Sie die E-Mail-Adresse nach dem Zusammenführen und vor dem Sperren.',
+      'Wenn noch jemand anderes das Postfach lesen kann, ändern Sie stattdessen die Adresse: mit „Bearbeiten“, bei einem Konto mit „Konto zurückgeben“.',
     linksEnded: 'Die Links sind gesperrt. Die Codes der Karten und Gutscheine sind noch gültig.',
     export: 'Exportieren',
     erase: 'Löschen',

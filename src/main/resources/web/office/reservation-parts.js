@@ -18,8 +18,8 @@ import { houseZone } from '../staff/words.js';
 import { lapsedSeats, TicketChoice } from './booking-dialogs.js';
 import { seatsText } from './booking-parts.js';
 import { TelephoneField } from './customer-field.js';
+import { useMailMove } from './mail-move.js';
 import { t } from './reservation-words.js';
-import { useSameAddress } from './same-address.js';
 import { bySubscription, subscriptionPath } from './subscription-rows.js';
 
 /** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
@@ -73,11 +73,19 @@ export function ReservationDialog({
   /** @param {keyof typeof stored} key */
   const field = (key) => ({ ...typed.field(key), value: { ...stored, ...typed.values }[key] });
   const changes = Object.entries(typed.values).filter(([key, value]) => value !== Reflect.get(stored, key));
-  const { choice, correctOthers } = useSameAddress(buyer, field('email').value ?? '');
+  const mail = useMailMove({
+    user: buyer.guest ? buyer.user : undefined,
+    from: stored.email,
+    to: field('email').value ?? '',
+  });
   const action = async () => {
     if (changes.length === 0) return;
-    await correctOthers();
-    await send('UpdateReservation', { name, etag: counter.etag, ...Object.fromEntries(changes) }).catch((error) => {
+    await send('UpdateReservation', {
+      name,
+      etag: counter.etag,
+      ...Object.fromEntries(changes),
+      move: mail.move,
+    }).catch((error) => {
       reload();
       throw error;
     });
@@ -86,9 +94,9 @@ export function ReservationDialog({
   const guest = html`
     <${TextField} label=${counterWords.name} required=${Boolean(stored.displayName)} maxlength="100" ...${field('displayName')} />
     <${TextField} label=${counterWords.email} hint=${t.emailHint} required=${Boolean(stored.email)} inputmode="email" ...${field('email')} />
-    ${choice}`;
+    ${mail.fields}`;
   return html`
-    <${Confirm} title=${t.edit} label=${t.save} ...${{ action, onClose }} texts=${counterWords.problems}>
+    <${Confirm} title=${t.edit} label=${t.save} disabled=${!mail.isReady} ...${{ action, onClose }} texts=${counterWords.problems}>
       <${TimeField} label=${counterWords.payBy} required zone=${event?.timeZone ?? houseZone()} ...${field('payByTime')} />
       ${buyer.guest && guest}
       ${buyer.user && !buyer.erased && html`<${ContactFields} ...${{ field, telephone }} />`}

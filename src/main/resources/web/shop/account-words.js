@@ -54,7 +54,7 @@ export const t = ownWords({
     confirmDone: 'Your address is confirmed',
     confirm: 'Confirm your address',
     confirmLogIn:
-      'Please log in to the account with this address. If you did not create it, you need not do anything; or choose a new password, which makes it yours.',
+      'Please log in first. If you are changing your address, log in with the one that you have used so far. If you did not create the account, you need not do anything; or choose a new password, which makes it yours.',
     toAccount: 'Go to your account',
     toExchange: 'Go on with your exchange',
     reset: 'Choose a new password',
@@ -115,7 +115,7 @@ export const t = ownWords({
     confirmDone: 'Ihre Adresse ist bestätigt',
     confirm: 'Adresse bestätigen',
     confirmLogIn:
-      'Bitte melden Sie sich bei dem Konto mit dieser Adresse an. Wenn Sie es nicht angelegt haben, brauchen Sie nichts zu tun; mit einem neuen Passwort übernehmen Sie es.',
+      'Bitte melden Sie sich zuerst an; bei einer Änderung mit Ihrer bisherigen Adresse. Wenn Sie das Konto nicht angelegt haben, brauchen Sie nichts zu tun; mit einem neuen Passwort übernehmen Sie es.',
     toAccount: 'Zu Ihrem Konto',
     toExchange: 'Weiter zum Umtausch',
     reset: 'Neues Passwort wählen',

@@ -108,6 +108,7 @@ function WrongAddress({ email, source, words = t, onDone }) {
       ...order,
       correctGuest: true,
       correctOrder: true,
+      move: { replaceCodes: true },
     });
     const right = booking.email ?? '';
     await source.replaceLink(booking.link ?? '');

@@ -1,14 +1,12 @@
 /** The pages that ask for a mailed link, or open one. A link's token follows the `#`, so it reaches no log. */
 import { Field } from '../shared/field.js';
-import { Refusal, Title, Waiting } from '../shared/parts.js';
+import { Title } from '../shared/parts.js';
 import { html, useEffect, useState } from '../shared/preact.js';
 import { CallError, call } from '../shared/rpc.js';
-import { askForLogin, loadUser, setUser, user } from '../shared/session.js';
-import { useLoaded } from '../shared/store.js';
+import { askForLogin, setUser } from '../shared/session.js';
 import { language, w } from '../shared/words.js';
 import { AccountForm } from './account-form.js';
 import { t } from './account-words.js';
-import { wayBack } from './way-back.js';
 
 const AUTH = 'auth.AuthService';
 
@@ -50,33 +48,6 @@ export function FindTicketsPage() {
           <${Field} name="email" type="email" label=${w.email} autocomplete="email" />
         <//>
       </section>
-    </div>`;
-}
-
-export function ConfirmPage() {
-  const token = useToken();
-
-  const { value, error, reload } = useLoaded(async () => {
-    await call(AUTH, 'ConfirmEmail', { token });
-    await loadUser();
-    return true;
-  }, [token]);
-  const toAccount = html`<a class="button primary" href="/account">${t.toAccount}</a>`;
-  const exchange = value && user.value?.email && wayBack(user.value.email);
-  const onward = exchange ? html`<a class="button primary" href=${exchange}>${t.toExchange}</a>` : toAccount;
-  if (value) return html`<${Notice} title=${t.confirmDone}>${onward}<//>`;
-  if (error instanceof CallError && (error.reason === 'ACCOUNT_REQUIRED' || error.code === 'unauthenticated')) {
-    return html`
-      <${Notice} title=${t.confirm} text=${t.confirmLogIn}>
-        <button class="primary" onClick=${async () => (await askForLogin()) && reload()}>${w.logIn}</button>
-        <button class="quiet" onClick=${() => askForLogin({ mode: 'forgot' })}>${t.reset}</button>
-      <//>`;
-  }
-  if (isBadLink(error)) return html`<${Notice} ...${w.refusals.LINK_INVALID}>${toAccount}<//>`;
-  return html`
-    <div class="narrow">
-      <${Title}>${t.confirm}<//>
-      ${error ? html`<${Refusal} error=${error} retry=${reload} />` : html`<${Waiting} lines=${1} />`}
     </div>`;
 }
 

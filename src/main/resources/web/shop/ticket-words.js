@@ -19,12 +19,12 @@ export const t = ownWords({
     mailGoesTo: (/** @type {string} */ email) => `Emails about this booking go to ${email}.`,
     wrongAddress: 'Wrong address?',
     wrongAddressText:
-      'We send the tickets again. With another address they get new codes, and the earlier email stops working. Your other purchases at the wrong address move too.',
+      'We send the tickets again. With another address they get new codes, and the earlier email stops working. The same goes for your other purchases at the wrong address, also if you have printed them.',
     mailAgain: 'Send the tickets',
     orderMail: {
       mailedTo: (/** @type {string} */ email) => `Emails about this order go to ${email}.`,
       wrongAddressText:
-        'We send the email again. With another address, the earlier links, tickets and voucher codes stop working. Your other purchases at the wrong address move too.',
+        'We send the email again. With another address, the earlier links, tickets and voucher codes stop working. The same goes for your other purchases at the wrong address, also if you have printed them.',
       mailAgain: 'Send the email',
     },
     keepAddress: 'Keep the address',
@@ -122,12 +122,12 @@ export const t = ownWords({
     mailGoesTo: (email) => `E-Mails zu dieser Buchung gehen an ${email}.`,
     wrongAddress: 'Falsche Adresse?',
     wrongAddressText:
-      'Wir senden die Karten noch einmal. Mit einer anderen Adresse bekommen sie neue Codes, und die frühere E-Mail gilt nicht mehr. Ihre anderen Käufe mit der falschen Adresse ziehen mit um.',
+      'Wir senden die Karten noch einmal. Mit einer anderen Adresse bekommen sie neue Codes, und die frühere E-Mail gilt nicht mehr. Das gilt auch für Ihre anderen Käufe mit der falschen Adresse, selbst wenn sie schon gedruckt sind.',
     mailAgain: 'Karten senden',
     orderMail: {
       mailedTo: (email) => `E-Mails zu dieser Bestellung gehen an ${email}.`,
       wrongAddressText:
-        'Wir senden die E-Mail noch einmal. Mit einer anderen Adresse gelten die früheren Links, Karten und Gutscheincodes nicht mehr. Ihre anderen Käufe mit der falschen Adresse ziehen mit um.',
+        'Wir senden die E-Mail noch einmal. Mit einer anderen Adresse gelten die früheren Links, Karten und Gutscheincodes nicht mehr. Das gilt auch für Ihre anderen Käufe mit der falschen Adresse, selbst wenn sie schon gedruckt sind.',
       mailAgain: 'E-Mail senden',
     },
     keepAddress: 'Adresse behalten',

@@ -3,6 +3,7 @@ package dev.usher.auth;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.proto.ApiKeyGrant;
+import dev.usher.directory.proto.MoveMail;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -293,6 +294,7 @@ public final class AuthActorMessages {
       ContactChange contact,
       boolean byStaff,
       boolean canConfirm,
+      Optional<MoveMail> move,
       Duration timeout,
       ActorRef<AccountReply> replyTo)
       implements AccountRequest {}
@@ -318,9 +320,14 @@ public final class AuthActorMessages {
    * Reply: {@link ContactChanged}, with the account as it was before.
    *
    * @param callerId the user of the session; empty without one
+   * @param move what follows the caller's account to its pending address
    */
   public record ConfirmEmail(
-      Secret token, String callerId, Duration timeout, ActorRef<AccountReply> replyTo)
+      Secret token,
+      String callerId,
+      Optional<MoveMail> move,
+      Duration timeout,
+      ActorRef<AccountReply> replyTo)
       implements AccountRequest {}
 
   /** Sets a password with the token of a mailed link. Reply: {@link LoggedIn}. */

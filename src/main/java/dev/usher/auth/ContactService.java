@@ -125,9 +125,10 @@ final class ContactService {
               if (request.canConfirm() && !user.guest() && !request.byStaff() && !email.isEmpty()) {
                 command.setEmail(email).setAwaitsConfirmation(true);
               }
+              var change = DirectoryCommand.newBuilder().setSetContact(command);
+              request.move().filter(any -> isNew).ifPresent(change::setMove);
               return allowed
-                  .thenCompose(
-                      checked -> call.apply(DirectoryCommand.newBuilder().setSetContact(command)))
+                  .thenCompose(checked -> call.apply(change))
                   .thenCompose(done -> AccountService.user(user.userId(), call))
                   .thenApply(changed -> new ContactChanged(changed, isNew));
             });
@@ -151,8 +152,12 @@ final class ContactService {
                   dev.usher.directory.proto.ConfirmEmail.newBuilder()
                       .setUserId(user.userId())
                       .setEmail(user.emailToConfirm());
-              return call.apply(DirectoryCommand.newBuilder().setConfirmEmail(command))
-                  .thenApply(done -> new ContactChanged(user, true));
+              var change = DirectoryCommand.newBuilder().setConfirmEmail(command);
+              request
+                  .move()
+                  .filter(any -> !user.pendingEmail().isEmpty())
+                  .ifPresent(change::setMove);
+              return call.apply(change).thenApply(done -> new ContactChanged(user, true));
             });
   }
 

@@ -15,6 +15,7 @@ import dev.usher.api.auth.v1.GiveBackAccountRequest;
 import dev.usher.api.auth.v1.ListSessionsRequest;
 import dev.usher.api.auth.v1.ListUsersRequest;
 import dev.usher.api.auth.v1.ListUsersResponse;
+import dev.usher.api.auth.v1.MailMove;
 import dev.usher.api.auth.v1.ResetPasswordRequest;
 import dev.usher.api.auth.v1.Session;
 import dev.usher.api.auth.v1.UpdateContactRequest;
@@ -46,6 +47,10 @@ import picocli.CommandLine.Parameters;
 
 /** {@code usher user …}: account management. */
 final class UserCommands {
+  private static final String NEW_CODES =
+      "give the unused tickets and the vouchers new codes, and mail them. Printed tickets no longer"
+          + " admit.";
+
   private static final String ME = "me";
 
   private UserCommands() {}
@@ -211,9 +216,9 @@ final class UserCommands {
       header = "Correct the email address of a guest.",
       description = {
         "",
-        "For box office and operators. The booking links that went to the old address stop"
-            + " working. A booking names its guest; an operator finds one with usher user list"
-            + " --guests EMAIL."
+        "For box office and operators. The booking links that went to the old address stop working,"
+            + " and the codes of tickets and vouchers stay valid unless you replace them. A booking"
+            + " names its guest; an operator finds one with usher user list --guests EMAIL."
       },
       footer = {"", "Example:", "  usher user set-email u5f0c… ada@example.org"})
   static final class SetEmail extends ApiCommand {
@@ -223,6 +228,12 @@ final class UserCommands {
     @Parameters(index = "1", paramLabel = "EMAIL", description = "The correct email address.")
     String email = "";
 
+    @Option(
+        names = "--replace-codes",
+        description = "The old address was somebody else's: " + NEW_CODES,
+        order = 1)
+    boolean replacesCodes;
+
     @Override
     protected int run(UsherClient client) {
       if (guest.contains("@") || email.isBlank()) {
@@ -230,13 +241,14 @@ final class UserCommands {
             "give the guest's id, then the new address; to find the id: usher user list --guests"
                 + " EMAIL");
       }
-      User changed =
-          client.call(
-              AuthServiceGrpc.getUpdateContactMethod(),
-              UpdateContactRequest.newBuilder()
-                  .setName(ShortNames.expand("users", guest))
-                  .setEmail(email)
-                  .build());
+      var request =
+          UpdateContactRequest.newBuilder()
+              .setName(ShortNames.expand("users", guest))
+              .setEmail(email);
+      if (replacesCodes) {
+        request.getMoveBuilder().setReplaceCodes(true);
+      }
+      User changed = client.call(AuthServiceGrpc.getUpdateContactMethod(), request.build());
       return print(changed, () -> describe(changed));
     }
   }
@@ -248,7 +260,7 @@ final class UserCommands {
         "",
         "For operators. Sets the account's email address, and ends its password, its sessions and"
             + " all its links. The address is mailed a link to choose a password, so check it"
-            + " twice. Tickets keep their codes until the box office reissues them."
+            + " twice. Purchases that the thief has moved with the account come back too."
       },
       footer = {"", "Example:", "  usher user give-back u5f0c… ada@example.org"})
   static final class GiveBack extends ApiCommand {
@@ -267,6 +279,9 @@ final class UserCommands {
         order = 1)
     boolean removesSecondFactor;
 
+    @Option(names = "--replace-codes", description = "Also " + NEW_CODES, order = 2)
+    boolean replacesCodes;
+
     @Override
     protected int run(UsherClient client) {
       User changed =
@@ -276,6 +291,7 @@ final class UserCommands {
                   .setName(resolve(client, user))
                   .setEmail(email)
                   .setRemoveSecondFactor(removesSecondFactor)
+                  .setMove(MailMove.newBuilder().setReplaceCodes(replacesCodes))
                   .setRequestId(newRequestId())
                   .build());
       return print(changed, () -> describe(changed));

@@ -141,5 +141,8 @@ public final class AccountDirectoryLimits {
    */
   public static final Duration SHORT_LIVED_JOURNAL_RETENTION = Duration.ofMinutes(5);
 
+  /** Records that one move of a person's mail takes along, and that an account remembers. */
+  public static final int MAX_FOLLOWERS = 1_000;
+
   private AccountDirectoryLimits() {}
 }

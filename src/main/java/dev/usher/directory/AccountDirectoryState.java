@@ -17,6 +17,7 @@ import dev.usher.directory.proto.DirectoryResult;
 import dev.usher.directory.proto.DirectorySnapshotPiece;
 import dev.usher.directory.proto.DoctorReport;
 import dev.usher.directory.proto.EraseUser;
+import dev.usher.directory.proto.OldCodes;
 import dev.usher.directory.proto.ReceiptBuyer;
 import dev.usher.directory.proto.ReservationContact;
 import dev.usher.directory.proto.SaveCustomer;
@@ -70,6 +71,9 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
   private final ConsentTable consents = new ConsentTable(AccountDirectoryLimits.MAX_CONSENTS);
   private final AccountAddresses accountAddresses =
       new AccountAddresses(users, consents, linkCounts);
+  private final OldCodeTable oldCodes = new OldCodeTable();
+  private final MailMoveHandler mailMoves =
+      new MailMoveHandler(users, sessions, customers, linkCounts, oldCodes);
   private final ShiftTable shifts = new ShiftTable();
   private final ApiKeyTable apiKeys = new ApiKeyTable();
   private final WebhookTable webhooks = new WebhookTable();
@@ -129,6 +133,12 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     } catch (InvalidProtocolBufferException e) {
       return DirectoryResults.malformed("command: not a directory command");
     }
+    return command.hasMove()
+        ? mailMoves.apply(revision, timeMs, command, () -> execute(timeMs, command))
+        : execute(timeMs, command);
+  }
+
+  private DirectoryResult execute(long timeMs, DirectoryCommand command) {
     return switch (command.getCommandCase()) {
       case CREATE_USER -> createUser(timeMs, command.getCreateUser());
       case CREATE_GUEST -> contacts.createGuest(timeMs, command.getCreateGuest());
@@ -150,7 +160,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       case CONFIRM_EMAIL -> accountAddresses.confirm(timeMs, command.getConfirmEmail());
       case GIVE_BACK_ACCOUNT -> accountAddresses.giveBack(timeMs, command.getGiveBackAccount());
       case SAVE_IMPORTED_PEOPLE -> importedPeople.apply(timeMs, command.getSaveImportedPeople());
-
+      case CODES_REPLACED -> oldCodes.replaced(command.getCodesReplaced());
       case REVIEW_GUESTS -> contacts.review(timeMs, command.getReviewGuests());
       case CREATE_LINK_SECRET -> createLinkSecret(command.getCreateLinkSecret());
       case RECORD_LOGIN_FAILURE ->
@@ -287,6 +297,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
   private void afterErasure(User user, boolean hasBought) {
     receiptBuyers.erase(user.userId(), hasBought);
     reservationContacts.erase(user.userId());
+    oldCodes.erase(user.userId());
     customers.erased(timeMs, user);
   }
 
@@ -378,6 +389,8 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
             rooms.snapshot().map(room -> DirectorySnapshotPiece.newBuilder().setRoom(room).build()),
             doctorReports.all().stream()
                 .map(report -> DirectorySnapshotPiece.newBuilder().setDoctorReport(report).build()),
+            List.copyOf(oldCodes.all()).stream()
+                .map(row -> DirectorySnapshotPiece.newBuilder().setOldCodes(row).build()),
             linkSecret.stream()
                 .map(secret -> DirectorySnapshotPiece.newBuilder().setLinkSecret(secret).build()))
         .reduce(Stream.empty(), Stream::concat)
@@ -403,6 +416,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     webhooks.clear();
     rooms.clear();
     doctorReports.clear();
+    oldCodes.clear();
     var clock = DirectoryClock.getDefaultInstance();
     while (pieces.hasNext()) {
       var piece = parse(pieces.next());
@@ -430,6 +444,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
         case CONSENT -> consents.put(piece.getConsent());
         case ROOM -> rooms.restore(piece.getRoom());
         case DOCTOR_REPORT -> doctorReports.put(piece.getDoctorReport());
+        case OLD_CODES -> oldCodes.add(piece.getOldCodes());
         case PIECE_NOT_SET ->
             throw new IllegalArgumentException("an empty piece of a directory snapshot");
       }
@@ -467,6 +482,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     webhooks.all().forEach(digest::add);
     rooms.snapshot().forEachOrdered(digest::add);
     doctorReports.all().forEach(digest::add);
+    oldCodes.all().forEach(digest::add);
     return digest.finish();
   }
 
@@ -494,6 +510,16 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     @Override
     public Stream<User> guestsByEmail(String email) {
       return guests.addresses().find(email);
+    }
+
+    @Override
+    public Stream<OldCodes> oldCodes() {
+      return oldCodes.all().stream();
+    }
+
+    @Override
+    public Optional<OldCodes> oldCodesOf(String userId) {
+      return oldCodes.find(userId);
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.DoctorReport;
 import dev.usher.directory.proto.JournalEvent;
 import dev.usher.directory.proto.JournalSnapshot;
+import dev.usher.directory.proto.OldCodes;
 import dev.usher.directory.proto.ReceiptBuyer;
 import dev.usher.directory.proto.ReservationContact;
 import dev.usher.directory.proto.SaveCustomer;
@@ -120,6 +121,11 @@ public interface AccountDirectoryView {
    * @param email in lower case
    */
   Stream<User> guestsByEmail(String email);
+
+  /** The codes that moves of mail have left to replace, by user. Do not keep the stream. */
+  Stream<OldCodes> oldCodes();
+
+  Optional<OldCodes> oldCodesOf(String userId);
 
   /** The user whose {@code ImportMarks} have this key. */
   default Optional<User> userByImportKey(String key) {
@@ -379,6 +385,11 @@ public interface AccountDirectoryView {
     /** Where this user's mail about a booking goes, and the version of the link in it. */
     public BookingAddress addressOf(String eventId, String bookingId) {
       return BookingAddresses.of(this, bookingKey(eventId, bookingId));
+    }
+
+    /** Returns the version of a purchase's link. It is named by {@link #bookingKey}. */
+    public int linkVersionOf(String purchase) {
+      return BookingAddresses.of(this, purchase).getLinkVersion();
     }
 
     /** Whether two bookings go to the same address, and their links have ended equally often. */

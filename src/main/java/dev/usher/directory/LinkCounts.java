@@ -143,6 +143,12 @@ public final class LinkCounts {
     }
   }
 
+  /** Ends a user's pay links, and a guest's links to a waiting list. */
+  void endPayLinks(long timeMs, String userId) {
+    var user = users.find(userId).orElseThrow();
+    store(timeMs, user, withEnded(user, List.of()), "");
+  }
+
   private List<User> personOf(String userId) {
     return users.find(userId).map(customers::allOf).orElse(List.of());
   }

@@ -128,6 +128,11 @@ public final class AccountMails implements AutoCloseable {
     return sendLink("confirm", to, link, validFor);
   }
 
+  /** As {@link #confirmAddress}, for an address that cannot be used to log in yet. */
+  public CompletionStage<Delivery> confirmNewAddress(Addressee to, String link, Duration validFor) {
+    return sendLink("confirmNew", to, link, validFor);
+  }
+
   public CompletionStage<Delivery> resetPassword(Addressee to, String link, Duration validFor) {
     return sendLink("reset", to, link, validFor);
   }

@@ -186,6 +186,8 @@ public enum ClusterFeature {
   NOTICES(ClusterVersion.V10),
   /** The subscriptions of a deleted series stay while another series renews it. */
   RENEWALS_OF_DELETED_SERIES(ClusterVersion.V10),
+  /** A new address takes a person's other records along, and can replace their codes. */
+  MAIL_MOVES(ClusterVersion.V10),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

@@ -546,8 +546,12 @@ public interface SeatGroupView {
 
     /** The event's own zone, or else its venue's, or else the cluster's. */
     public ZoneId zone(ZoneId clusterZone) {
-      var name = row.getTimeZone().isEmpty() ? row.getVenue().getTimeZone() : row.getTimeZone();
-      return name.isEmpty() ? clusterZone : ZoneId.of(name);
+      return zoneName().isEmpty() ? clusterZone : ZoneId.of(zoneName());
+    }
+
+    /** The name of the event's own zone, or else of its venue's; empty if neither has one. */
+    public String zoneName() {
+      return row.getTimeZone().isEmpty() ? row.getVenue().getTimeZone() : row.getTimeZone();
     }
 
     /** Of a full-price ticket. */

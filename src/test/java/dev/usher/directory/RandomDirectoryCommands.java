@@ -22,6 +22,7 @@ import dev.usher.directory.proto.ApiKeyCommand;
 import dev.usher.directory.proto.CreateSession;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.DirectoryCommand.CommandCase;
+import dev.usher.directory.proto.OldCodes;
 import dev.usher.directory.proto.RoomCommand;
 import dev.usher.directory.proto.TranslationRecord;
 import dev.usher.directory.proto.WebhookCommand;
@@ -29,6 +30,7 @@ import dev.usher.directory.proto.WebhookTarget;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -58,6 +60,14 @@ public final class RandomDirectoryCommands {
                       .stream())
           .toList();
 
+  private static final Set<CommandCase> MOVING =
+      Set.of(
+          CommandCase.SET_CONTACT,
+          CommandCase.SET_BOOKING_ADDRESS,
+          CommandCase.CONFIRM_EMAIL,
+          CommandCase.GIVE_BACK_ACCOUNT,
+          CommandCase.END_ALL_LINKS);
+
   private final AccountDirectoryView view;
   private final Random random;
 
@@ -66,7 +76,21 @@ public final class RandomDirectoryCommands {
     this.random = random;
   }
 
+  /** Returns the next command. One in three of those that change an address moves mail too. */
   public DirectoryCommand.Builder next() {
+    var command = nextKind();
+    if (MOVING.contains(command.getCommandCase()) && random.nextInt(3) == 0) {
+      var move = command.getMoveBuilder().setReplacesCodes(random.nextBoolean());
+      move.addReplacedBookings(booking()).setStaffUserId(random.nextBoolean() ? "clerk" : "");
+      view.usersAndGuestsAfter("", 100).stream()
+          .filter(any -> random.nextInt(3) == 0)
+          .forEach(
+              user -> move.addFollowersBuilder().setUserId(user.userId()).setEmail(user.email()));
+    }
+    return command;
+  }
+
+  private DirectoryCommand.Builder nextKind() {
     var known = view.usersAndGuestsAfter("", 100).stream().map(User::userId).toList();
     var userId = existing(known, "u");
     var account = view.user(userId);
@@ -210,6 +234,14 @@ public final class RandomDirectoryCommands {
                     .setUndo(account.filter(user -> !user.mergedInto().isEmpty()).isPresent()));
       }
       case END_ALL_LINKS -> command(c -> c.getEndAllLinksBuilder().setUserId(userId));
+      case CODES_REPLACED -> {
+        var row = view.oldCodes().findFirst().orElse(OldCodes.getDefaultInstance());
+        yield command(
+            c ->
+                c.getCodesReplacedBuilder()
+                    .setUserId(row.getUserId())
+                    .setRevision(row.getRevision()));
+      }
       case END_PURCHASE_LINKS ->
           command(
               c ->

@@ -54,7 +54,7 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, 
   static final int MAX_GUESTS = 10_000;
 
   /** A read blocks its group, so the guests of an address are looked up in parts. */
-  private static final int USERS_PER_READ = 200;
+  static final int USERS_PER_READ = 200;
 
   private static final int MAX_TOKEN_LENGTH = 512;
   private static final Pattern BOOKING_NAME =

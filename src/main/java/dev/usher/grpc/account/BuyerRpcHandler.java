@@ -20,12 +20,10 @@ import dev.usher.error.ErrorReason;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
-import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.mail.AccountMails;
-import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.proto.AdoptHolds;
 import dev.usher.seats.proto.SeatCommand;
@@ -34,6 +32,7 @@ import dev.usher.text.InvalidTextException;
 import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Guests, sign-up, addresses, and the calls that take the token of a mailed link. */
@@ -107,8 +106,12 @@ public final class BuyerRpcHandler {
     call.fields().limited("password", in.getPassword(), MAX_PASSWORD_LENGTH);
     var email = in.getEmail().isEmpty() ? "" : email(in.getEmail());
     boolean byStaff = !userId.equals(call.userId());
+    if (!byStaff && in.hasMove()) {
+      call.fields().add("move", "is only for staff; an account sends it with ConfirmEmail");
+    }
+    var move = AddressMove.ofGuest(userId, in.getMove(), byStaff, call);
     if (in.getRemoveEmail()) {
-      removeEmail(userId, byStaff && email.isEmpty(), call);
+      removeEmail(userId, byStaff && email.isEmpty(), move, call);
     }
     boolean needsPassword =
         !byStaff
@@ -136,16 +139,22 @@ public final class BuyerRpcHandler {
                     contact,
                     byStaff,
                     links.confirmsNewAddresses(),
+                    move.command().filter(any -> byStaff),
                     call.timeout(),
                     replyTo),
             call);
-    if (changed.hasNewEmail()) {
-      mailNewAddress(changed.user(), byStaff, call);
+    if (!byStaff && changed.hasNewEmail() && !changed.user().guest()) {
+      mailNewAddress(changed.user(), call);
+    } else if (byStaff && changed.hasNewEmail()) {
+      move.finish(email, Set.of(), any -> true, links);
+    } else {
+      move.replaceCodes(Set.of());
     }
     return UserMapper.user(changed.user());
   }
 
-  private static void removeEmail(String userId, boolean isAllowed, CallContext call) {
+  private static void removeEmail(
+      String userId, boolean isAllowed, AddressMove move, CallContext call) {
     var user =
         call.readDirectory(view -> view.user(userId))
             .filter(found -> found.mayBeCustomer() || userId.equals(call.userId()))
@@ -163,26 +172,22 @@ public final class BuyerRpcHandler {
     ApiErrors.requireSupported(ClusterFeature.ONE_CONTACT.isOn(call.directory().replica()));
     var command = DirectoryCommand.newBuilder();
     command.getSetContactBuilder().setUserId(userId).setByStaff(true).setRemoveEmail(true);
-    call.propose("", Bytes.EMPTY, command.build());
+    move.propose("", command);
   }
 
-  private void mailNewAddress(AccountDirectoryView.User user, boolean byStaff, CallContext call) {
-    if (byStaff) {
-      links.offerNewLinks(user.userId(), any -> true, call);
-    } else if (!user.guest()) {
-      links.offerConfirmation(user, call);
-      if (user.pendingEmail().isEmpty()) {
-        call.user().ifPresent(before -> mailMove(before, call));
-      }
+  /** Without a mail relay, an account's new address counts at once. */
+  private void mailNewAddress(AccountDirectoryView.User account, CallContext call) {
+    links.offerConfirmation(account, call);
+    if (account.pendingEmail().isEmpty()) {
+      call.user().ifPresent(before -> tellOldAddress(before, call));
+      links.offerNewLinks(account.userId(), any -> true, call);
     }
   }
 
-  /** Tells the address that an account has left, and mails the new links to its new one. */
-  private void mailMove(AccountDirectoryView.User before, CallContext call) {
+  private void tellOldAddress(AccountDirectoryView.User before, CallContext call) {
     if (before.emailConfirmed()) {
       links.notify(before, AccountMails.Change.ADDRESS, call);
     }
-    links.offerNewLinks(before.userId(), any -> true, call);
   }
 
   public User giveBack(GiveBackAccountRequest in, CallContext call) {
@@ -203,17 +208,17 @@ public final class BuyerRpcHandler {
         .setUserId(userId)
         .setEmail(email)
         .setRemoveSecondFactor(in.getRemoveSecondFactor());
-    var digest = RequestIds.sha256(userId, email, Boolean.toString(in.getRemoveSecondFactor()));
-    call.propose(call.requestKey(), Bytes.wrap(digest), command.build());
+    var move = AddressMove.ofStolenAccount(before, email, in.getMove(), call);
+    move.propose(
+        call.requestKey(), command, userId, email, Boolean.toString(in.getRemoveSecondFactor()));
     var user =
         ApiErrors.readBack(() -> call.readDirectory(view -> view.user(userId)))
             .orElseThrow(() -> ApiErrors.notFound(in.getName()));
     links.offerPasswordLink(user);
-    if (before.email().equals(email)) {
-      links.offerNewLinks(userId, any -> true, call);
-    } else {
-      mailMove(before, call);
+    if (!before.email().equals(email)) {
+      tellOldAddress(before, call);
     }
+    move.finish(email, Set.of(), any -> true, links);
     return UserMapper.user(user);
   }
 
@@ -278,15 +283,23 @@ public final class BuyerRpcHandler {
     var token = token(in.getToken(), call.fields());
     call.check();
     var callerId = call.caller().map(AuthActorMessages.Principal::userId).orElse("");
+    var move =
+        call.user()
+            .filter(user -> !user.pendingEmail().isEmpty())
+            .map(account -> AddressMove.ofAccount(account, in.getMove(), call));
     var confirmed =
         auth.request(
             AuthActorMessages.ContactChanged.class,
-            replyTo -> new AuthActorMessages.ConfirmEmail(token, callerId, call.timeout(), replyTo),
+            replyTo ->
+                new AuthActorMessages.ConfirmEmail(
+                    token, callerId, move.flatMap(AddressMove::command), call.timeout(), replyTo),
             call);
+    var before = confirmed.user();
     if (confirmed.hasNewEmail()) {
       limits.guests().addressConfirmed(call.client());
-      if (!confirmed.user().pendingEmail().isEmpty()) {
-        mailMove(confirmed.user(), call);
+      if (!before.pendingEmail().isEmpty()) {
+        tellOldAddress(before, call);
+        move.ifPresent(each -> each.finish(before.pendingEmail(), Set.of(), any -> true, links));
       }
     }
     return Empty.getDefaultInstance();

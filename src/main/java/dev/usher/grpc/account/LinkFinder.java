@@ -162,6 +162,18 @@ public final class LinkFinder {
     return read(owners);
   }
 
+  /** Returns these users in their order, and then the other users of their customers. */
+  List<User> withDuplicates(List<String> userIds) {
+    return read(
+        view ->
+            Stream.concat(
+                    userIds.stream(),
+                    userIds.stream().flatMap(id -> view.idsOfCustomer(id).stream()))
+                .distinct()
+                .flatMap(id -> view.user(id).stream())
+                .toList());
+  }
+
   /** The user, and the guests of its customer that have its address or are mailed at it. */
   List<User> sharingMailbox(String userId) {
     return read(

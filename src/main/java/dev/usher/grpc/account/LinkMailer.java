@@ -207,8 +207,11 @@ public final class LinkMailer {
   private CompletionStage<?> confirm(LinkSigner signer, User user) {
     var kind = LinkKind.CONFIRM_EMAIL;
     var to = new AccountMails.Addressee(mailbox(user.emailToConfirm()), user.language());
+    var link = signer.accountLink(kind, user, clock.millis());
     var unused =
-        mails.confirmAddress(to, signer.accountLink(kind, user, clock.millis()), kind.lifetime());
+        user.pendingEmail().isEmpty()
+            ? mails.confirmAddress(to, link, kind.lifetime())
+            : mails.confirmNewAddress(to, link, kind.lifetime());
     return ACCEPTED;
   }
 
@@ -254,6 +257,20 @@ public final class LinkMailer {
     var users = finder.sharingMailbox(userId);
     if (!users.isEmpty()) {
       mailLinks(users, users.getFirst().email(), isWanted, Set.of(), signer, call);
+    }
+  }
+
+  /** Sends one mail with the links that these users and their duplicates have at an address. */
+  void offerNewLinksAt(
+      String email, List<String> userIds, Predicate<BookingRecord> isWanted, CallContext call) {
+    if (provesAddresses()) {
+      offer(
+          "links",
+          inBackground(
+              call,
+              signer ->
+                  mailLinks(
+                      finder.withDuplicates(userIds), email, isWanted, Set.of(), signer, call)));
     }
   }
 

@@ -27,6 +27,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -55,7 +56,9 @@ public final class LinkRevocation {
     }
     var command = DirectoryCommand.newBuilder();
     command.getEndAllLinksBuilder().setUserId(userId);
-    call.propose(call.requestKey(), Bytes.wrap(RequestIds.sha256(userId)), command.build());
+    var move = AddressMove.inPlace(userId, in.getReplaceCodes(), call);
+    move.propose(call.requestKey(), command, userId);
+    move.replaceCodes(Set.of());
     return Empty.getDefaultInstance();
   }
 

@@ -4,6 +4,7 @@ import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.RedirectBookingRequest;
 import dev.usher.auth.Role;
 import dev.usher.auth.link.PurchaseAddress;
+import dev.usher.booking.recovery.CodeReplacement;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.Contact;
 import dev.usher.directory.proto.DirectoryCommand;
@@ -11,8 +12,8 @@ import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Contacts;
-import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.account.AddressMove;
 import dev.usher.grpc.account.BookingAccess;
 import dev.usher.grpc.account.BuyerRpcHandler;
 import dev.usher.grpc.account.LinkMailer;
@@ -21,10 +22,8 @@ import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Orders;
-import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
-import dev.usher.seats.proto.GiftRecord;
 import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.RedirectTickets;
 import dev.usher.seats.proto.SeatCommand;
@@ -33,7 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -42,9 +40,6 @@ import java.util.stream.Stream;
  * queue the mail. Any later call for the booking completes the second step if it was lost.
  */
 record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
-  /** Each one is a reissue of the tickets, and leaves the other half of those to staff. */
-  private static final int MAX_CORRECTIONS_BY_BUYER = 5;
-
   /** A link may have been passed on, so it does not reveal the address. */
   static Booking withEmail(Booking booking, CallContext call) {
     var buyerId =
@@ -79,18 +74,30 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
     var before = buyerOf(booking, call);
     var order = orderToCorrect(before, booking, in.getCorrectOrder(), call);
     var purchase = order.orElse(booking);
-    var fingerprint =
-        Bytes.wrap(RequestIds.sha256(User.bookingKey(name.eventId(), name.id()), email));
-    setAddress(before, purchase, email, in.getCorrectGuest(), fingerprint, call);
+    var move = AddressMove.ofGuest(before.userId(), in.getMove(), call.has(Role.BOX_OFFICE), call);
+    var renewed = withParts(purchase);
+    move.replaceCodesOf(renewed);
+    var mailLinks = setAddress(before, purchase, email, in, move, call);
     var buyer = buyerOf(booking, call); // with the new address
     renewParts(buyer, purchase, call);
     renewVouchers(buyer, purchase, call);
     var mailed = mailAgain(buyer, purchase, call);
-    if (order.isEmpty()) {
-      return show(buyer, mailed, call);
+    if (order.isPresent()) {
+      renewVouchers(buyer, booking, call);
     }
-    renewVouchers(buyer, booking, call);
-    return show(buyer, call.readBooking(BookingRefs.of(booking)).orElse(booking), call);
+    mailLinks.run();
+    return show(
+        buyer,
+        order.isEmpty() ? mailed : call.readBooking(BookingRefs.of(booking)).orElse(booking),
+        call);
+  }
+
+  /** Returns a booking, or an order and then its parts. */
+  private static List<BookingRef> withParts(BookingRecord purchase) {
+    return Stream.concat(
+            Stream.of(BookingRefs.of(purchase)),
+            purchase.getOrder().getPartsList().stream().map(OrderPart::getBooking))
+        .toList();
   }
 
   /**
@@ -132,45 +139,33 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
     return buyer.get();
   }
 
-  /** Mails the new links of all that loses its link, except of this booking and its parts. */
-  private void setAddress(
+  /** Changes the address. Returns the step that renews and mails all but this purchase. */
+  private Runnable setAddress(
       User buyer,
       BookingRecord booking,
       String email,
-      boolean correctsGuest,
-      Bytes fingerprint,
+      RedirectBookingRequest in,
+      AddressMove move,
       CallContext call) {
     var address = buyer.addressOf(booking.getEventId(), booking.getBookingId());
     var wrong = PurchaseAddress.emailOf(buyer, booking);
     boolean isNew = !wrong.equals(email);
     boolean isStaff = call.has(Role.BOX_OFFICE);
     if (!isStaff) {
-      if (address.getLinkVersion() >= MAX_CORRECTIONS_BY_BUYER && isNew) {
-        throw ApiErrors.of(
-            ErrorReason.TRANSFER_LIMIT,
-            "This booking's address has been changed too often; ask the box office.",
-            Map.of(
-                "name",
-                BookingName.of(booking.getEventId(), booking.getBookingId()),
-                "limit",
-                Integer.toString(MAX_CORRECTIONS_BY_BUYER)));
+      if (address.getLinkVersion() >= AddressMove.MAX_CORRECTIONS_BY_BUYER && isNew) {
+        throw AddressMove.changedTooOften(booking);
       }
       mails.count(call.client(), "tickets", email);
     }
     if (!isNew && !wrong.equals(address.getEmail())) {
-      return; // It goes on following its order.
+      return () -> {}; // It goes on following its order.
     }
     var ended = isNew ? LinkRevocation.endLinks(booking, call) : List.<BookingRecord>of();
-    var parts = booking.getOrder().getPartsList().stream().map(OrderPart::getBooking).toList();
-    Predicate<BookingRecord> isOther =
-        Predicate.not(
-            each ->
-                BookingRefs.of(each).equals(BookingRefs.of(booking))
-                    || parts.contains(BookingRefs.of(each)));
+    var own = withParts(booking);
     boolean isGuests = buyer.guest() && wrong.equals(buyer.email()) && speaksForGuest(buyer, call);
     boolean movesGuest =
         isGuests
-            && correctsGuest
+            && in.getCorrectGuest()
             && (isStaff || ClusterFeature.KEPT_ADDRESSES.isOn(call.directory().replica()));
     if (isNew && isGuests && !movesGuest && !isStaff) {
       setLaterAddress(email, call);
@@ -194,18 +189,23 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
           .setBooking(address.getBooking())
           .setEmail(email)
           .addAllParts(
-              parts.stream()
+              own.stream()
+                  .skip(1)
                   .map(part -> User.bookingKey(part.getEventId(), part.getBookingId()))
                   .toList());
     }
-    call.propose(call.requestKey(), fingerprint, change.build());
-    var others = ended.stream().filter(isOther).toList();
-    if (isNew && movesGuest) {
-      mails.offerNewLinks(buyer.userId(), isOther, call);
-      mails.offerNewLinksExceptAt(email, others, call);
-    } else {
-      mails.offerNewLinks(others, call);
-    }
+    var name = ResourceNames.parseBookingOrOrder(in.getName(), "name", call.fields());
+    move.propose(call.requestKey(), change, User.bookingKey(name.eventId(), name.id()), email);
+    var others = ended.stream().filter(each -> !own.contains(BookingRefs.of(each))).toList();
+    boolean hasMoved = isNew && (movesGuest || move.hasFollowers());
+    return () -> {
+      if (hasMoved) {
+        move.finish(email, Set.copyOf(own), any -> true, mails);
+      } else {
+        move.replaceCodes(Set.copyOf(own));
+      }
+      mails.offerNewLinksExceptAt(hasMoved ? email : "", others, call);
+    };
   }
 
   /**
@@ -284,34 +284,16 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
     if (renewal.getAddressVersion() == 0 || !ClusterFeature.CODE_VERSIONS.isOn(group)) {
       return;
     }
-    var ids =
-        Stream.concat(
-                booking.getOrder().getGiftsList().stream().map(GiftRecord::getVoucherId),
-                RefundTrail.alone(booking).all().stream()
-                    .filter(share -> share.destination() == RefundTrail.Destination.CREDIT)
-                    .map(share -> share.refund().getVoucherId()))
-            .toList();
-    for (var id : ids) {
-      var command = SeatCommand.newBuilder();
-      command
-          .getChangeVoucherBuilder()
-          .setVoucherId(id)
-          .setStaffUserId(renewal.getStaffUserId())
-          .setReplaceCode(true)
-          .setAddressVersion(renewal.getAddressVersion());
+    for (var id : CodeReplacement.voucherIds(booking).toList()) {
       if (call.read(BookingName.ORDERS, view -> view.orders().voucher(id)).isPresent()) {
-        call.propose(group, "", command.build());
+        call.propose(group, "", CodeReplacement.ofVoucher(id, renewal.build()));
       }
     }
   }
 
   private static RedirectTickets.Builder renewal(User buyer, BookingRef booking, CallContext call) {
-    return RedirectTickets.newBuilder()
-        .setEventId(booking.getEventId())
-        .setBookingId(booking.getBookingId())
-        .setStaffUserId(buyer.userId().equals(call.userId()) ? "" : call.userId())
-        .setAddressVersion(
-            buyer.addressOf(booking.getEventId(), booking.getBookingId()).getLinkVersion());
+    return CodeReplacement.ofTickets(
+        buyer, booking, buyer.userId().equals(call.userId()) ? "" : call.userId());
   }
 
   private static BookingRecord mailAgain(User buyer, BookingRecord booking, CallContext call) {

@@ -1,5 +1,6 @@
 package dev.usher.grpc.counter;
 
+import dev.usher.api.auth.v1.MailMove;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.counter.v1.UpdateReservationRequest;
 import dev.usher.directory.AccountDirectoryView.User;
@@ -11,6 +12,7 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
+import dev.usher.grpc.account.AddressMove;
 import dev.usher.grpc.account.BuyerRpcHandler;
 import dev.usher.grpc.account.LinkMailer;
 import dev.usher.grpc.account.LinkRevocation;
@@ -36,7 +38,7 @@ import java.util.Set;
  * @param email empty if it stays
  */
 record ReservationUpdate(
-    ReservationContact contact, String email, LinkMailer mails, CallContext call) {
+    ReservationContact contact, String email, MailMove choice, LinkMailer mails, CallContext call) {
   static Booking run(UpdateReservationRequest in, LinkMailer mails, CallContext call) {
     var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
     var eventId =
@@ -51,6 +53,7 @@ record ReservationUpdate(
         new ReservationUpdate(
             parseContact(in, call),
             in.hasEmail() ? BuyerRpcHandler.email(in.getEmail()) : "",
+            in.getMove(),
             mails,
             call);
     if (moves && update.needsCustomer()) {
@@ -116,9 +119,10 @@ record ReservationUpdate(
       return propose(call.requestKey(), change);
     }
     var customer = requireEditable(call.readDirectory(view -> view.user(old.getUserId())));
+    var move = AddressMove.ofGuest(customer.userId(), choice, true, call);
     var changed = propose(call.requestKey(), change);
     storeContact(changed);
-    return readdress(customer, changed);
+    return readdress(customer, changed, move);
   }
 
   private User requireEditable(Optional<User> found) {
@@ -151,7 +155,7 @@ record ReservationUpdate(
     call.propose(call.requestKey(), Bytes.wrap(digest), command);
   }
 
-  private BookingRecord readdress(User guest, BookingRecord reservation) {
+  private BookingRecord readdress(User guest, BookingRecord reservation, AddressMove move) {
     if (email.isEmpty()) {
       return reservation;
     }
@@ -179,13 +183,16 @@ record ReservationUpdate(
             .build();
     var key = RequestIds.idempotencyKey(call.userId(), "ConfirmReservation", call.requestId());
     try {
-      call.propose(key, Bytes.wrap(RequestIds.sha256(email)), command.build());
-      if (command.hasSetContact() && !address.getEmail().equals(email)) {
+      move.propose(key, command, email);
+      if (!address.getEmail().equals(email) && (command.hasSetContact() || move.hasFollowers())) {
         // The confirmation below has the link that pays this user's open reservations.
-        mails.offerNewLinks(
-            guest.userId(),
+        move.finish(
+            email,
+            Set.of(),
             each -> !Reservations.isOpen(each) || !each.getUserId().equals(guest.userId()),
-            call);
+            mails);
+      } else {
+        move.replaceCodes(Set.of());
       }
       mails.offerNewLinks(
           ended.stream()

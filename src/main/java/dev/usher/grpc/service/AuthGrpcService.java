@@ -39,6 +39,7 @@ import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.Violations;
+import dev.usher.grpc.account.AddressMove;
 import dev.usher.grpc.account.AuthClient;
 import dev.usher.grpc.account.BuyerRpcHandler;
 import dev.usher.grpc.account.LinkMailer;
@@ -95,6 +96,7 @@ final class AuthGrpcService {
     rpcs.unary(AuthServiceGrpc.getCreateGuestSessionMethod(), buyers::createGuest);
     rpcs.expensive(AuthServiceGrpc.getSignUpMethod(), buyers::signUp);
     rpcs.unary(AuthServiceGrpc.getUpdateContactMethod(), this::updateContact);
+    rpcs.expensive(AuthServiceGrpc.getPreviewMailMoveMethod(), AddressMove::preview);
     rpcs.unary(
         AuthServiceGrpc.getSendConfirmationLinkMethod(),
         (in, call) -> links.sendConfirmation(call));

@@ -15,6 +15,7 @@ import dev.usher.booking.PersistentSaga;
 import dev.usher.booking.SagaBookingCoordinator;
 import dev.usher.booking.SagaFlow;
 import dev.usher.booking.audit.PaymentReconciliation;
+import dev.usher.booking.recovery.CodeReplacement;
 import dev.usher.booking.recovery.ExchangeRecovery;
 import dev.usher.booking.recovery.GuestErasure;
 import dev.usher.booking.recovery.LatePaymentRecovery;
@@ -229,6 +230,7 @@ public final class ApplicationActors implements AutoCloseable {
                     orphans,
                     reversals,
                     latePayments,
+                    new CodeReplacement(directory, seats),
                     new WishErasure(directory, seats),
                     new SubscriptionUpgrade(seats),
                     new GuestErasure(

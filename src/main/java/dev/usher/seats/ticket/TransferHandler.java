@@ -177,6 +177,9 @@ public final class TransferHandler {
       // Its tickets are mailed once they are paid.
       return SeatResults.done(booking);
     }
+    if (!command.getHolderId().isEmpty()) {
+      return renew(index, timeMs, booking, command.getHolderId(), command);
+    }
     var tickets =
         QueueTickets.newBuilder()
             .setEventId(booking.getEventId())
@@ -191,10 +194,20 @@ public final class TransferHandler {
     if (command.getAddressVersion() > 0 && version.has(ClusterFeature.CODE_VERSIONS)) {
       mail.queueCredit(timeMs, booking);
     }
+    return renew(index, timeMs, booking, booking.getUserId(), command);
+  }
+
+  /** Gives a holder's unused tickets new codes, once for each version of its address. */
+  private SeatResult renew(
+      long index, long timeMs, BookingRecord booking, String holderId, RedirectTickets command) {
     int renewedFor =
-        booking.getIssuesList().stream().mapToInt(TicketIssue::getAddressVersion).max().orElse(0);
+        booking.getIssuesList().stream()
+            .filter(issue -> issue.getHolderId().equals(holderId))
+            .mapToInt(TicketIssue::getAddressVersion)
+            .max()
+            .orElse(0);
     var seatIds =
-        TicketHolders.seatsOf(booking, booking.getUserId()).stream()
+        TicketHolders.seatsOf(booking, holderId).stream()
             .filter(id -> checkValid(booking, List.of(id)).isEmpty())
             .filter(id -> checkLimits(booking, List.of(id), true, 1).isEmpty())
             .toList();
@@ -203,14 +216,14 @@ public final class TransferHandler {
     }
     var issue =
         TicketIssue.newBuilder()
-            .setHolderId(booking.getUserId())
+            .setHolderId(holderId)
             .setByStaff(true)
             .setEndsLink(!command.getWithOrder())
             .addAllSeatIds(seatIds)
             .setAddressVersion(command.getAddressVersion());
     var record =
         Bookkeeper.record(Type.TYPE_REISSUE)
-            .setRedirected(true)
+            .setRedirected(command.getHolderId().isEmpty())
             .setActor(command.getStaffUserId().isEmpty() ? Actor.ACTOR_BUYER : Actor.ACTOR_STAFF)
             .setStaffUserId(command.getStaffUserId());
     return put(index, timeMs, booking, List.of(issue), record);

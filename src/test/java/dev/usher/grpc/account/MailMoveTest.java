@@ -1,0 +1,425 @@
+package dev.usher.grpc.account;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.api.auth.v1.MailRecord;
+import dev.usher.api.auth.v1.PreviewMailMoveResponse;
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.ListBookingsResponse;
+import dev.usher.auth.Role;
+import dev.usher.booking.recovery.CodeReplacement;
+import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.directory.proto.OldCodes;
+import dev.usher.grpc.testing.ApiScene;
+import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.mail.TestInbox;
+import dev.usher.mail.outbox.TestOutbox;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * What follows a person to a new address, and which codes end. At $email the person has bought
+ * $online as a guest, and $counter and the voucher $gift as the $customer of the box office. A
+ * $partner with the same mailbox has $partners. An account at $email has $own. The new address is
+ * $next.
+ */
+class MailMoveTest {
+  private static final String VISA = "provider_payment_method: 'pm_card_visa'";
+  private static final String NEW_CODES = "move { replace_codes: true }";
+
+  @AutoClose private static final EdgeFixture edge = prepared();
+  private static final TestOutbox outbox = new TestOutbox(edge);
+
+  private final ApiScene scene = new ApiScene(edge);
+
+  /** Each thing's code before the move. */
+  private final Map<String, String> codes = new LinkedHashMap<>();
+
+  private static EdgeFixture prepared() {
+    var edge = new EdgeFixture();
+    ApiScene.prepare(edge);
+    new ApiScene(edge).get("$giftLimit");
+    return edge;
+  }
+
+  MailMoveTest() {
+    scene.put("$next", scene.fill("next-$n@example.org"));
+    scene.put("$thief", scene.fill("thief-$n@example.org"));
+    var session = scene.field("anonymous", "CreateGuestSession token", "");
+    scene.put("$token", session).put("$guestToken", session);
+    keep("$guest", "owner", "UpdateContact", "name: 'users/me' email: '$email'");
+    keep(
+        "$online",
+        "owner",
+        "CreateBooking",
+        "parent: '$event' hold: '$hold' request_id: 'b$n' " + VISA);
+    keep("$customer", "clerk", "SaveCustomer", "customer { display_name: 'Ann' email: '$email' }");
+    keep("$partner", "clerk", "SaveCustomer", "customer { display_name: 'Bo' email: '$email' }");
+    sell("$counter", "$customer", "A-1");
+    sell("$partners", "$partner", "A-2");
+    keep(
+        "$gifted",
+        "clerk",
+        "SellOrder",
+        "items { gifts { $euros } } customer { user: '$customer' } $cash request_id: 'o$n'");
+    scene.put("$gift", scene.field("clerk", "GetOrder gifts.voucher.name", "name: '$gifted'"));
+    scene.put("$token", logIn("$email"));
+    keep(
+        "$own",
+        "owner",
+        "CreateBooking",
+        "parent: '$event' booking { seats: '$event/seats/A-4' } request_id: 'own$n' " + VISA);
+    Stream.of("own", "online", "counter", "gift", "partners")
+        .forEach(thing -> codes.put(thing, codeOf(thing)));
+    outbox.send();
+  }
+
+  @ParameterizedTest(name = "{0}, {1}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # way | choice | mailed at the new address | new codes
+          confirm | | own online counter gift partners |
+          confirm | except partner | own online counter gift |
+          confirm | replace, except partner | own online counter gift | own online counter gift
+          confirm unproved | | own |
+          confirm unproved | replace | own | own
+          give back | | own online counter gift partners |
+          give back | replace, except partner | own online counter gift | own online counter gift
+          give back unproved | replace | own | own
+          give back unproved | replace, also guest | own online | own online
+          edit | | counter gift |
+          edit | replace | counter gift | counter gift
+          edit | also guest | online counter gift |
+          edit | replace, also guest | online counter gift | online counter gift
+          correct a booking | | counter gift | counter
+          correct a booking | replace, also guest | online counter gift | online counter gift
+          correct one booking | replace | counter | counter
+          correct a reservation | | counter gift |
+          correct a reservation | replace, also guest | online counter gift | online counter gift
+          guest corrects | replace | online | online
+          end links | replace | | counter gift
+          end account's links | replace | | own online counter gift partners
+          """)
+  void everyWayMovesWhatThePersonHasAndReplacesCodesOnlyOnRequest(
+      String way, String choice, String moved, String replaced) {
+    if (!way.endsWith("unproved")) {
+      scene.get("$confirmed");
+    }
+    var oldLinks = linksMailedTo("$email");
+
+    move(way.replace(" unproved", ""), words(choice, ", "));
+
+    assertThat(mailedAt("$next")).containsExactlyElementsOf(words(moved, " "));
+    assertThat(withNewCodes()).containsExactlyElementsOf(words(replaced, " "));
+    if (moved != null) {
+      assertThat(openedBy(oldLinks)).as("old links").doesNotContainAnyElementsOf(words(moved, " "));
+    }
+    assertThat(oldCodes()).isEmpty();
+  }
+
+  private void move(String way, List<String> choices) {
+    var move =
+        "move { replace_codes: %s %s %s }"
+            .formatted(
+                choices.contains("replace"),
+                choices.contains("also guest") ? "also { user: '$guest' email: '$email' }" : "",
+                choices.contains("except partner")
+                    ? "except { user: '$partner' email: '$email' }"
+                    : "");
+    var to = " email: '$next' " + (choices.isEmpty() ? "" : move);
+    switch (way) {
+      case "confirm" -> moveAccount("$next", choices.isEmpty() ? "" : move);
+      case "give back" -> scene.call("OPERATOR", "GiveBackAccount", "name: '$user'" + to);
+      case "edit" -> scene.call("clerk", "UpdateContact", "name: '$customer'" + to);
+      case "correct a booking" ->
+          scene.call("clerk", "RedirectBooking", "name: '$counter' correct_guest: true" + to);
+      case "correct one booking" -> scene.call("clerk", "RedirectBooking", "name: '$counter'" + to);
+      case "correct a reservation" -> {
+        keep(
+            "$kept",
+            "clerk",
+            "ReserveTickets",
+            "parent: '$event' $choice customer { user: '$customer' } request_id: 'r$n'");
+        scene.call("clerk", "UpdateReservation", "name: '$kept' request_id: 'u$n'" + to);
+      }
+      case "guest corrects" ->
+          scene
+              .put("$token", scene.get("$guestToken"))
+              .call("owner", "RedirectBooking", "name: '$online' correct_guest: true" + to);
+      case "end links" ->
+          scene.call("clerk", "EndCustomerLinks", "name: '$customer' replace_codes: true");
+      case "end account's links" ->
+          scene.call("clerk", "EndCustomerLinks", "name: '$user' replace_codes: true");
+      default -> throw new AssertionError(way);
+    }
+  }
+
+  @Test
+  void anAccountListsTheSamePurchasesAtItsNewAddressAndTheGuestsSessionEnds() {
+    scene.get("$confirmed");
+    var before = listed();
+
+    moveAccount("$next", "");
+
+    assertThat(listed()).hasSize(4).isEqualTo(before);
+    scene.put("$token", scene.get("$guestToken"));
+    assertThat(scene.reason("owner", "GetBooking", "name: '$online'")).startsWith("SESSION_");
+  }
+
+  @Test
+  void newCodesAreMailedOnlyToTheNewAddress() {
+    scene.get("$confirmed");
+    var before = edge.inbox.to(scene.get("$email"));
+
+    moveAccount("$next", NEW_CODES);
+    outbox.send();
+
+    assertThat(edge.inbox.to(scene.get("$next")))
+        .filteredOn(mail -> mail.text().contains(codeOf("gift")))
+        .hasSize(1);
+    assertThat(openedBy(linksMailedTo("$next"))).containsExactlyElementsOf(codes.keySet());
+    assertThat(edge.inbox.to(scene.get("$email")))
+        .filteredOn(mail -> !before.contains(mail))
+        .allMatch(
+            mail -> TestInbox.links(mail.text()).stream().noneMatch(link -> link.contains("#")));
+    assertThat(scene.reason("clerk", "RedeemTicket", "code: '" + codes.get("online") + "'"))
+        .isEqualTo("TICKET_REPLACED");
+  }
+
+  @Test
+  void givingAnAccountBackUndoesEveryMoveOfAThiefAndLeavesTheThiefsOwnPurchase() {
+    scene.get("$confirmed");
+    keep("$fence", "clerk", "SaveCustomer", "customer { display_name: 'Cy' email: 'last-$thief' }");
+    sell("$fences", "$fence", "A-6");
+    moveAccount("$thief", "");
+    moveAccount("last-$thief", "move { except { user: '$customer' email: '$thief' } }");
+
+    scene.call("OPERATOR", "GiveBackAccount", "name: '$user' email: '$next' " + NEW_CODES);
+
+    assertThat(mailedAt("$next")).containsExactlyElementsOf(codes.keySet());
+    assertThat(withNewCodes()).containsExactlyElementsOf(codes.keySet());
+    assertThat(openedBy(linksMailedTo("$thief"))).isEmpty();
+    assertThat(openedBy(linksMailedTo("last-$thief"))).isEmpty();
+    assertThat(emailOf("$fences")).isEqualTo(scene.fill("last-$thief"));
+  }
+
+  @Test
+  void aBuyerIsShownTheShowsThatFollowButNoNamesAndNothingAtAnUnprovedAddress() {
+    assertThat(preview("owner", "users/me")).singleElement().matches(MailRecord::getOwn);
+
+    scene.get("$confirmed");
+
+    assertThat(preview("owner", "users/me"))
+        .hasSize(4)
+        .allMatch(each -> each.getFollows() && each.getShowCount() == 1)
+        .allMatch(each -> each.getDisplayName().isEmpty())
+        .filteredOn(MailRecord::getHasVouchers)
+        .singleElement()
+        .matches(each -> each.getKey().getUser().equals(scene.get("$customer")));
+    assertThat(preview("clerk", "$customer"))
+        .map(each -> each.getDisplayName() + " " + each.getFollows())
+        .containsExactlyInAnyOrder("Ann true", "Bo false", " false");
+  }
+
+  @Test
+  void neitherABuyerNorALimitedKeyNamesFurtherRecords() {
+    var also = " move { also { user: '$partner' email: '$email' } }";
+    edge.accounts.addKey("key", Set.of(Role.BOX_OFFICE), List.of(scene.get("$eventId")));
+    scene.call("owner", "UpdateContact", "name: 'users/me' email: '$next' password: '$password'");
+    var token = scene.mailedToken(scene.get("$next"), "/account/confirm#");
+
+    assertThat(scene.reason("owner", "ConfirmEmail", "token: '" + token + "'" + also))
+        .isEqualTo("FIELD_INVALID");
+    assertThat(scene.reason("key", "RedirectBooking", "name: '$counter' email: '$next'" + also))
+        .isEqualTo("FIELD_INVALID");
+    scene.put("$token", scene.get("$guestToken"));
+    assertThat(scene.reason("owner", "RedirectBooking", "name: '$online' email: '$next'" + also))
+        .isEqualTo("FIELD_INVALID");
+    assertThat(mailedAt("$next")).isEmpty();
+  }
+
+  @Test
+  void aMistypedReceiverOfATicketLosesItsCode() {
+    scene.call("owner", "TransferTicket", "name: '$own' seats: '$event/seats/A-4' email: '$thief'");
+    outbox.send();
+    var sent = codeOf("own");
+    keep("$receiver", "OPERATOR", "ListUsers users.name", "guests: true email: '$thief'");
+
+    scene.call("clerk", "UpdateContact", "name: '$receiver' email: '$next' " + NEW_CODES);
+
+    assertThat(codeOf("own")).isNotEqualTo(sent);
+    assertThat(openedBy(linksMailedTo("$next"))).containsExactly("own");
+    assertThat(openedBy(linksMailedTo("$thief"))).isEmpty();
+  }
+
+  @Test
+  void recoveryReplacesTheCodesOnceIfTheCallEndedWithTheNewAddress() {
+    var command = DirectoryCommand.newBuilder();
+    command
+        .getSetContactBuilder()
+        .setUserId(idOf("$customer"))
+        .setEmail(scene.get("$next"))
+        .setByStaff(true);
+    command.getMoveBuilder().setReplacesCodes(true).setStaffUserId("clerk");
+    edge.accounts.propose(command);
+    assertThat(withNewCodes()).isEmpty();
+    var recovery =
+        new CodeReplacement(
+            new AccountDirectoryClient(edge.system), edge.seats, EdgeFixture.TIMEOUT);
+    var left = recovery.find(Set.of()).toCompletableFuture().join();
+
+    assertThat(left)
+        .singleElement()
+        .matches(row -> recovery.complete(row).toCompletableFuture().join());
+    var renewed = List.of(codeOf("counter"), codeOf("gift"));
+    assertThat(recovery.complete(left.getFirst()).toCompletableFuture().join()).isTrue();
+
+    assertThat(withNewCodes()).containsExactly("counter", "gift");
+    assertThat(List.of(codeOf("counter"), codeOf("gift"))).isEqualTo(renewed);
+    assertThat(openedBy(linksMailedTo("$next"))).containsExactly("counter", "gift");
+    assertThat(oldCodes()).isEmpty();
+  }
+
+  @Test
+  void aFirstAddressReplacesOnlyTheCodesThatWentToAWrongOne() {
+    keep("$byPost", "clerk", "SaveCustomer", "customer { display_name: 'Di' }");
+    sell("$posted", "$byPost", "A-6");
+    sell("$mailed", "$byPost", "A-7");
+    scene.call("clerk", "RedirectBooking", "name: '$mailed' email: '$thief'");
+    Stream.of("posted", "mailed").forEach(thing -> codes.put(thing, codeOf(thing)));
+
+    scene.call(
+        "clerk",
+        "UpdateContact",
+        "name: '$byPost' email: '$next' move { replace_codes: true also { user: '$byPost' email:"
+            + " '$thief' } }");
+
+    assertThat(mailedAt("$next")).containsExactly("posted", "mailed");
+    assertThat(withNewCodes()).containsExactly("mailed");
+  }
+
+  @Test
+  void aBuyerCannotUseUpTheReissuesOfStaff() {
+    for (int i = 0; i < AddressMove.MAX_CORRECTIONS_BY_BUYER; i++) {
+      moveAccount(i + "-$next", NEW_CODES);
+    }
+    scene.call("owner", "UpdateContact", "name: 'users/me' email: '$next' password: '$password'");
+    var token = "token: '" + scene.mailedToken(scene.get("$next"), "/account/confirm#") + "' ";
+
+    assertThat(scene.reason("owner", "ConfirmEmail", token + NEW_CODES))
+        .isEqualTo("TRANSFER_LIMIT");
+    assertThat(scene.reason("owner", "ConfirmEmail", token)).isEmpty();
+  }
+
+  private String logIn(String email) {
+    return scene.field(
+        "anonymous", "CreateSession token", "email: '" + email + "' password: '$password' # $user");
+  }
+
+  private void moveAccount(String email, String move) {
+    scene.call(
+        "owner", "UpdateContact", "name: 'users/me' email: '" + email + "' password: '$password'");
+    var token = scene.mailedToken(scene.fill(email), "/account/confirm#");
+    scene.call("owner", "ConfirmEmail", "token: '" + token + "' " + move);
+  }
+
+  private List<MailRecord> preview(String caller, String user) {
+    return scene
+        .call(PreviewMailMoveResponse.class, caller, "PreviewMailMove", "name: '" + user + "'")
+        .getRecordsList();
+  }
+
+  private List<String> listed() {
+    return scene
+        .call(ListBookingsResponse.class, "owner", "ListBookings", "parent: 'events/-'")
+        .getBookingsList()
+        .stream()
+        .map(Booking::getName)
+        .toList();
+  }
+
+  private void keep(String thing, String caller, String method, String request) {
+    scene.put(
+        thing, scene.field(caller, method.contains(" ") ? method : method + " name", request));
+  }
+
+  private void sell(String thing, String user, String seat) {
+    keep(
+        thing,
+        "clerk",
+        "SellTickets",
+        "parent: '$event' choice { seats: '$event/seats/%s' } customer { user: '%s' } $cash request_id: '%1$s-$n'"
+            .formatted(seat, user));
+  }
+
+  private static List<String> words(String text, String separator) {
+    return text == null ? List.of() : List.of(text.split(separator, -1));
+  }
+
+  private String idOf(String thing) {
+    return scene.get(thing).replaceFirst(".*/", "");
+  }
+
+  private String codeOf(String thing) {
+    return thing.equals("gift")
+        ? scene.field("clerk", "ShowVoucherCode code", "name: '$gift'")
+        : scene.field("clerk", "GetBooking tickets.code", "name: '$" + thing + "'");
+  }
+
+  private List<String> withNewCodes() {
+    return codes.keySet().stream()
+        .filter(thing -> !codeOf(thing).equals(codes.get(thing)))
+        .toList();
+  }
+
+  private String emailOf(String purchase) {
+    return scene.field("clerk", "GetBookingHistory buyer.email", "name: '" + purchase + "'");
+  }
+
+  private static String purchaseOf(String thing) {
+    return thing.equals("gift") ? "$gifted" : "$" + thing;
+  }
+
+  private List<String> mailedAt(String address) {
+    return codes.keySet().stream()
+        .filter(thing -> emailOf(purchaseOf(thing)).equals(scene.get(address)))
+        .toList();
+  }
+
+  private List<String> linksMailedTo(String address) {
+    outbox.send();
+    return edge.inbox.to(scene.fill(address)).stream()
+        .flatMap(mail -> TestInbox.links(mail.text()).stream())
+        .toList();
+  }
+
+  private List<String> openedBy(List<String> links) {
+    return codes.keySet().stream()
+        .filter(thing -> links.stream().anyMatch(link -> opens(link, purchaseOf(thing))))
+        .toList();
+  }
+
+  private boolean opens(String link, String purchase) {
+    var method = link.contains("/orders/") ? "GetOrder" : "GetBooking";
+    return link.contains(idOf(purchase) + "#")
+        && scene.reasonByLink(link, method, "name: '" + purchase + "'").isEmpty();
+  }
+
+  private List<OldCodes> oldCodes() {
+    var ids = Stream.of("$user", "$guest", "$customer", "$partner").map(this::idOf).toList();
+    return edge.system
+        .readStale(view -> view.oldCodes().filter(row -> ids.contains(row.getUserId())).toList())
+        .toCompletableFuture()
+        .join();
+  }
+}
