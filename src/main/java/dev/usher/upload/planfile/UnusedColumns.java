@@ -52,7 +52,29 @@ record UnusedColumns(ImportTable table, List<TableLine> lines) {
         && !table.has(LEVEL)
         && !table.header().meaning(index).map(CATEGORY::equals).orElse(false)
         && !follows(index, SECTION)
-        && values.stream().allMatch(SectionOrder::isFloor);
+        && hasFloors(index)
+        && (hasLevelHeading(index)
+            || !((areIds(values) && !hasRanges())
+                || table.unused().stream()
+                    .anyMatch(other -> hasLevelHeading(other) && hasFloors(other))));
+  }
+
+  /** Such a heading wins over a column whose values merely contain the names of floors. */
+  private boolean hasLevelHeading(int index) {
+    return table.header().meaning(index).map(SECTION::equals).orElse(false);
+  }
+
+  private boolean hasFloors(int index) {
+    return lines.stream().map(line -> line.text(index)).distinct().allMatch(SectionOrder::isFloor);
+  }
+
+  /** Whether each line has a value of its own, with a digit in it. */
+  private boolean areIds(List<String> values) {
+    return values.size() == lines.size() && areNumbered(values);
+  }
+
+  private static boolean areNumbered(List<String> values) {
+    return values.stream().allMatch(value -> value.matches(".*\\d.*"));
   }
 
   private boolean couldMatter(int index, List<String> values) {
@@ -72,14 +94,12 @@ record UnusedColumns(ImportTable table, List<TableLine> lines) {
     } else if (mayShapeRanges(values)) {
       return true;
     }
-    boolean areNumbered = values.stream().allMatch(value -> value.matches(".*\\d.*"));
-    boolean areIds =
-        values.size() == lines.size() && areNumbered && (table.has(CATEGORY) || !hasRanges());
+    boolean areIds = areIds(values) && (table.has(CATEGORY) || !hasRanges());
     boolean isDetail =
         values.size() > FEW_VALUES
             && table.has(ROW)
             && table.has(SECTION)
-            && (areNumbered || table.has(CATEGORY));
+            && (areNumbered(values) || table.has(CATEGORY));
     boolean isDerived =
         table.has(SECTION)
             && table.has(CATEGORY)
