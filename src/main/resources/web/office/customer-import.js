@@ -11,6 +11,7 @@ import { Problem } from '../staff/notice.js';
 import { useUnsaved } from '../staff/unsaved.js';
 import { s } from '../staff/words.js';
 
+import { CollectiveNumbers } from './collective-numbers.js';
 import { FileButton, readTable, UPLOAD } from './files.js';
 import { Mapping } from './import-mapping.js';
 import { IMPORTS, MAX_SENT_BYTES } from './import-page.js';
@@ -35,11 +36,12 @@ export function CustomerImportPage() {
     ${file.name && html`<${Preview} key=${file.turn} file=${file.content} />`}`;
 }
 
-/** Tries the file with each change of the answers. @param {{ file: string }} props in base64 */
+/** Tries the file with each change of the answers or the collective numbers. @param {{ file: string }} props in base64 */
 function Preview({ file }) {
   const [answers, setAnswers] = useState(/** @type {Answers} */ ({}));
+  const [numbers, setNumbers] = useState(/** @type {string[]} */ ([]));
   const [{ report, error }, setState] = useState(/** @type {{ report?: Report, error?: Error }} */ ({}));
-  const request = { file, answers, keepMapping: true, byCustomerNumber: true };
+  const request = { file, answers, keepMapping: true, byCustomerNumber: true, collectiveNumbers: { numbers } };
   useEffect(() => {
     const end = new AbortController();
     setState({});
@@ -48,16 +50,17 @@ function Preview({ file }) {
       (failure) => end.signal.aborted || setState({ error: failure }),
     );
     return () => end.abort();
-  }, [answers]);
+  }, [answers, numbers]);
   const save = async (/** @type {boolean} */ skipFaulty) =>
     setState({ report: await api(IMPORTS, 'ImportCustomerList', { ...request, skipFaulty }, UPLOAD) });
 
   return html`
     <${Card} title=${t.understood}>
       <${Mapping} read=${report} value=${answers} onChange=${setAnswers} />
+      <${CollectiveNumbers} mapping=${report?.mapping} value=${numbers} onChange=${setNumbers} />
       ${report?.skippedCount && html`<p class="hint">${t.skipped(number(report.skippedCount))}</p>`}
       ${!report && !error && html`<progress aria-label=${t.checking}></progress>`}
-      <${Problem} error=${error} labels=${{ file: t.file }} retry=${() => setAnswers({ ...answers })} />
+      <${Problem} error=${error} labels=${{ file: t.file, collectiveNumbers: t.collective }} retry=${() => setAnswers({ ...answers })} />
     <//>
     ${report?.mapping && !report.mapping.provisional && html`<${Result} report=${report} save=${save} />`}`;
 }
@@ -78,7 +81,7 @@ function Result({ report, save }) {
   ];
   const form = html`
     ${faultyCount > 0 && html`<${CheckField} label=${t.customers.skipFaulty} value=${skipFaulty} onChange=${setSkipFaulty} />`}
-    <${Problem} error=${start.error} />
+    <${Problem} error=${start.error} texts=${t.customers.refusals} />
     <div><button class="primary" aria-busy=${start.isBusy} disabled=${start.isBusy || (faultyCount > 0 && !skipFaulty)} onClick=${start.run}>${t.customers.start(count)}</button></div>`;
   return html`
     <${Card} title=${t.customers.result}>

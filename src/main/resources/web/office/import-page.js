@@ -10,6 +10,7 @@ import { Card, PageHeader } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
 import { useUnsaved } from '../staff/unsaved.js';
 import { s } from '../staff/words.js';
+import { CollectiveNumbers } from './collective-numbers.js';
 import { FileButton, readTable, UPLOAD } from './files.js';
 import { Mapping } from './import-mapping.js';
 import { countOf, ImportResults, Lines } from './import-results.js';
@@ -29,6 +30,19 @@ export const MAX_SENT_BYTES = 8_000 << 10;
 const OF_ONE_EVENT = ['failed_precondition', 'invalid_argument', 'aborted', 'not_found'];
 
 /**
+ * What every request for an event of one file repeats.
+ *
+ * @param {ReadSoldTicketsResponseJson | undefined} read
+ * @param {string[]} numbers the collective customer numbers
+ * @returns {ImportTicketsRequestJson}
+ */
+const ofFile = (read, numbers) => ({
+  importName: read?.importName,
+  byCustomerNumber: true,
+  collectiveNumbers: { numbers },
+});
+
+/**
  * Goes on after a refusal of one event.
  *
  * @param {EventTicketsJson[]} events
@@ -41,7 +55,7 @@ async function sendEach(events, options, show, signal) {
   let results = [];
   show(results);
   for (const { event: label = {}, tickets } of events) {
-    const request = { ...options, parent: label.name, tickets, wholeFile: true, byCustomerNumber: true };
+    const request = { ...options, parent: label.name, tickets, wholeFile: true };
     const result = await api(IMPORTS, 'ImportTickets', request, { ...UPLOAD, signal }).catch((error) => {
       if (!OF_ONE_EVENT.includes(error.code)) throw error;
       return { error };
@@ -52,7 +66,7 @@ async function sendEach(events, options, show, signal) {
 }
 
 /**
- * Reads the file with each change of the answers, and tries its events.
+ * Reads the file with each change of the answers or the collective numbers, and tries its events.
  *
  * @param {string} file in base64
  * @param {ExpectedSumsJson} expected
@@ -60,6 +74,7 @@ async function sendEach(events, options, show, signal) {
  */
 function useDryRun(file, expected, series) {
   const [answers, setAnswers] = useState(/** @type {Answers} */ ({}));
+  const [numbers, setNumbers] = useState(/** @type {string[]} */ ([]));
   const [state, setState] = useState(
     /** @type {{ read?: ReadSoldTicketsResponseJson, results?: Result[], error?: Error, isBusy?: boolean }} */ ({}),
   );
@@ -72,14 +87,23 @@ function useDryRun(file, expected, series) {
       const read = await api(
         IMPORTS,
         'ReadSoldTickets',
-        { file, answers, series, expected, keepMapping: true, attended: true, byCustomerNumber: true },
+        {
+          file,
+          answers,
+          series,
+          expected,
+          keepMapping: true,
+          attended: true,
+          byCustomerNumber: true,
+          collectiveNumbers: { numbers },
+        },
         { ...UPLOAD, signal: end.signal },
       );
       show({ read });
       if (!read.questions && read.sums && read.sums?.verdict !== 'VERDICT_DIFFER')
         await sendEach(
           read.events ?? [],
-          { validateOnly: true, importName: read.importName },
+          { validateOnly: true, ...ofFile(read, numbers) },
           (results) => show({ results }),
           end.signal,
         );
@@ -89,8 +113,8 @@ function useDryRun(file, expected, series) {
       (error) => show({ error, isBusy: false }),
     );
     return () => end.abort();
-  }, [answers, expected]);
-  return { ...state, answers, setAnswers };
+  }, [answers, numbers, expected]);
+  return { ...state, answers, setAnswers, numbers, setNumbers };
 }
 
 /** @param {{ id?: string }} props of the series whose subscribers the file has */
@@ -119,26 +143,27 @@ export function ImportPage({ id }) {
 
 /** @param {{ file: string, expected: ExpectedSumsJson, series?: string, onImported: () => void }} props */
 function DryRun({ file, expected, series, onImported }) {
-  const { read, results, error, isBusy, answers, setAnswers } = useDryRun(file, expected, series);
+  const { read, results, error, isBusy, answers, setAnswers, numbers, setNumbers } = useDryRun(file, expected, series);
   const events = read?.events ?? [];
   return html`
     <${Card} title=${t.understood}>
       <${Mapping} read=${read} value=${answers} onChange=${setAnswers} />
+      <${CollectiveNumbers} mapping=${read?.mapping} value=${numbers} onChange=${setNumbers} />
       <${Sums} things=${series ? 'seats' : 'tickets'} sums=${read?.sums} isBusy=${isBusy} value=${answers} onChange=${setAnswers} />
       ${read?.skippedCount && html`<p class="hint">${t.skipped(number(read.skippedCount))}</p>`}
       ${isBusy && html`<progress aria-label=${t.checking} max=${events.length || 1} value=${results?.length}></progress>`}
-      <${Problem} error=${error} labels=${{ file: t.file, ...expectedLabels() }} retry=${() => setAnswers({ ...answers })} />
+      <${Problem} error=${error} labels=${{ file: t.file, collectiveNumbers: t.collective, ...expectedLabels() }} retry=${() => setAnswers({ ...answers })} />
     <//>
     ${read?.problems && !results && !isBusy && html`<${Lines} problems=${read.problems} hint=${t.differHint} />`}
-    ${results && !isBusy && !error && html`<${Import} events=${events} tried=${results} problems=${read?.problems} importName=${read?.importName} onImported=${onImported} />`}`;
+    ${results && !isBusy && !error && html`<${Import} events=${events} tried=${results} problems=${read?.problems} options=${ofFile(read, numbers)} onImported=${onImported} />`}`;
 }
 
-/** @param {{ events: EventTicketsJson[], tried: Result[], problems?: LineProblemJson[], importName?: string, onImported: () => void }} props */
-function Import({ events, tried, problems, importName, onImported }) {
+/** @param {{ events: EventTicketsJson[], tried: Result[], problems?: LineProblemJson[], options: ImportTicketsRequestJson, onImported: () => void }} props */
+function Import({ events, tried, problems, options, onImported }) {
   const [sendMail, setSendMail] = useState(false);
   const [skipFaulty, setSkipFaulty] = useState(false);
   const [done, setDone] = useState(/** @type {Result[]} */ ([]));
-  const start = useAction(() => sendEach(events, { sendMail, skipFaulty, importName }, setDone).finally(onImported));
+  const start = useAction(() => sendEach(events, { sendMail, skipFaulty, ...options }, setDone).finally(onImported));
   useUnsaved(Boolean(start.isBusy));
   const results = [...done, ...tried.slice(done.length)];
   const left = tried.filter((_, i) => !done[i]?.imported);

@@ -82,6 +82,10 @@ const otherPerson = ({ user, otherLine }) =>
     ? html` <a href=${customerPath(user)} target="_blank">${t.openCustomer}</a>`
     : otherLine && ` (${t.line} ${otherLine})`;
 
+/** CHANGED is a warning if only the kind differs. @param {LineProblemJson} problem */
+const causeOf = ({ code = '', warning, description }) =>
+  code === 'CHANGED' && warning ? t.otherKind : (Reflect.get(t.faults, code) ?? description);
+
 /** @param {{ problems: LineProblemJson[], hint?: string }} props */
 export function Lines({ problems, hint = t.linesHint }) {
   const [count, setCount] = useState(LINES_PER_PAGE);
@@ -91,7 +95,7 @@ export function Lines({ problems, hint = t.linesHint }) {
     {
       title: t.cause,
       cell: (problem) => html`
-        ${problem.warning && html`<${Badge} tone="warn">${t.warning}<//>`} ${Reflect.get(t.faults, problem.code ?? '') ?? problem.description}${otherPerson(problem)}
+        ${problem.warning && html`<${Badge} tone="warn">${t.warning}<//>`} ${causeOf(problem)}${otherPerson(problem)}
         <small><bdi>${problem.value}</bdi></small>${problem.keptValue && html`<small>${Reflect.get(t.others, problem.code ?? '') ?? t.kept} <bdi>${problem.keptValue}</bdi></small>`}`,
     },
   ];

@@ -10,6 +10,7 @@ export const t = ownWords({
     fileHint:
       'CSV or xlsx with one line for each ticket: event, seat, buyer, price paid and barcode. Exports of pretix and Eventbrite work as they are. You see the result before anything changes.',
     choose: 'Choose a file',
+    collective: 'Collective number',
     understood: 'How the file is read',
     checking: 'Checking the file',
     skipped: (count = '') => `Lines with totals, or left out by an answer: ${count}`,
@@ -42,13 +43,14 @@ export const t = ownWords({
     nothing: 'There is nothing to import.',
     openCustomer: 'Open the customer',
     kept: 'Stays:',
+    otherKind:
+      'The stored ticket has another kind, and keeps it. If that is wrong, take its booking back under “Earlier imports”, then import it again.',
     others: {
       VALUE_REPLACED: 'Before:',
       EMAIL_REPLACED: 'Before:',
       EMAIL_REMOVED: 'Before:',
       OTHER_BUYER: 'Stored for:',
       NOT_IN_FILE: 'Stored for:',
-      NUMBER_TAKEN: 'The number belongs to:',
     },
     differHint: 'A faulty line may be why the figures differ. Correct it, and choose the file again.',
     updateBuyers: 'Update the buyers',
@@ -66,10 +68,16 @@ export const t = ownWords({
       start: (n = 0) => (n === 1 ? 'Save 1 customer' : `Save ${number(n)} customers`),
       saved: (count = '') => `Customers saved: ${count}`,
       all: 'Export all customers',
+      refusals: {
+        ETAG_MISMATCH: [
+          'A customer was edited meanwhile',
+          'A part of the file may be saved. Try again: nobody is saved twice.',
+        ],
+      },
     },
     refusals: {
       SALE_NOT_STARTED: ['No mail for a draft', 'Pause its sale and publish it, or import without mail.'],
-      ETAG_MISMATCH: ['A seat was taken meanwhile', 'Please try again.'],
+      ETAG_MISMATCH: ['A seat was taken meanwhile', 'What is imported so far stays. Please try again.'],
     },
     faults: {
       TOO_MANY_CELLS:
@@ -112,7 +120,6 @@ export const t = ownWords({
       EVENT_NOT_IN_FILE:
         'The file has no line for this event. Its imported tickets are still valid; return them if they were refunded.',
       NUMBER_INVALID: 'The customer number is too long, garbled or rounded, so it is left out.',
-      NUMBER_TAKEN: 'Somebody with another name has this customer number, so the line is imported without it.',
       TWO_ADDRESSES:
         'The columns seem to have two postal addresses, which are mixed. Choose the columns of one, or correct the line.',
       VALUE_REPLACED: 'An earlier import wrote another value, which this one replaces.',
@@ -133,6 +140,7 @@ export const t = ownWords({
     fileHint:
       'CSV oder xlsx mit einer Zeile je Karte: Veranstaltung, Platz, Käufer, bezahlter Preis und Barcode. Exporte von pretix und Eventbrite gehen unverändert. Sie sehen das Ergebnis, bevor sich etwas ändert.',
     choose: 'Datei wählen',
+    collective: 'Sammelnummer',
     understood: 'So wird die Datei gelesen',
     checking: 'Datei wird geprüft',
     skipped: (count = '') => `Summenzeilen und durch Antworten ausgelassene Zeilen: ${count}`,
@@ -165,13 +173,14 @@ export const t = ownWords({
     nothing: 'Es gibt nichts zu importieren.',
     openCustomer: 'Person öffnen',
     kept: 'Es bleibt:',
+    otherKind:
+      'Die gespeicherte Karte hat eine andere Kartenart und behält sie. Ist das falsch, nehmen Sie ihre Buchung unter „Frühere Importe“ zurück und importieren Sie erneut.',
     others: {
       VALUE_REPLACED: 'Bisher:',
       EMAIL_REPLACED: 'Bisher:',
       EMAIL_REMOVED: 'Bisher:',
       OTHER_BUYER: 'Gespeichert für:',
       NOT_IN_FILE: 'Gespeichert für:',
-      NUMBER_TAKEN: 'Die Nummer gehört zu:',
     },
     differHint:
       'Eine fehlerhafte Zeile kann der Grund für die Abweichung sein. Korrigieren Sie sie und wählen Sie die Datei erneut.',
@@ -191,13 +200,22 @@ export const t = ownWords({
       start: (n = 0) => (n === 1 ? '1 Person speichern' : `${number(n)} Personen speichern`),
       saved: (count = '') => `Gespeicherte Personen: ${count}`,
       all: 'Gesamte Kundschaft exportieren',
+      refusals: {
+        ETAG_MISMATCH: [
+          'Eine Person wurde inzwischen bearbeitet',
+          'Ein Teil der Datei ist vielleicht gespeichert. Versuchen Sie es noch einmal: Niemand wird doppelt gespeichert.',
+        ],
+      },
     },
     refusals: {
       SALE_NOT_STARTED: [
         'Keine E-Mails für einen Entwurf',
         'Pausieren Sie den Verkauf und veröffentlichen Sie ihn, oder importieren Sie ohne E-Mails.',
       ],
-      ETAG_MISMATCH: ['Ein Platz wurde inzwischen vergeben', 'Bitte versuchen Sie es noch einmal.'],
+      ETAG_MISMATCH: [
+        'Ein Platz wurde inzwischen vergeben',
+        'Was schon importiert ist, bleibt. Bitte versuchen Sie es noch einmal.',
+      ],
     },
     faults: {
       TOO_MANY_CELLS:
@@ -244,7 +262,6 @@ export const t = ownWords({
       EVENT_NOT_IN_FILE:
         'Die Datei hat keine Zeile für diese Veranstaltung. Ihre importierten Karten gelten weiter; nehmen Sie erstattete zurück.',
       NUMBER_INVALID: 'Die Kundennummer ist zu lang, fehlerhaft oder gerundet und wird ausgelassen.',
-      NUMBER_TAKEN: 'Diese Kundennummer gehört zu jemandem mit anderem Namen; die Zeile wird ohne sie importiert.',
       TWO_ADDRESSES:
         'Die Spalten enthalten wohl zwei Anschriften, die vermischt werden. Wählen Sie die Spalten einer Anschrift oder korrigieren Sie die Zeile.',
       VALUE_REPLACED: 'Ein früherer Import hat einen anderen Wert gespeichert; dieser ersetzt ihn.',

@@ -6,6 +6,7 @@ import dev.usher.seats.proto.ImportedTicket;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.TakeBackImport;
+import dev.usher.seats.proto.TicketLine;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,8 +20,13 @@ public interface ImportView {
    * A ticket as it was imported, with the user of its booking.
    *
    * @param seriesId empty unless it was imported for a subscriber
+   * @param line the ticket as its booking has it now
    */
-  record Stored(ImportedTicket row, String userId, String seriesId, boolean isReturned) {}
+  record Stored(ImportedTicket row, String userId, String seriesId, TicketLine line) {
+    public boolean isReturned() {
+      return line.getReturned();
+    }
+  }
 
   /** The fate of each ticket, or why the event takes none. Changes nothing. */
   SeatResult preview(ImportBookings command, long timeMs);

@@ -22,10 +22,10 @@ class MovingInIT {
         Files.writeString(
             files.resolve("sold.csv"),
             """
-            event,seat,name,price,scan,rebate,use
-            moving,stalls-a-1,Ada,12.00,40170725,2.00,live
-            moving,stalls-a-2,Ada,12.00,YZ170726,0.00,live
-            moving,stalls-a-3,Eli,12.00,YZ170727,0.00,trial
+            event,seat,name,price,scan,rebate,use,customer number
+            moving,stalls-a-1,Ada,12.00,40170725,2.00,live,5150
+            moving,stalls-a-2,Ada,12.00,YZ170726,0.00,live,5150
+            moving,stalls-a-3,Eli,12.00,YZ170727,0.00,trial,5150
             """);
     var film = files.resolve("camera.y4m");
     BrowserGate.film(film, new Code128Writer().encode("40170725", BarcodeFormat.CODE_128, 90, 90));
@@ -40,10 +40,15 @@ class MovingInIT {
       office.button("Compare the file").click();
       page.getByText("The file does not agree with the report").waitFor();
       page.getByText("No column was recognized").first().waitFor();
+      page.getByLabel("5150 is a collective number").check();
       office.assertAccessible();
       chooseBarcode(page);
       page.getByLabel("Less").selectOption("F");
       page.getByLabel("trial").uncheck();
+      office.button("Import 2 tickets").waitFor();
+      assertThat(page.locator(".mapped-line").allInnerTexts())
+          .isNotEmpty()
+          .noneMatch(line -> line.contains("5150"));
       office.button("Import 2 tickets").click();
       page.locator(".badge").getByText("Imported").waitFor();
       office.assertAccessible();

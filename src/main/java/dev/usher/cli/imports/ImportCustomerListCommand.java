@@ -29,7 +29,7 @@ import picocli.CommandLine.Parameters;
     footer = {
       "",
       "Examples:",
-      "  usher customer import addresses.csv --by-customer-number --dry-run",
+      "  usher customer import addresses.csv --collective-number none --dry-run",
       "  usher customer import addresses.xlsx --answer use.H=note"
     })
 public final class ImportCustomerListCommand extends ApiCommand {
@@ -50,6 +50,7 @@ public final class ImportCustomerListCommand extends ApiCommand {
               + " an answer that names the column customer-number.")
   boolean byCustomerNumber;
 
+  @Mixin final CollectiveOption collective = new CollectiveOption();
   @Mixin final AnswerOption answers = new AnswerOption();
 
   public ImportCustomerListCommand() {
@@ -72,6 +73,9 @@ public final class ImportCustomerListCommand extends ApiCommand {
     while (review.asks(result.getMapping(), result.getQuestionsList()) || review.isCorrected()) {
       result = send(client, request);
     }
+    if (collective.asks(cli.terminal(), common.json(), result.getMapping())) {
+      result = send(client, request);
+    }
     var done = dryRun ? result : send(client, request.setValidateOnly(false));
     print(done, () -> text(done));
     return skipFaulty || done.getFaultyCount() == 0 ? ExitCode.OK : ExitCode.REFUSED;
@@ -79,6 +83,7 @@ public final class ImportCustomerListCommand extends ApiCommand {
 
   private ImportCustomerListResponse send(
       UsherClient client, ImportCustomerListRequest.Builder request) {
+    collective.value(cli.terminal()).ifPresent(request::setCollectiveNumbers);
     var method = ImportServiceGrpc.getImportCustomerListMethod();
     return client.forUploads().call(method, request.putAllAnswers(answers.toMap()).build());
   }

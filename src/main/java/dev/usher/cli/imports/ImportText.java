@@ -31,8 +31,17 @@ public final class ImportText {
             .toList();
     problems.forEach(each -> text.add(problem(each)));
     text.add((problems.isEmpty() ? "" : "\n") + table(results, isDryRun).stripTrailing() + "\n");
-    text.add(
-        sums(results.stream().filter(each -> isDryRun || each.getImported()).toList(), isDryRun));
+    var taken = results.stream().filter(each -> isDryRun || each.getImported()).toList();
+    // A call that has failed may have booked an event, or the first dates of a series.
+    boolean brokeOff = !isDryRun && results.size() < read.getEventsCount();
+    if (!brokeOff || sum(taken, ImportTicketsResponse::getNewCount) > 0) {
+      text.add(sums(taken, isDryRun));
+    }
+    if (brokeOff) {
+      text.add(
+          "The import did not finish, and may have saved more than the table shows. Repeating the"
+              + " command adds only what is missing.");
+    }
     if (read.getSkippedCount() > 0) {
       text.add("Lines with totals, or skipped by an answer: " + read.getSkippedCount() + ".");
     }

@@ -45,7 +45,7 @@ import picocli.CommandLine.Parameters;
       "",
       "Examples:",
       "  usher ticket import sold.csv --expect-count 412 --expect-sum 14380.50 --dry-run",
-      "  usher ticket import sold.xlsx --by-customer-number --answer column.barcode=G"
+      "  usher ticket import sold.xlsx --collective-number 9999 --answer column.barcode=G"
     })
 public final class ImportTicketsCommand extends ApiCommand {
   private static final int MAX_UPLOAD_BYTES = 8_000 << 10;
@@ -85,6 +85,7 @@ public final class ImportTicketsCommand extends ApiCommand {
               + " with an answer that names the column customer-number.")
   boolean byCustomerNumber;
 
+  @Mixin final CollectiveOption collective = new CollectiveOption();
   @Mixin final ProofOptions proof = new ProofOptions();
 
   public ImportTicketsCommand() {
@@ -96,9 +97,13 @@ public final class ImportTicketsCommand extends ApiCommand {
     var content =
         proof.answers.read(file, TableFiles.MAX_FILE_BYTES, (bytes, given) -> packed(bytes));
     var things = series.isPresent() ? "seats" : "tickets";
-    var read =
+    var settled =
         proof.settle(
             cli.terminal(), common.json(), file, things, answers -> read(client, content, answers));
+    var read =
+        collective.asks(cli.terminal(), common.json(), settled.getMapping())
+            ? read(client, content, proof.answers.toMap()).response()
+            : settled;
     read.getProblemsList().forEach(each -> cli.terminal().err().println(ImportText.problem(each)));
     var results = new ArrayList<ImportTicketsResponse>();
     var display = new ProgressDisplay(cli.terminal(), cli.terminal().err());
@@ -129,6 +134,7 @@ public final class ImportTicketsCommand extends ApiCommand {
     var request = ReadSoldTicketsRequest.newBuilder().setFile(content).putAllAnswers(answers);
     request.setAttended(cli.terminal().inputInteractive());
     request.setByCustomerNumber(byCustomerNumber || request.getAttended());
+    collective.value(cli.terminal()).ifPresent(request::setCollectiveNumbers);
     proof.expected().ifPresent(request::setExpected);
     series.ifPresent(id -> request.setSeries(ShortNames.expand("series", id)));
     var read =
@@ -152,6 +158,7 @@ public final class ImportTicketsCommand extends ApiCommand {
             .setValidateOnly(dryRun)
             .setSendMail(sendMail)
             .setSkipFaulty(skipFaulty);
+    collective.value(cli.terminal()).ifPresent(request::setCollectiveNumbers);
     try {
       return Optional.of(client.call(ImportServiceGrpc.getImportTicketsMethod(), request.build()));
     } catch (CallFailedException e) {

@@ -21,10 +21,12 @@ import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.account.BuyerRpcHandler;
 import dev.usher.grpc.catalog.UploadCalls;
+import dev.usher.grpc.imports.FileNumbers;
 import dev.usher.grpc.imports.ImportedPeople;
 import dev.usher.grpc.imports.ImportedPeople.EmailCell;
 import dev.usher.grpc.imports.ImportedUser;
 import dev.usher.grpc.imports.LineProblems;
+import dev.usher.grpc.imports.NameGuess;
 import dev.usher.grpc.ledger.ReceiptBuyers;
 import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.grpc.search.Traits;
@@ -75,6 +77,7 @@ public final class CustomerListImport {
   }
 
   private final ImportCustomerListRequest in;
+  private final FileNumbers numbers;
   private final LinkSigner signer;
   private final Predicate<User> isUnproved;
   private final CallContext call;
@@ -83,10 +86,12 @@ public final class CustomerListImport {
 
   private CustomerListImport(
       ImportCustomerListRequest in,
+      FileNumbers numbers,
       LinkSigner signer,
       Predicate<User> isUnproved,
       CallContext call) {
     this.in = in;
+    this.numbers = numbers;
     this.signer = signer;
     this.isUnproved = isUnproved;
     this.call = call;
@@ -107,9 +112,11 @@ public final class CustomerListImport {
           var directory = call.directory().replica();
           ApiErrors.requireSupported(ClusterFeature.CUSTOMERS.isOn(directory));
           var job = UploadJob.newBuilder().setCustomers(true).setKeepMapping(in.getKeepMapping());
-
+          var numbers = new FileNumbers(in.getCollectiveNumbers(), call);
           job.setByCustomerNumber(
-              PersonColumns.isByCustomerNumber(in.getByCustomerNumber(), in.getAnswersMap()));
+              in.hasCollectiveNumbers()
+                  || PersonColumns.isByCustomerNumber(
+                      in.getByCustomerNumber(), in.getAnswersMap()));
           if (job.getByCustomerNumber()) {
             ImportedPeople.requireSupported(call);
           }
@@ -121,7 +128,7 @@ public final class CustomerListImport {
               pool,
               call,
               file ->
-                  new CustomerListImport(in, signer, isUnproved, call)
+                  new CustomerListImport(in, numbers, signer, isUnproved, call)
                       .run(file, job.getByCustomerNumber()));
         });
   }
@@ -145,6 +152,12 @@ public final class CustomerListImport {
     var mapping = TableMapping.forStored(file, "name", "email", "address", "telephone", "note");
     if (file.containsColumns(PersonColumns.CUSTOMER_NUMBER.key())) {
       mapping.addLineKeys(PersonColumns.CUSTOMER_NUMBER.key());
+    }
+    if (isByNumber) {
+      mapping.setSharedNumbers(numbers.shared());
+    }
+    if (!in.hasCollectiveNumbers()) {
+      FileNumbers.asWarnings(mapping.getSharedNumbers()).forEach(problems::add);
     }
     for (var line : lines.stream().limit(TableMapping.SHOWN_LINES).toList()) {
       report.addSamples(line.details());
@@ -178,7 +191,8 @@ public final class CustomerListImport {
   /** Finds people as the imports of tickets and subscribers do. */
   private final class ByNumber implements Placement {
     private final ImportedPeople all =
-        new ImportedPeople(true, signer, isUnproved, problems::add, call);
+        new ImportedPeople(
+            true, NameGuess.of(in.hasCollectiveNumbers()), signer, isUnproved, problems::add, call);
     private final Map<Integer, ImportedUser> byLine = new HashMap<>();
     private final List<ImportedUser> people = new ArrayList<>();
 
@@ -301,6 +315,10 @@ public final class CustomerListImport {
           LineFault.NAME_MISSING.at(
               number, (given.getPostalAddress() + " " + given.getTelephone()).strip()));
       return Optional.empty();
+    }
+    numbers.add(number, details);
+    if (numbers.isCollective(customerNumber)) {
+      details = details.toBuilder().clearCustomerNumber().build();
     }
     var traits = Traits.ofLine(details, line.getMark());
     // A pseudonym, since an id stays in the ledger after its customer is erased.

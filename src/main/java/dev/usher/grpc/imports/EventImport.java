@@ -15,9 +15,11 @@ import dev.usher.auth.link.LinkSigner;
 import dev.usher.auth.link.LinkSigners;
 import dev.usher.booking.ResourceIds;
 import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
+import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.ledger.ScanPool;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.Proposal;
@@ -115,6 +117,13 @@ final class EventImport {
           keepNew(eventId, bookings, preview(eventId, command(eventId, bookings)), isDouble));
     }
     fresh.values().forEach(some -> some.removeIf(line -> refused.contains(line.source())));
+    if (lines.stream().anyMatch(line -> !line.source().getKind().isBlank())) {
+      var had =
+          lines.stream()
+              .filter(line -> known.contains(line.source()))
+              .filter(line -> !refused.contains(line.source()));
+      problems.addAll(StoredTickets.otherKinds(had.toList(), dates, call));
+    }
     people.ifPresent(found -> settle(found, lines, fresh.values()));
     checkCancelled(dates.booked().getLast().event().eventId(), refunded.refunds(), lines);
     response.setFaultyCount((int) problems.stream().filter(each -> !each.getWarning()).count());
@@ -150,9 +159,11 @@ final class EventImport {
   private People assignUsers(List<SoldLine> lines) {
     Consumer<LineProblem.Builder> report = problem -> problems.add(problem.build());
     var signer = signer();
+    var guess = NameGuess.of(in.hasCollectiveNumbers());
     var people =
         new People(
-            new ImportedPeople(false, signer, isUnproved, report, call), new LinkedHashMap<>());
+            new ImportedPeople(false, guess, signer, isUnproved, report, call),
+            new LinkedHashMap<>());
     Predicate<SoldLine> hasKey =
         line -> !(line.customerNumber() + line.buyer().getEmail()).isEmpty();
     var found =
@@ -396,8 +407,24 @@ final class EventImport {
           command.getImportBookings().getBookings(i).getUserId(), bookings.get(i).getFirst());
     }
     buyers.store();
-    return keepNew(
-        eventId, bookings, call.propose("", command.build()).getFatesList(), line -> false);
+    try {
+      return keepNew(
+          eventId, bookings, call.propose("", command.build()).getFatesList(), line -> false);
+    } catch (ApiErrors.CallException e) {
+      throw dates.isSeries() && e.reason() == ErrorReason.ETAG_MISMATCH ? stoppedAt(eventId) : e;
+    }
+  }
+
+  /** The seat group says that nothing was imported, but it knows only one date of the series. */
+  private static ApiErrors.CallException stoppedAt(String eventId) {
+    var name = ResourceNames.event(eventId);
+    return ApiErrors.of(
+        ErrorReason.ETAG_MISMATCH,
+        "Seats of "
+            + name
+            + " have changed since the check, so the import stopped at that date. Tickets for"
+            + " earlier dates stay; try again.",
+        Map.of("name", name));
   }
 
   private ImportTicketsResponse summary(Collection<List<SoldLine>> byDate, int validCount) {

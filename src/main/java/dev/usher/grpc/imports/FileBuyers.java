@@ -4,7 +4,6 @@ import dev.usher.api.imports.v1.EventTickets;
 import dev.usher.api.imports.v1.SoldTicket;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ledger.ScanPool;
-import dev.usher.text.CustomerNumbers;
 import dev.usher.text.Names;
 import dev.usher.upload.table.LineFault;
 import dev.usher.upload.table.WordList;
@@ -22,6 +21,8 @@ import java.util.function.UnaryOperator;
  * event by event, so only its reading sees all lines of a buyer. For one thread.
  */
 final class FileBuyers {
+  private final FileNumbers numbers;
+  private final NameGuess guess;
   private final LineProblems problems;
 
   /** By order: its first line that has a buyer. */
@@ -30,10 +31,17 @@ final class FileBuyers {
   /** By the key of a number: the first value of each field among its lines. */
   private final Map<String, SoldTicket> byNumber = new HashMap<>();
 
-  /** The lines whose number is that of somebody else. */
-  private final Set<Integer> strangers = new HashSet<>();
+  /** The lines that the guess has separated from their number. */
+  private final Set<Integer> separated = new HashSet<>();
 
-  FileBuyers(List<EventTickets> events, LineProblems problems, CallContext call) {
+  FileBuyers(
+      List<EventTickets> events,
+      FileNumbers numbers,
+      NameGuess guess,
+      LineProblems problems,
+      CallContext call) {
+    this.numbers = numbers;
+    this.guess = guess;
     this.problems = problems;
     var lines =
         events.stream()
@@ -41,8 +49,10 @@ final class FileBuyers {
             .filter(line -> !line.getCancelled() && !line.getOverlong())
             .sorted(Comparator.comparingInt(SoldTicket::getLine))
             .toList();
-    for (var line : lines) {
+    for (var given : lines) {
       ScanPool.requireWanted(call);
+      numbers.add(given);
+      var line = numbers.withoutCollective(given);
       if (!line.getOrder().isEmpty()
           && !(numberOf(line) + line.getEmail() + line.getDisplayName()).isEmpty()) {
         byOrder.putIfAbsent(line.getOrder(), line);
@@ -54,7 +64,8 @@ final class FileBuyers {
   }
 
   /** Returns the line with the buyer of its order or number. */
-  SoldTicket complete(SoldTicket line) {
+  SoldTicket complete(SoldTicket given) {
+    var line = numbers.withoutCollective(given);
     var first = byOrder.get(line.getOrder());
     boolean inherits =
         first != null
@@ -62,7 +73,7 @@ final class FileBuyers {
             && List.of("", first.getDisplayName()).contains(line.getDisplayName());
     var source = first != null && inherits ? first : line;
     var whole = filled(line, source);
-    if (strangers.contains(source.getLine())) {
+    if (separated.contains(source.getLine())) {
       return whole.clearCustomerNumber().build();
     }
     var buyer = byNumber.get(numberOf(source));
@@ -70,12 +81,8 @@ final class FileBuyers {
   }
 
   private SoldTicket joined(SoldTicket first, SoldTicket next) {
-    boolean hasSameEmail = Names.key(first.getEmail()).equals(Names.key(next.getEmail()));
-    boolean isOnePurchase = !next.getOrder().isEmpty() && next.getOrder().equals(first.getOrder());
-    if (!isOnePurchase
-        && (!hasSameEmail || next.getEmail().isEmpty())
-        && PersonNames.areUnrelated(first.getDisplayName(), next.getDisplayName())) {
-      strangers.add(next.getLine());
+    if (guess.separates(first, next)) {
+      separated.add(next.getLine());
       problems.add(
           LineFault.NUMBER_TAKEN
               .at(next.getLine(), next.getCustomerNumber())
@@ -125,7 +132,6 @@ final class FileBuyers {
   }
 
   private static String numberOf(SoldTicket line) {
-    var number = line.getCustomerNumber();
-    return CustomerNumbers.isValid(number) ? CustomerNumbers.key(number) : "";
+    return FileNumbers.keyOf(line.getCustomerNumber());
   }
 }

@@ -58,6 +58,7 @@ public record ImportGrpcService(
   }
 
   private ReadSoldTicketsResponse read(ReadSoldTicketsRequest in, CallContext call) {
+    var numbers = new FileNumbers(in.getCollectiveNumbers(), call);
     var targets = new LinkedHashMap<String, ImportDates>();
     var job = UploadJob.newBuilder().setFile(in.getFile()).putAllAnswers(in.getAnswersMap());
     var tickets = job.getTicketsBuilder().setOfSubscribers(!in.getSeries().isEmpty());
@@ -78,7 +79,8 @@ public record ImportGrpcService(
     // A sum alone does not show a ticket that was passed on for nothing.
     job.setHasFigures(in.getExpected().hasCount());
     job.setByCustomerNumber(
-        PersonColumns.isByCustomerNumber(in.getByCustomerNumber(), in.getAnswersMap()));
+        in.hasCollectiveNumbers()
+            || PersonColumns.isByCustomerNumber(in.getByCustomerNumber(), in.getAnswersMap()));
     var asked = in.toBuilder().setByCustomerNumber(job.getByCustomerNumber()).build();
     return uploads.table(
         job.setKeepMapping(in.getKeepMapping()),
@@ -86,7 +88,7 @@ public record ImportGrpcService(
         call,
         file ->
             file.hasTickets()
-                ? new SoldFile(asked, file, targets, call).prove()
+                ? new SoldFile(asked, file, targets, numbers, call).prove()
                 : ReadSoldTicketsResponse.newBuilder()
                     .addAllQuestions(file.getQuestionsList())
                     .setMapping(file.getMapping())
@@ -132,7 +134,7 @@ public record ImportGrpcService(
   }
 
   private ImportTicketsResponse importTickets(ImportTicketsRequest given, CallContext call) {
-    var in = given.getByCustomerNumber() ? given : withoutNumbers(given);
+    var in = withOwnNumbers(given, call);
     if (in.getByCustomerNumber()) {
       ImportedPeople.requireSupported(call);
       ApiErrors.requireSupported(ClusterFeature.CUSTOMER_NUMBERS.isOn(call.seats().all()));
@@ -152,10 +154,15 @@ public record ImportGrpcService(
                 .run());
   }
 
-  private static ImportTicketsRequest withoutNumbers(ImportTicketsRequest in) {
-    var plain = in.toBuilder();
-    plain.getTicketsBuilderList().forEach(SoldTicket.Builder::clearCustomerNumber);
-    return plain.build();
+  /** Leaves each line only a number that stands for one customer. */
+  private static ImportTicketsRequest withOwnNumbers(ImportTicketsRequest in, CallContext call) {
+    var numbers = new FileNumbers(in.getCollectiveNumbers(), call);
+    boolean isByNumber = in.getByCustomerNumber() || in.hasCollectiveNumbers();
+    var own = in.toBuilder().setByCustomerNumber(isByNumber);
+    own.getTicketsBuilderList().stream()
+        .filter(line -> !isByNumber || numbers.isCollective(line.getCustomerNumber()))
+        .forEach(SoldTicket.Builder::clearCustomerNumber);
+    return own.build();
   }
 
   private static void limitTickets(ImportTicketsRequest in, int limit, CallContext call) {

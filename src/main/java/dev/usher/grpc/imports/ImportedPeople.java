@@ -80,6 +80,7 @@ public final class ImportedPeople {
   }
 
   private final boolean isAddressFile;
+  private final NameGuess guess;
   private final LinkSigner signer;
   private final Predicate<User> isUnproved;
   private final Consumer<LineProblem.Builder> problems;
@@ -99,11 +100,13 @@ public final class ImportedPeople {
    */
   public ImportedPeople(
       boolean isAddressFile,
+      NameGuess guess,
       LinkSigner signer,
       Predicate<User> isUnproved,
       Consumer<LineProblem.Builder> problems,
       CallContext call) {
     this.isAddressFile = isAddressFile;
+    this.guess = guess;
     this.signer = signer;
     this.isUnproved = isUnproved;
     this.problems = problems;
@@ -241,7 +244,7 @@ public final class ImportedPeople {
     var ofNumber = withNumber(line.numberKey()).orElse(null);
     if (ofNumber != null
         && !ofNumber.equals(byKey.get(line.key()))
-        && ofNumber.contradicts(line.details())) {
+        && guess.separates(ofNumber, line.details())) {
       warningsAbout(ofNumber)
           .add(
               LineFault.NUMBER_TAKEN,

@@ -150,14 +150,9 @@ public final class ImportedUser {
     return before.getEmail().isEmpty() ? given.getEmail() : before.getEmail();
   }
 
-  /**
-   * Whether a line with this person's number is somebody else's. Two files may count differently,
-   * and a number may stand for all who bought at the door.
-   */
-  boolean contradicts(ContactDetails line) {
-    return PersonNames.areUnrelated(name(), line.getDisplayName())
-        && hash(line.getDisplayName()) != writtenHash(0)
-        && (email().isEmpty() || !email().equals(line.getEmail()));
+  /** Whether an import has written this name, which staff may have edited since. */
+  boolean wasImportedAs(String name) {
+    return hash(name) == writtenHash(0);
   }
 
   /** Takes a line's values. Those of an earlier line stay, except that notes are joined. */

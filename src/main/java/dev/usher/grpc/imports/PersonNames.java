@@ -2,8 +2,6 @@ package dev.usher.grpc.imports;
 
 import com.google.common.base.Splitter;
 import dev.usher.upload.table.WordList;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
 
 /** Compares the names in imported lines. Case, accents and the order of words do not matter. */
@@ -15,15 +13,7 @@ final class PersonNames {
     return String.join(" ", words(name));
   }
 
-  /** Whether both are names, and have no word in common. */
-  static boolean areUnrelated(String one, String other) {
-    return !one.isEmpty()
-        && !other.isEmpty()
-        && !one.equals(other)
-        && Collections.disjoint(new HashSet<>(words(one)), words(other));
-  }
-
-  private static List<String> words(String name) {
+  static List<String> words(String name) {
     return Splitter.on(' ')
         .omitEmptyStrings()
         .splitToStream(WordList.plain(name))

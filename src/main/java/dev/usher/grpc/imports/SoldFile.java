@@ -58,6 +58,7 @@ final class SoldFile {
   private final ReadSoldTicketsRequest in;
   private final UploadResult file;
   private final Map<String, ImportDates> targets;
+  private final FileNumbers numbers;
   private final CallContext call;
   private final Questions questions;
   private final ImportTally tally;
@@ -74,10 +75,12 @@ final class SoldFile {
       ReadSoldTicketsRequest in,
       UploadResult file,
       Map<String, ImportDates> targets,
+      FileNumbers numbers,
       CallContext call) {
     this.in = in;
     this.file = file;
     this.targets = targets;
+    this.numbers = numbers;
     this.call = call;
     questions = new Questions(in.getAnswersMap());
     var found = file.getTickets().getEventsList().stream().map(this::datesOf);
@@ -92,8 +95,11 @@ final class SoldFile {
 
   ReadSoldTicketsResponse prove() {
     var events = file.getTickets().getEventsList();
+    var guess = NameGuess.of(in.hasCollectiveNumbers());
     UnaryOperator<SoldTicket> withBuyer =
-        in.getByCustomerNumber() ? new FileBuyers(events, problems, call)::complete : line -> line;
+        in.getByCustomerNumber()
+            ? new FileBuyers(events, numbers, guess, problems, call)::complete
+            : line -> line;
     for (var event : events) {
       var lines =
           event.getTicketsList().stream()
@@ -114,6 +120,10 @@ final class SoldFile {
       warnOfAbsentEvents();
     }
     response.setByCustomerNumber(in.getByCustomerNumber()).addAllProblems(problems.first());
+    if (!in.hasCollectiveNumbers()) {
+      FileNumbers.asWarnings(response.getMapping().getSharedNumbers())
+          .forEach(response::addProblems);
+    }
     if (!questions.open().isEmpty()
         || response.getSums().getVerdict() == ImportSums.Verdict.VERDICT_DIFFER) {
       response.clearEvents();
@@ -204,6 +214,9 @@ final class SoldFile {
     }
     if (file.containsColumns(NUMBER)) {
       mapping.addLineKeys(NUMBER);
+    }
+    if (in.getByCustomerNumber()) {
+      mapping.setSharedNumbers(numbers.shared());
     }
     first.forEach((line, values) -> TableMapping.addLine(mapping, line, values));
     return mapping;

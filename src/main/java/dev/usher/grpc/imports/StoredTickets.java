@@ -9,7 +9,9 @@ import dev.usher.grpc.Contacts;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.seats.ImportView.Stored;
 import dev.usher.text.CustomerNumbers;
+import dev.usher.text.Names;
 import dev.usher.upload.table.LineFault;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,6 +25,9 @@ import java.util.function.Consumer;
  */
 final class StoredTickets {
   private static final int USERS_PER_READ = 1_000;
+  private static final String OTHER_KIND =
+      "the stored ticket has another kind, and keeps it; if that is wrong, take its booking back"
+          + " from that import, then import it again";
 
   /**
    * @param customerId the customer into which the user is merged, or else the user's own id
@@ -113,6 +118,42 @@ final class StoredTickets {
             about(stored, LineFault.NOT_IN_FILE.at(0, where + stored.row().getPlaceId())));
       }
     }
+  }
+
+  /**
+   * Returns a problem for each of these known lines whose ticket is stored with another kind. It is
+   * only a warning, since a script that repeats such a file has always succeeded.
+   */
+  static List<LineProblem> otherKinds(List<SoldLine> lines, ImportDates dates, CallContext call) {
+    var unreported = new HashMap<String, SoldLine>();
+    lines.forEach(line -> unreported.put(line.ticket().getKey(), line));
+    var problems = new ArrayList<LineProblem>();
+    for (var date : dates.booked()) {
+      if (unreported.isEmpty()) {
+        break;
+      }
+      var eventId = date.event().eventId();
+      for (var stored : call.read(eventId, view -> view.imports().stored(eventId))) {
+        var line = unreported.get(stored.row().getKey());
+        if (line != null && !stored.isReturned() && !hasKind(stored, line, date)) {
+          unreported.remove(stored.row().getKey());
+          var source = line.source();
+          var value =
+              source.getPlace() + (source.getKind().isBlank() ? "" : ", " + source.getKind());
+          var problem = LineFault.CHANGED.at(source.getLine(), value);
+          problems.add(problem.setWarning(true).setDescription(OTHER_KIND).build());
+        }
+      }
+    }
+    return problems;
+  }
+
+  /** A kind that the event lacks is stored only by its name. */
+  private static boolean hasKind(Stored stored, SoldLine line, ImportDates.OneDate date) {
+    var kindId = date.kindId(line.ticket());
+    return kindId.isEmpty()
+        ? Names.key(line.ticket().getKind()).equals(Names.key(stored.line().getKindDisplayName()))
+        : kindId.equals(stored.line().getKindId());
   }
 
   private LineProblem.Builder about(Stored stored, LineProblem.Builder problem) {

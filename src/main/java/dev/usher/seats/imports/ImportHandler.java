@@ -286,10 +286,7 @@ record ImportHandler(SeatCore core, ImportedTicketTable tickets) implements Impo
   private Stored stored(ImportedTicket row) {
     var booking = core.bookings().get(new ResourceKey(row.getEventId(), row.getBookingId()));
     return new Stored(
-        row,
-        booking.getUserId(),
-        booking.getSeriesId(),
-        booking.getLines(row.getLine()).getReturned());
+        row, booking.getUserId(), booking.getSeriesId(), booking.getLines(row.getLine()));
   }
 
   @Override

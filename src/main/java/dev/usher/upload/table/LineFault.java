@@ -69,6 +69,9 @@ public enum LineFault {
   NUMBER_INVALID("the customer number is too long, garbled or rounded, so it is left out"),
   NUMBER_TAKEN(
       "somebody with another name has this customer number, so the line is imported without it"),
+  NUMBER_SHARED(
+      "the lines with this customer number have different buyers, so Usher guesses from the names"
+          + " who gets what; say which numbers are collective"),
   TWO_ADDRESSES(
       "the columns seem to have two postal addresses, which are mixed; choose the columns of one,"
           + " or correct the line"),

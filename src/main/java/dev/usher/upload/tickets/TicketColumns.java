@@ -105,7 +105,7 @@ final class TicketColumns {
   static List<TableColumn> wanted(ImportTable table) {
     boolean isNamed = table.has(LAST_NAME) || table.has(ATTENDEE);
     var name = isNamed ? PersonColumns.lackingPartOfName(table).stream() : Stream.of(NAME);
-    return Stream.concat(Stream.of(PRICE, BARCODE, EMAIL), name).toList();
+    return Stream.concat(Stream.of(PRICE, BARCODE, KIND, ORDER, EMAIL), name).toList();
   }
 
   static List<TableColumn> of(boolean subscribers) {

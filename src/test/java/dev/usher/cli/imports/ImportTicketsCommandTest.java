@@ -66,6 +66,29 @@ class ImportTicketsCommandTest {
   }
 
   @Test
+  void anotherKindOfAStoredTicketIsAWarningThatStopsNoScript() throws IOException {
+    run("Event,Seat,Price,Barcode\none,A1,6,81");
+
+    var later = run("Event,Seat,Price,Barcode,Kind\none,A1,6,81,Pupil\none,A2,6,82,Pupil");
+
+    assertThat(later.code()).isZero();
+    assertThat(later.out())
+        .contains(
+            "line 2 (warning), 'A1, Pupil': the stored ticket has another kind",
+            "Imported tickets: 1");
+  }
+
+  @Test
+  void anImportWithAFailedCallDoesNotClaimThatNothingWasAdded() throws IOException {
+    edge.draft("two");
+
+    var failed = run("Event,Seat,Price\ntwo,A1,6", "--send-mail");
+
+    assertThat(failed.code()).isEqualTo(ExitCode.REFUSED);
+    assertThat(failed.out()).contains("did not finish").doesNotContain("No ticket was added");
+  }
+
+  @Test
   void aQuestionNamesTheOptionThatAnswersIt() throws IOException {
     var asked = run("Seat,Price\nA1,5");
 
@@ -103,7 +126,7 @@ class ImportTicketsCommandTest {
         .containsPattern("D 'Scan' +Q77 +\\(not used\\)")
         .containsPattern("A1 +9.00 EUR")
         .contains(
-            "Warning: No column is read as barcode, email, name.",
+            "Warning: No column is read as barcode, kind, email, name, order.",
             "--answer column.barcode=LETTER");
     assertThat(terminal.out()).contains("Imported tickets: 1", "Without a barcode: 0");
   }

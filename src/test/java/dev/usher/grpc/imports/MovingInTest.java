@@ -12,10 +12,13 @@ import dev.usher.api.imports.v1.ImportTicketsRequest;
 import dev.usher.api.imports.v1.ImportTicketsResponse;
 import dev.usher.api.imports.v1.LineProblem;
 import dev.usher.api.imports.v1.ReadSoldTicketsResponse;
+import dev.usher.api.table.v1.SharedNumbers;
 import dev.usher.cli.TestCli;
+import dev.usher.cli.term.TestTerminal;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.Interruption;
+import dev.usher.grpc.testing.TestAccounts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +27,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -32,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Imports by customer number, as the office does. Each scene has its own numbers and surnames,
@@ -42,13 +47,17 @@ class MovingInTest {
 
   private final ApiScene scene = new ApiScene(edge);
 
+  /** The request's field for the collective numbers; empty for a script that lacks it. */
+  private String collective = "collective_numbers {}";
+
   @BeforeAll
   static void prepare() {
     ApiScene.prepare(edge);
   }
 
   private String request(String file, String more) {
-    return "by_customer_number: true file: '%s' %s".formatted(file.replace("|", "\\n"), more);
+    return "by_customer_number: true %s file: '%s' %s"
+        .formatted(collective, file.replace("|", "\\n"), more);
   }
 
   private static String answer(String key, String value) {
@@ -104,7 +113,8 @@ class MovingInTest {
               .setByCustomerNumber(read.getByCustomerNumber())
               .setWholeFile(true);
       var done =
-          scene.call(ImportTicketsResponse.class, "OPERATOR", "ImportTickets", request.toString());
+          scene.call(
+              ImportTicketsResponse.class, "OPERATOR", "ImportTickets", request + collective);
       fresh += done.getNewCount();
       known += done.getKnownCount();
       problems.addAll(done.getProblemsList());
@@ -244,12 +254,13 @@ class MovingInTest {
   }
 
   @Test
-  void aNumberThatSomebodyElseHasJoinsNobody() {
+  void aScriptWithoutCollectiveNumbersKeepsTheGuessAndIsWarned() {
+    collective = "";
     assertThat(
             tickets(
                 "Event,Seat,Price,Customer number,Name,Email|$event,A-1,9,K$n,Jon"
                     + " Ek$n,jon$n@example.org|$event,A-2,9,K$n,Mia Lund$n,mia$n@example.org"))
-        .isEqualTo("2+0 3:NUMBER_TAKEN(K)");
+        .isEqualTo("2+0 3:NUMBER_TAKEN(K) 2:NUMBER_SHARED(K)");
     assertThat(
             addresses(
                 "Customer number,Name,Email|K$n,Tor Vik$n,tor$n@example.org|4.1E+11,Siv"
@@ -258,6 +269,212 @@ class MovingInTest {
 
     assertThat(people("Ek")).containsExactly("K;Jon Ek;jon@example.org;;;1");
     assertThat(people("Lund")).containsExactly(";Mia Lund;mia@example.org;;;1");
+    assertThat(addresses("Customer number,Name|K$n-2,Frau Moe$n|K$n-2,Frau Rud$n"))
+        .contains("1/0/1", "2:NUMBER_SHARED(K-2)");
+  }
+
+  private void tick(String number) {
+    collective = "collective_numbers { numbers: '" + number + "' }";
+  }
+
+  private List<String> listed(SharedNumbers shared) {
+    return shared.getNumbersList().stream()
+        .map(
+            each ->
+                plain(
+                    "%s %s lines %s"
+                        .formatted(each.getNumber(), each.getLineCount(), each.getBuyersList())))
+        .toList();
+  }
+
+  @Test
+  void theNumbersWithSeveralBuyersAreListedWithTheLikeliestCollectiveOneFirst() {
+    var lines =
+        List.of(
+            "1,Ina Bru,",
+            "01,BRU Ina,",
+            "2,,",
+            "2,,",
+            "3,Frau Eck,",
+            "3,Frau Ott,",
+            "4,,",
+            "4,Kai Uhl,",
+            "4,,",
+            "5,Kasse,",
+            "5,Kasse,k@example.org",
+            "5,Bar,",
+            "5,Foyer,",
+            "0,Al,",
+            "0,Bo,");
+    var file =
+        "Event,Seat,Price,Customer number,Name,Email|$event,A-1,9,"
+            + String.join("|$event,A-1,9,", lines);
+
+    var shared = read(file, "").getMapping().getSharedNumbers();
+
+    assertThat(listed(shared))
+        .containsExactly(
+            "5 4 lines [Kasse, Kasse, k@example.org, Bar]",
+            "4 3 lines [, Kai Uhl]",
+            "3 2 lines [Frau Eck, Frau Ott]");
+    assertThat(shared.getNumbers(0).getBuyerCount()).isEqualTo(4);
+  }
+
+  @Test
+  void aLongListIsCutAndAnUnlistedNumberCanStillBeCollective() {
+    tick("K$n-201");
+    var lines = IntStream.rangeClosed(1, 201).mapToObj(i -> "|K$n-%d,Al|K$n-%1$d,Bo".formatted(i));
+    var file = "Customer number,Name" + lines.collect(Collectors.joining());
+
+    var report =
+        scene.call(
+            ImportCustomerListResponse.class,
+            "clerk",
+            "ImportCustomerList",
+            request(file, "validate_only: true"));
+
+    assertThat(report.getMapping().getSharedNumbers().getNumbersCount()).isEqualTo(200);
+    assertThat(report.getMapping().getSharedNumbers().getTotalCount()).isEqualTo(201);
+    assertThat(report.getNewCount()).isEqualTo(202);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1001, 7", "1, 4.1E+11"})
+  void tooManyOrUnusableCollectiveNumbersAreRefused(int count, String number) {
+    collective = "collective_numbers {" + (" numbers: '" + number + "'").repeat(count) + "}";
+
+    assertThatThrownBy(() -> addresses("Name|Al")).hasMessageContaining("collective_numbers");
+  }
+
+  @ParameterizedTest
+  @MethodSource("orders")
+  void aCollectiveNumberGivesNobodyTheTicketsOfOthers(List<String> order) {
+    tick("k$n");
+    for (var file : order) {
+      var result =
+          switch (file) {
+            case "tickets" ->
+                tickets(
+                    "Event,Seat,Price,Order,Customer number,Name,Email|$event,A-1,7,31,K$n,,"
+                        + "|$event,A-2,7,32,K$n,Frau Sten$n,sten$n@example.org"
+                        + "|$event,A-3,7,32,K$n,,|$otherEvent,A-1,7,33,K$n,,"
+                        + "|$event,A-4,7,34,K$n,Frau Toft$n,toft$n@example.org");
+            case "subscribers" ->
+                subscribers("Customer number,Name,Seat,Price|K$n,Herr Ulv$n,A-7,20|K$n,,A-8,20");
+            default ->
+                addresses(
+                    "Customer number,Name,Email,Phone|K$n,Frau Sten$n,sten$n@example.org,040 311"
+                        + "|K$n,Frau Toft$n,toft$n@example.org,040 322");
+          };
+      assertThat(result).as("the problems of the %s", file).doesNotContain(":");
+    }
+
+    assertThat(people("Sten")).containsExactly(";Frau Sten;sten@example.org;;040 311;1");
+    assertThat(find("sten$n@example.org").getFirst().getBookings(0).getBooking().getSeatsList())
+        .map(this::plain)
+        .containsExactly("events/play/seats/A-2", "events/play/seats/A-3");
+    assertThat(people("Toft")).containsExactly(";Frau Toft;toft@example.org;;040 322;1");
+  }
+
+  @Test
+  void aProgramThatSendsItsOwnLinesNamesTheCollectiveNumbersToo() {
+    var line = " tickets { place: '%s' price: '7' customer_number: '%s' display_name: '%s' }";
+
+    scene.call(
+        "OPERATOR",
+        "ImportTickets",
+        "parent: '$event' collective_numbers { numbers: 'K$n-9' }"
+            + line.formatted("A-1", "K$n-9", "Rolf Ness$n")
+            + line.formatted("A-2", "K$n-9", "")
+            + line.formatted("A-3", "K$n-1", "Gro Ness$n")
+            + line.formatted("A-4", "K$n-1", "Choir"));
+
+    assertThat(find("K$n-1")).first().extracting(this::shown).isEqualTo("K-1;Gro Ness;;;;1");
+    assertThat(find("K$n-1").getFirst().getBookings(0).getBooking().getSeatsCount()).isEqualTo(2);
+    assertThat(people("Ness")).contains(";Rolf Ness;;;;1");
+  }
+
+  @ParameterizedTest
+  @MethodSource("orders")
+  void everyOtherNumberIsOneCustomerWhateverTheNames(List<String> order) {
+    for (var file : order) {
+      var result =
+          switch (file) {
+            case "tickets" ->
+                tickets(
+                    "Event,Seat,Price,Order,Customer number,Name|$event,A-1,7,41,K$n,Rowing Club"
+                        + "|$event,A-2,7,42,K$n,Treasurer");
+            case "subscribers" -> subscribers("Customer number,Name,Seat,Price|K$n,Gift,A-7,20");
+            default ->
+                addresses(
+                    "Customer number,Name,Company,Phone,Email"
+                        + "|K$n,Tove Aas$n,Rowing Club,040 433,club$n@example.org");
+          };
+      assertThat(result).doesNotContain("NUMBER_");
+    }
+
+    assertThat(people("Aas")).containsExactly("K;Tove Aas;club@example.org;Rowing Club;040 433;4");
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theCommandAsksAPersonForTheCollectiveNumbersAndWarnsAScript(
+      boolean isTyped, @TempDir Path home) throws IOException {
+    Files.writeString(
+        home.resolve("session.json"), "{\"token\": \"" + TestAccounts.OPERATOR + "\"}");
+    var cli =
+        new TestCli(home)
+            .withEnvironment("USHER_NODES", "127.0.0.1:" + edge.server.address().getPort());
+    var lines =
+        "Event,Seat,Price,Order,Customer number,Name,Email\n"
+            + "$event,A-1,7,1,K$n,,\n"
+            + "$event,A-2,7,2,K$n,Leif Gran$n,leif$n@example.org";
+    var file = Files.writeString(home.resolve("door.csv"), scene.fill(lines)).toString();
+    var number = scene.fill("K$n");
+
+    var script = cli.run("", "ticket", "import", file, "--by-customer-number", "--dry-run");
+    if (isTyped) {
+      cli.run(TestTerminal.typed("\n\n" + number + "\n\n"), "ticket", "import", file);
+    } else {
+      cli.run("", "ticket", "import", file, "--collective-number", number);
+    }
+
+    assertThat(script.code()).isZero();
+    assertThat(script.err())
+        .containsPattern(number + " +2 +nobody, 'Leif")
+        .contains("--collective-number none");
+    assertThat(people("Gran")).containsExactly(";Leif Gran;leif@example.org;;;1");
+  }
+
+  @Test
+  void aKindThatWasNotReadIsMarkedAndALaterReadingReportsItOnceForAllDates() {
+    for (var event : List.of("$event", "$otherEvent")) {
+      scene.call(
+          "ORGANIZER",
+          "UpdateEvent",
+          "event { name: '"
+              + event
+              + "' ticket_kinds { kind_id: 'child' display_name: 'Child' prices { category:"
+              + " 'stalls' price { $euros } } } }");
+    }
+    var file =
+        "Customer number,Name,Seat,Fare,Price|K$n-1,Mats Lie$n,A-1,Full,64|K$n-2,Nora"
+            + " Lie$n,A-2,Child,38";
+    assertThat(subscribers(file)).isEqualTo("2+0");
+    var withKinds = answer("column.kind", "D");
+
+    assertThat(read(file, "series: '$series'").getMapping().getFieldsList())
+        .filteredOn(field -> field.getMissing())
+        .map(field -> field.getKey())
+        .contains("kind", "order");
+    assertThat(tickets(file, "series: '$series'", withKinds))
+        .isEqualTo("0+2 3:CHANGED(A-2, Child)");
+
+    var name = read(file, "series: '$series'").getImportName();
+    scene.call("OPERATOR", "TakeBackImport", "name: '" + name + "'");
+    assertThat(tickets(file, "series: '$series'", withKinds)).isEqualTo("2+0");
+    assertThat(tickets(file, "series: '$series'", withKinds)).isEqualTo("0+2");
+    assertThat(subscribers(file)).as("a file that says nothing about kinds").isEqualTo("0+2");
   }
 
   @ParameterizedTest

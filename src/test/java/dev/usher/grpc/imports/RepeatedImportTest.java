@@ -1,6 +1,7 @@
 package dev.usher.grpc.imports;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.usher.api.booking.v1.ListSeatsResponse;
 import dev.usher.api.booking.v1.Seat;
@@ -9,7 +10,9 @@ import dev.usher.cli.term.ShortNames;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.Interruption;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
@@ -104,6 +107,35 @@ class RepeatedImportTest {
           assertThat(sold(scene, "$event")).isEqualTo(isImported ? "A-1 A-5" : "A-5");
           assertThat(send(scene, request)).isEqualTo(isImported ? "0+2" : "1+0 SEAT_TAKEN");
         });
+  }
+
+  @Test
+  void aSeriesThatStopsAtALaterDateSaysThatTheEarlierOnesStay() {
+    var halfDone = new ArrayList<String>();
+    Interruption.atEachStep(
+        step -> {
+          var scene = new ApiScene(edge).put("$elsewhere", new ApiScene(edge).get("$event"));
+          scene.call(
+              "ORGANIZER",
+              "SaveSeries",
+              "series { name: 'series/s$n' display_name: 'Classics' same_seat: true events:"
+                  + " ['$elsewhere', '$event'] prices { category: 'stalls' price { $euros } } }");
+          var request = "parent: 'series/s$n'" + tickets("A-5///Ann");
+          var sale = scene.fill("parent: '$event' $choice free_reason: 'Press' request_id: 's$n'");
+
+          var error =
+              step.race(
+                      edge.groups(),
+                      () -> Objects.toString(catchThrowable(() -> send(scene, request)), ""),
+                      () -> scene.reason("clerk", "SellTickets", sale))
+                  .procedure();
+
+          if (!error.isEmpty() && !sold(scene, "$elsewhere").isEmpty()) {
+            halfDone.add(error);
+          }
+        });
+
+    assertThat(halfDone).isNotEmpty().allMatch(error -> error.contains("earlier dates stay"));
   }
 
   @Test
