@@ -23,13 +23,14 @@ const m = ownWords({
     text: (/** @type {string} */ from, /** @type {string} */ to) =>
       `From now on you log in with ${to}, and our emails go there. The links in the emails to ${from} stop working.`,
     moves: 'These move with you',
+    old: 'Your old address',
     account: 'Bought with your account',
     guest: 'Bought as a guest or at the box office',
     shared: (/** @type {string} */ from) =>
       `If you share ${from} with somebody, untick what is theirs. It stays there.`,
     wrong: (/** @type {string} */ from) => `${from} was mistyped, or somebody else can read it`,
     newCodes:
-      'We then email you tickets and vouchers with new codes. Those that you have printed, saved or given away stop working.',
+      'We then email you tickets and vouchers with new codes. Printed and saved ones stop working, and so do vouchers that you have given away.',
     button: 'Confirm the address',
     tooOften: 'Your tickets have got new codes too often. Please ask the box office.',
     newCodesSent: 'Your new tickets and vouchers are on their way to you. The earlier ones no longer work.',
@@ -39,12 +40,13 @@ const m = ownWords({
     text: (from, to) =>
       `Ab jetzt melden Sie sich mit ${to} an, und unsere E-Mails gehen dorthin. Die Links in den E-Mails an ${from} gelten nicht mehr.`,
     moves: 'Das zieht mit um',
+    old: 'Ihre alte Adresse',
     account: 'Mit Ihrem Konto gekauft',
     guest: 'Als Gast oder an der Kasse gekauft',
     shared: (from) => `Wenn Sie ${from} mit jemandem teilen, wählen Sie ab, was dieser Person gehört. Es bleibt dort.`,
     wrong: (from) => `${from} war vertippt, oder jemand anderes kann dort mitlesen`,
     newCodes:
-      'Wir senden Ihnen dann Karten und Gutscheine mit neuen Codes. Gedruckte, gespeicherte und verschenkte gelten nicht mehr.',
+      'Wir senden Ihnen dann Karten und Gutscheine mit neuen Codes. Gedruckte und gespeicherte gelten nicht mehr, auch verschenkte Gutscheine nicht.',
     button: 'Adresse bestätigen',
     tooOften: 'Ihre Karten haben zu oft neue Codes bekommen. Bitte fragen Sie an der Kasse.',
     newCodesSent: 'Ihre neuen Karten und Gutscheine sind unterwegs. Die früheren gelten nicht mehr.',
@@ -145,7 +147,7 @@ function Choice({ account: { email = '', pendingEmail = '', emailConfirmed }, re
                 onChange=${each.own ? undefined : () => toggle(each)} />`,
           )}
           ${records.some((each) => !each.own) && html`<p>${m.shared(email)}</p>`}
-          ${asksWhy && html`<${Tick} label=${m.wrong(email)} hint=${m.newCodes} isOn=${isWrong} onChange=${() => setWrong(!isWrong)} />`}
+          ${asksWhy && html`<h2>${m.old}</h2><${Tick} label=${m.wrong(email)} hint=${m.newCodes} isOn=${isWrong} onChange=${() => setWrong(!isWrong)} />`}
           ${isTooOften ? html`<${Note} title=${m.tooOften} />` : error && html`<${Refusal} error=${error} />`}
           <button class="primary" disabled=${isBusy}>${m.button}</button>
         </form>

@@ -130,7 +130,7 @@ public final class AccountMails implements AutoCloseable {
 
   /** As {@link #confirmAddress}, for an address that cannot be used to log in yet. */
   public CompletionStage<Delivery> confirmNewAddress(Addressee to, String link, Duration validFor) {
-    return sendLink("confirmNew", to, link, validFor);
+    return sendLink("confirm", "confirmNew", to, link, validFor);
   }
 
   public CompletionStage<Delivery> resetPassword(Addressee to, String link, Duration validFor) {
@@ -159,15 +159,23 @@ public final class AccountMails implements AutoCloseable {
 
   private CompletionStage<Delivery> sendLink(
       String kind, Addressee to, String link, Duration validFor) {
+    return sendLink(kind, kind, to, link, validFor);
+  }
+
+  /**
+   * @param key begins the keys of the mail's words
+   */
+  private CompletionStage<Delivery> sendLink(
+      String kind, String key, Addressee to, String link, Duration validFor) {
     return send(
         kind,
         to,
         (house, words) ->
-            new Letter(house.withoutReplyTo(), words, words.say(kind + ".subject"))
-                .heading(words.say(kind + ".subject"))
-                .paragraph(words.say(kind + ".text", house.name()))
-                .button(words.say(kind + ".button"), link)
-                .note(words.say(kind + ".note", words.duration(validFor))));
+            new Letter(house.withoutReplyTo(), words, words.say(key + ".subject"))
+                .heading(words.say(key + ".subject"))
+                .paragraph(words.say(key + ".text", house.name()))
+                .button(words.say(key + ".button"), link)
+                .note(words.say(key + ".note", words.duration(validFor))));
   }
 
   /** Lists the first {@link #MAX_BOOKINGS}, or says that there is none. */

@@ -410,6 +410,12 @@ class GuestIT {
     address.getByText("Save").click();
     tab.getByText("Until then nothing changes").waitFor();
     assertThat(fixture.mail().await("new-" + email, "confirm").subject()).contains("E-Mail");
+    tab.navigate(site() + mailedLink("new-" + email, "confirm"));
+    tab.getByLabel("was mistyped, or somebody else can read it").check();
+    assertFits(tab);
+    click(tab, "Confirm the address");
+    tab.getByText("Your new tickets and vouchers are on their way").waitFor();
+    tab.getByRole(AriaRole.LINK).getByText("Go to your account").click();
 
     var erasure = unfold(tab, "Delete your account");
     assertFits(tab);
