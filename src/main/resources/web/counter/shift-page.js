@@ -40,7 +40,12 @@ function EarlierShifts() {
     { title: t.closed, cell: ({ closeTime }) => when(closeTime) },
     { title: t.expected, kind: 'number', isMinor: true, cell: ({ expectedCash }) => exactMoney(expectedCash) },
     { title: t.counted, kind: 'number', isMinor: true, cell: ({ countedCash }) => exactMoney(countedCash) },
-    { title: t.difference, kind: 'number', cell: ({ difference }) => exactMoney(difference) },
+    {
+      title: t.difference,
+      kind: 'number',
+      cell: ({ difference, lateCash, remainingDifference = difference }) =>
+        html`${exactMoney(remainingDifference)}${lateCash && html`<small>${t.atCount(exactMoney(difference))}</small>`}`,
+    },
   ];
   return html`<${Card} title=${t.earlier}><${Table} label=${t.earlier} columns=${columns} href=${counterPath} ...${earlier} /><//>`;
 }

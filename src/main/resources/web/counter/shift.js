@@ -31,6 +31,8 @@ export const sumsOf = (shift) => [
   [t.expected, exactMoney(shift.expectedCash)],
   shift.countedCash && [t.counted, exactMoney(shift.countedCash)],
   shift.difference && [t.difference, exactMoney(shift.difference)],
+  shift.lateCash && [t.lateCash, exactMoney(shift.lateCash)],
+  shift.lateCash && [t.remainingDifference, exactMoney(shift.remainingDifference)],
 ];
 
 export async function currenciesOfEvents() {

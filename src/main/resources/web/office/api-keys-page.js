@@ -29,6 +29,7 @@ const t = ownWords({
     create: 'New key',
     name: 'Name',
     roles: 'Roles',
+    creator: 'Created by',
     customer: 'Customer',
     allEvents: 'All',
     eventsHint: 'Choose none for all events. A limited key reaches nothing of the others.',
@@ -52,6 +53,7 @@ const t = ownWords({
     create: 'Neuer Schlüssel',
     name: 'Name',
     roles: 'Rollen',
+    creator: 'Erstellt von',
     customer: 'Kundschaft',
     allEvents: 'Alle',
     eventsHint: 'Ohne Auswahl gilt er für alle. Ein beschränkter Schlüssel erreicht nichts von den anderen.',
@@ -106,6 +108,7 @@ export function ApiKeysPage() {
     { title: t.name, cell: (key) => html`<bdi>${key.displayName}</bdi>` },
     { title: t.roles, cell: (key) => key.roles?.map(roleText).join(', ') },
     { title: s.events, isMinor: true, cell: (key) => key.events?.map(lastPart).join(', ') || t.allEvents },
+    { title: t.creator, isMinor: true, cell: (key) => html`<bdi>${key.creatorDisplayName}</bdi>` },
     {
       title: t.expires,
       cell: (key) =>

@@ -1,5 +1,6 @@
 /** The cash counts that belong to a report. */
 import { nameOfTill, tillOf } from '../counter/till.js';
+import { t as counterWords } from '../counter/words.js';
 import { html } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
 import { isFree } from '../shared/words.js';
@@ -58,9 +59,11 @@ export function ShiftsCard({ days }) {
     {
       title: t.difference,
       kind: 'number',
-      cell: ({ difference }) =>
-        difference
-          ? html`<${Badge} tone=${isFree(difference) ? 'good' : 'bad'}>${exactMoney(difference)}<//>`
+      cell: ({ difference, lateCash, remainingDifference = difference }) =>
+        remainingDifference
+          ? html`
+            <${Badge} tone=${isFree(remainingDifference) ? 'good' : 'bad'}>${exactMoney(remainingDifference)}<//>
+            ${lateCash && html`<small>${counterWords.atCount(exactMoney(difference))}</small>`}`
           : html`<${Badge}>${t.stillOpen}<//>`,
     },
   ];

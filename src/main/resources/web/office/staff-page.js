@@ -6,12 +6,13 @@ import { ownWords } from '../shared/own-words.js';
 import { Note } from '../shared/parts.js';
 import { html, useState } from '../shared/preact.js';
 import { loadUser } from '../shared/session.js';
+import { useLoaded } from '../shared/store.js';
 import { w } from '../shared/words.js';
 import { api, hasRole, staff, useRequestId } from '../staff/api.js';
 import { Confirm, Dialog } from '../staff/dialog.js';
 import { CheckField, Form, TextField, useValues } from '../staff/fields.js';
 import { Icon } from '../staff/icons.js';
-import { Badge, PageHeader } from '../staff/layout.js';
+import { Badge, Loaded, PageHeader } from '../staff/layout.js';
 import { notify } from '../staff/notice.js';
 import { Table, usePaged } from '../staff/table.js';
 import { s, when } from '../staff/words.js';
@@ -19,6 +20,7 @@ import { allPages } from './catalog.js';
 import { useEditing } from './editing.js';
 import { Task } from './parts.js';
 
+/** @import { ApiKeyJson } from '@api/apikey/v1/api_key_service_pb.js' */
 /** @import { RoleJson, UserJson } from '@api/auth/v1/auth_service_pb.js' */
 /** @import { Column } from '../staff/table.js' */
 
@@ -53,13 +55,15 @@ const t = ownWords({
     temporary: (email = '', time = '') =>
       `Give ${email} this temporary password. It is shown only now, and works until ${time}, to choose one of their own at`,
     reset: ['Reset the password', 'Ends their sessions, and gives you a temporary password for them.', 'Reset'],
-    dropFactor: ['Remove the second factor', 'For a lost phone.', 'Remove'],
+    dropFactor: ['Remove the second factor', 'For a lost phone. Ends their sessions.', 'Remove'],
     enable: ['Enable the account', 'It cannot log in at the moment.', 'Enable'],
     remove: [
       'Remove from the staff',
       'They lose all roles at once, and keep a buyer’s account. The books still name them.',
       'Remove',
     ],
+    theirKeys: 'API keys that they made stay valid',
+    toKeys: 'Revoke them, or give them a new secret',
     problems: {
       EMAIL_UNCONFIRMED: [
         'This account gets no role yet',
@@ -102,13 +106,15 @@ const t = ownWords({
       'Beendet die Sitzungen und gibt Ihnen ein vorläufiges Passwort für die Person.',
       'Zurücksetzen',
     ],
-    dropFactor: ['Zweiten Faktor entfernen', 'Für ein verlorenes Telefon.', 'Entfernen'],
+    dropFactor: ['Zweiten Faktor entfernen', 'Für ein verlorenes Telefon. Beendet die Sitzungen.', 'Entfernen'],
     enable: ['Konto entsperren', 'Es kann sich zurzeit nicht anmelden.', 'Entsperren'],
     remove: [
       'Aus dem Team entfernen',
       'Alle Rollen entfallen sofort, das Konto bleibt. Die Bücher nennen die Person weiter.',
       'Entfernen',
     ],
+    theirKeys: 'Die API-Schlüssel, die die Person erstellt hat, bleiben gültig',
+    toKeys: 'Widerrufen oder ein neues Geheimnis vergeben',
     problems: {
       EMAIL_UNCONFIRMED: [
         'Dieses Konto bekommt noch keine Rolle',
@@ -223,7 +229,9 @@ export function StaffPage() {
       person &&
       action &&
       html`<${Confirm} title="${t[action][0]}: ${nameOf(person)}" text=${t[action][1]} label=${t[action][2]} isDanger=${action !== 'enable'} texts=${t.problems}
-        action=${async () => onDone(person, await ACTIONS[action].run(person))} onClose=${onClose} />`
+        action=${async () => onDone(person, await ACTIONS[action].run(person))} onClose=${onClose}>
+        ${action === 'remove' && html`<${KeysMadeBy} person=${person} />`}
+      <//>`
     }
     ${
       secret.temporaryPassword &&
@@ -233,6 +241,21 @@ export function StaffPage() {
         <code class="shown-once">${secret.temporaryPassword}</code>
       <//>`
     }`;
+}
+
+/** @param {{ person: UserJson }} props shows nothing if the person has made no key */
+function KeysMadeBy({ person }) {
+  const state = useLoaded(async () => {
+    const { apiKeys = [] } = await api('apikey.ApiKeyService', 'ListApiKeys', {});
+    return apiKeys.filter(({ creator, expired }) => creator === person.name && !expired);
+  }, [person.name]);
+  return html`<${Loaded} state=${state}>${(/** @type {ApiKeyJson[]} */ keys) =>
+    keys.length > 0 &&
+    html`
+      <${Note} title=${t.theirKeys}>
+        <ul>${keys.map(({ displayName }) => html`<li><bdi>${displayName}</bdi></li>`)}</ul>
+        <p><a href="/office/api-keys">${t.toKeys}</a></p>
+      <//>`}<//>`;
 }
 
 /** @param {UserJson} person */

@@ -368,8 +368,10 @@ final class AccountService {
             user ->
                 setTotp(
                     user,
-                    secret.orElse(ByteString.EMPTY),
-                    codes.stream().map(Totp::recoveryDigest).toList(),
+                    SetTotp.newBuilder()
+                        .setSecret(secret.orElse(ByteString.EMPTY))
+                        .addAllRecoveryCodeSha256(
+                            codes.stream().map(Totp::recoveryDigest).toList()),
                     call))
         .thenApply(done -> new RecoveryCodes(codes));
   }
@@ -382,9 +384,14 @@ final class AccountService {
             ? checkPassword(
                 request.userId(), request.password().get(), request.clientAddress(), call)
             : user(request.userId(), call);
+    // An operator removes the factor of a lost device, which may still be logged in.
+    boolean isLost = request.password().isEmpty() && call.hasSecondFactorRules();
     return user.thenCompose(
         found ->
-            setTotp(found, ByteString.EMPTY, List.of(), call)
+            setTotp(
+                    found,
+                    SetTotp.newBuilder().setEndsSessions(isLost && found.hasSecondFactor()),
+                    call)
                 .thenApply(done -> new FoundUser(found)));
   }
 
@@ -431,17 +438,12 @@ final class AccountService {
   }
 
   private static CompletionStage<Void> setTotp(
-      User user,
-      ByteString secret,
-      List<ByteString> recoveryDigests,
-      DeadlineDirectoryClient call) {
+      User user, SetTotp.Builder command, DeadlineDirectoryClient call) {
     return call.apply(
         DirectoryCommand.newBuilder()
             .setSetTotp(
-                SetTotp.newBuilder()
+                command
                     .setUserId(user.userId())
-                    .setCredentialsVersion(user.account().getCredentialsVersion())
-                    .setSecret(secret)
-                    .addAllRecoveryCodeSha256(recoveryDigests)));
+                    .setCredentialsVersion(user.account().getCredentialsVersion())));
   }
 }

@@ -171,12 +171,14 @@ final class ContactService {
                       weakness -> {
                         throw new RefusedException(weakness);
                       });
-              // A stranger may have signed up with this address, and saved cards. An owner who
-              // gives the one-time code is no stranger.
-              boolean takesOver =
-                  call.hasAddressRules() && user.isUnproved() && !user.hasSecondFactor();
+              boolean takesOver = takesOver(user, request, call);
               // The log accepts a version once, so concurrent calls cannot share the link.
-              var proof = check.checkCode(user, request.totpCode());
+              var proof =
+                  takesOver
+                      ? CheckedCredentials.newBuilder()
+                          .setVersion(user.account().getCredentialsVersion())
+                          .build()
+                      : check.checkCode(user, request.totpCode());
               var command =
                   SetPassword.newBuilder()
                       .setUserId(user.userId())
@@ -200,6 +202,22 @@ final class ContactService {
                                   .build(),
                               call));
             });
+  }
+
+  /**
+   * Whether a reset takes the account from a stranger, who may have signed up with this address and
+   * left cards or a second factor. An owner who gives the one-time code is no stranger. Once staff
+   * have ended all links, the mailbox may be a thief's, so the second factor holds: ending them
+   * made a confirmed address unproved at cluster version 8.
+   */
+  private static boolean takesOver(
+      User user, RecoverAccount request, DeadlineDirectoryClient call) {
+    return call.hasAddressRules()
+        && user.isUnproved()
+        && (!user.hasSecondFactor()
+            || (call.hasSecondFactorRules()
+                && request.totpCode().value().isEmpty()
+                && user.account().getEndedLinks().getAllCount() == 0));
   }
 
   private CompletionStage<User> userOf(LinkKind kind, Secret token, DeadlineDirectoryClient call) {

@@ -67,6 +67,11 @@ record DeadlineDirectoryClient(
     return ClusterFeature.PROVED_ADDRESSES.isOn(directory.replica());
   }
 
+  /** Whether all nodes follow {@link ClusterFeature#PROVED_SECOND_FACTORS}. */
+  boolean hasSecondFactorRules() {
+    return ClusterFeature.PROVED_SECOND_FACTORS.isOn(directory.replica());
+  }
+
   void requireContactCommands() {
     if (!hasContactCommands()) {
       throw new RefusedException(AuthErrors.olderNodes());

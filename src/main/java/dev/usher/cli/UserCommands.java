@@ -598,7 +598,10 @@ final class UserCommands {
   @Command(
       name = "disable-totp",
       header = "Remove the second factor, for example after losing a device.",
-      description = {"", "Needs your password for your own account."})
+      description = {
+        "",
+        "Needs your password for your own account. Ends the sessions of another account."
+      })
   static final class DisableTotp extends OwnOrOther {
     @Option(
         names = "--password-file",

@@ -23,6 +23,7 @@ import dev.usher.directory.proto.ReservationContact;
 import dev.usher.directory.proto.SaveCustomer;
 import dev.usher.directory.proto.SetContact;
 import dev.usher.directory.proto.SetPassword;
+import dev.usher.directory.proto.SetTotp;
 import dev.usher.directory.proto.UpdateUser;
 import dev.usher.directory.proto.WebhookState;
 import dev.usher.directory.room.RoomTable;
@@ -170,7 +171,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       case SET_PASSWORD -> setPassword(timeMs, command.getSetPassword());
       case UPDATE_USER -> updateUser(command.getUpdateUser());
       case ERASE_USER -> eraseUser(command.getEraseUser());
-      case SET_TOTP -> users.setTotp(command.getSetTotp());
+      case SET_TOTP -> setTotp(command.getSetTotp());
       case RENEW_SESSIONS -> sessions.renew(timeMs, command.getRenewSessions());
       case ADD_PAYMENT_METHOD -> paymentMethods.add(command.getAddPaymentMethod());
       case REMOVE_PAYMENT_METHOD -> paymentMethods.remove(command.getRemovePaymentMethod());
@@ -228,6 +229,14 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     }
     if (takesOver) {
       paymentMethods.removeAll(userId);
+    }
+    return result;
+  }
+
+  private DirectoryResult setTotp(SetTotp command) {
+    var result = users.setTotp(command);
+    if (result.hasDone() && command.getEndsSessions()) {
+      sessions.endAll(command.getUserId(), "");
     }
     return result;
   }

@@ -21,6 +21,7 @@ public final class RefusalCodes {
           entry("must be in the future, and after the code", ViolationCode.CODE_ENDS_TOO_EARLY),
           entry("The time to pay by must be", ViolationCode.PAY_BY_OUT_OF_RANGE),
           entry("An order must be due", ViolationCode.ORDER_DUE_OUT_OF_RANGE),
+          entry("A closed shift takes at most", ViolationCode.AMOUNT_TOO_HIGH),
           entry("The key's expiry has passed", ViolationCode.EXPIRY_PASSED),
           entry("is more than 100 years ahead", ViolationCode.CENTURY_AHEAD),
           entry("is after the start", ViolationCode.AFTER_START),

@@ -7,6 +7,7 @@ import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import dev.usher.auth.AuthActorMessages;
 import dev.usher.auth.Role;
+import dev.usher.auth.link.LinkSigner;
 import dev.usher.backup.SalesClosure;
 import dev.usher.booking.tender.SeatSteps;
 import dev.usher.directory.AccountDirectoryClient;
@@ -71,6 +72,7 @@ public final class CallContext {
   private final CallDeadline deadline;
   private final Optional<AuthActorMessages.Principal> caller;
   private final Optional<AccountDirectoryView.User> user;
+  private final Set<BookingRef> sale;
   private final Violations fields = new Violations();
   private String requestId = "";
 
@@ -80,24 +82,33 @@ public final class CallContext {
       ClientAddress client,
       CallDeadline deadline,
       Optional<AuthActorMessages.Principal> caller,
-      Optional<AccountDirectoryView.User> user) {
+      Optional<AccountDirectoryView.User> user,
+      Set<BookingRef> sale) {
     this.backend = backend;
     this.request = request;
     this.client = client;
     this.deadline = deadline;
     this.caller = caller;
     this.user = user;
+    this.sale = sale;
   }
 
   static CallContext anonymous(
       Backend backend, Message request, ClientAddress client, CallDeadline deadline) {
-    return new CallContext(backend, request, client, deadline, Optional.empty(), Optional.empty());
+    return new CallContext(
+        backend, request, client, deadline, Optional.empty(), Optional.empty(), Set.of());
   }
 
   /** Without a request and without access to the groups. */
   static CallContext detached(ClientAddress client, CallDeadline deadline) {
     return new CallContext(
-        null, Empty.getDefaultInstance(), client, deadline, Optional.empty(), Optional.empty());
+        null,
+        Empty.getDefaultInstance(),
+        client,
+        deadline,
+        Optional.empty(),
+        Optional.empty(),
+        Set.of());
   }
 
   /**
@@ -115,7 +126,14 @@ public final class CallContext {
   public CallContext withCaller(
       AuthActorMessages.Principal principal, Optional<AccountDirectoryView.User> record) {
     check();
-    return new CallContext(backend, request, client, deadline, Optional.of(principal), record);
+    return new CallContext(
+        backend, request, client, deadline, Optional.of(principal), record, sale);
+  }
+
+  /** For a caller who has shown a sale link, which opens only this booking and its order. */
+  public CallContext withinSale(Set<BookingRef> opened) {
+    check();
+    return new CallContext(backend, request, client, deadline, caller, user, opened);
   }
 
   /**
@@ -123,7 +141,7 @@ public final class CallContext {
    */
   public CallContext withRequest(Message part) {
     check();
-    return new CallContext(backend, part, client, deadline, caller, user);
+    return new CallContext(backend, part, client, deadline, caller, user, sale);
   }
 
   /** Empty when the method allows anonymous calls and there is no session. */
@@ -157,6 +175,21 @@ public final class CallContext {
                     && each.apiKey().isEmpty()
                     && each.roles().equals(Set.of(Role.CUSTOMER)))
         .isPresent();
+  }
+
+  /** Whether a sale link keeps the caller from this booking or order of the link's user. */
+  public boolean isOutsideSale(BookingRef purchase) {
+    return !sale.isEmpty() && !sale.contains(purchase);
+  }
+
+  /**
+   * Returns the signer of the links in this call's response. A limited key and the holder of a sale
+   * link get only sale links.
+   */
+  public LinkSigner signerFor(LinkSigner signer) {
+    boolean isLimited =
+        eventScope().isPresent() && ClusterFeature.SALE_LINKS.isOn(directory().replica());
+    return isLimited || !sale.isEmpty() ? signer.forOneSale() : signer;
   }
 
   /** The caller of a method that requires a role. */

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.grpc.javadsl.GrpcExceptionHandler;
 import org.apache.pekko.grpc.javadsl.GrpcMarshalling;
@@ -16,6 +17,8 @@ import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
+import org.apache.pekko.stream.javadsl.Flow;
+import org.apache.pekko.util.ByteString;
 
 /**
  * Entry point of all calls: passes each gRPC request to its service. Rejects unknown methods (those
@@ -169,7 +172,27 @@ public final class RequestRouter {
                   limits.uncountCost(method, client);
                   return reject(waited, error);
                 });
-    return (client.isLimited() ? counted(client, admitted) : admitted).apply(limited);
+    if (!client.isLimited()) {
+      return admitted.apply(limited);
+    }
+    var response = counted(client, admitted).apply(limited);
+    return policy.isPresent() ? response : response.thenApply(each -> countAnswers(client, each));
+  }
+
+  /** Counts the answers of reflection, which do not pass the {@link CallAuthorizer}. */
+  private HttpResponse countAnswers(ClientAddress client, HttpResponse response) {
+    var uncounted = new AtomicLong();
+    return response.entity().isChunked()
+        ? response.transformEntityDataBytes(
+            Flow.<ByteString>create()
+                .map(
+                    answer -> {
+                      limits.countResponse(client, uncounted.addAndGet(answer.size()));
+                      uncounted.updateAndGet(
+                          bytes -> bytes % CallLimiter.RESPONSE_BYTES_PER_REQUEST);
+                      return answer;
+                    }))
+        : response;
   }
 
   /** Counts calls while they wait or run, also after their callers have hung up. */

@@ -182,6 +182,15 @@ public enum ClusterFeature {
    * it again, and a subscription whom it renews.
    */
   STORED_LINKS(ClusterVersion.V10),
+  /** A payment that is entered after its shift's count takes at most what is to pay. */
+  BOUNDED_LATE_ENTRIES(ClusterVersion.V10),
+  /**
+   * A second factor needs a proved address, and keeps nobody from an unproved one. An operator's
+   * removal of a second factor ends the account's sessions.
+   */
+  PROVED_SECOND_FACTORS(ClusterVersion.V10),
+  /** A reservation stores who has made it, and a limited key gets links that open one sale. */
+  SALE_LINKS(ClusterVersion.V10),
   /** A subscriber can give notice for the next season. */
   NOTICES(ClusterVersion.V10),
   /** The subscriptions of a deleted series stay while another series renews it. */

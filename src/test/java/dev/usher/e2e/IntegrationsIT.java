@@ -39,6 +39,20 @@ class IntegrationsIT {
                   GetCurrentApiKeyRequest.getDefaultInstance());
       assertThat(key.getEventsList()).hasSize(1);
       var row = page.locator("tr", new Page.LocatorOptions().setHasText("North <door>"));
+      assertThat(row.textContent()).contains("Operator");
+
+      page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName("Staff").setExact(true))
+          .click();
+      page.locator("tr", new Page.LocatorOptions().setHasText(layout.operatorEmail()))
+          .getByText("Edit")
+          .click();
+      page.locator("dialog li", new Page.LocatorOptions().setHasText("Remove from the staff"))
+          .getByRole(AriaRole.BUTTON)
+          .click();
+      page.locator("dialog li", new Page.LocatorOptions().setHasText("North <door>")).waitFor();
+      assertThat(Chromium.barriers(page)).isEmpty();
+      page.getByText("Revoke them, or give them a new secret").click();
+
       row.getByText("New secret").click();
       confirm(page, "New secret");
       takeSecret(page);

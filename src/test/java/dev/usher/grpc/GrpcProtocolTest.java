@@ -4,6 +4,7 @@ import static dev.usher.grpc.testing.EdgeFixture.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.typesafe.config.ConfigFactory;
 import dev.usher.api.booking.v1.BookingService;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.ListSeatsRequest;
@@ -12,9 +13,11 @@ import dev.usher.api.health.v1.Health;
 import dev.usher.api.health.v1.HealthCheckRequest;
 import dev.usher.api.health.v1.HealthCheckResponse.ServingStatus;
 import dev.usher.api.health.v1.HealthGrpc;
+import dev.usher.grpc.limit.LimitSettings;
 import dev.usher.grpc.policy.ApiDescriptors;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.GrpcTestClient;
+import grpc.reflection.v1alpha.reflection.ServerReflectionRequest;
 import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -36,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -260,6 +264,33 @@ class GrpcProtocolTest {
         .exceptionHandler(reset -> {})
         .setChunked(true)
         .putHeader("content-type", "application/grpc");
+  }
+
+  @Test
+  void theAnswersOfReflectionAreBoundedAndCountForTheirAddress() {
+    var ask =
+        frame(
+            0,
+            ServerReflectionRequest.defaultInstance()
+                .withFileContainingSymbol("usher.booking.v1.Booking")
+                .toByteArray());
+    var many = Buffer.buffer();
+    for (int i = 0; i < 5_000; i++) {
+      many.appendBuffer(ask);
+    }
+    var limits =
+        ConfigFactory.parseString("requests-per-address { burst = 100, per-minute = 1 }")
+            .withFallback(ConfigFactory.parseResources("usher.conf").getConfig("usher.limits"));
+    server = edge.bind(LimitSettings.from(limits));
+    Function<Buffer, HttpClientResponse> reflect =
+        body -> send(post(REFLECT).putHeader("x-forwarded-for", "192.0.2.7"), body);
+    assertThat(List.of(ask, ask)).map(reflect).map(GrpcProtocolTest::status).containsOnly("OK");
+
+    var cut = reflect.apply(many);
+
+    assertThat(status(cut)).isEqualTo("RESOURCE_EXHAUSTED");
+    assertThat(done(cut.body()).length()).isBetween(15 << 20, 17 << 20);
+    assertThat(status(reflect.apply(ask))).isEqualTo("RESOURCE_EXHAUSTED");
   }
 
   private static HttpClientResponse send(HttpClientRequest request, Buffer body) {

@@ -10,6 +10,9 @@ import java.time.Duration;
  * token signs the version, so raising it ends the link. Every link of a user also signs how often
  * staff have ended all links of that user.
  *
+ * <p>A key that is limited to events gets the first three kinds only with the narrower scope of
+ * {@link LinkSigner#forOneSale}.
+ *
  * <p>A new constant needs a row in the manual and in {@code LinkRuleTest}.
  */
 public enum LinkKind {

@@ -35,10 +35,37 @@ public final class LinkSigner {
   /** Matches the token of an account's link: user id, expiry in seconds since 1970, and MAC. */
   private static final Pattern ACCOUNT_TOKEN = Pattern.compile("([^.]+)\\.([0-9]{1,12})\\.[^.]+");
 
+  /** Stands between the user's id and the MAC in the token of a sale link, and is signed too. */
+  private static final String SALE = "sale";
+
   private final SecretKeySpec key;
+  private final boolean isForOneSale;
 
   LinkSigner(Bytes secret) {
-    this.key = new SecretKeySpec(secret.toArray(), ALGORITHM);
+    this(new SecretKeySpec(secret.toArray(), ALGORITHM), false);
+  }
+
+  private LinkSigner(SecretKeySpec key, boolean isForOneSale) {
+    this.key = key;
+    this.isForOneSale = isForOneSale;
+  }
+
+  /**
+   * Returns a signer whose links of bookings, orders and bills are <em>sale links</em>. Such a link
+   * ends with the ordinary one, but opens only its own booking and the order that it has paid that
+   * booking with. It leads only to other sale links.
+   */
+  public LinkSigner forOneSale() {
+    return new LinkSigner(key, true);
+  }
+
+  /** Whether a token has the form of a sale link's. It does not check the token. */
+  public static boolean isOfOneSale(String token) {
+    return token.startsWith("." + SALE + ".", claimedUserId(token).length());
+  }
+
+  private LinkSigner signerOf(String token) {
+    return new LinkSigner(key, isOfOneSale(token));
   }
 
   /** Returns the cluster's signer; empty until the first link has created the secret. */
@@ -77,7 +104,8 @@ public final class LinkSigner {
     var eventId = booking.getEventId();
     var bookingId = booking.getBookingId();
     var ended = kind.endedCounts(user, User.bookingKey(eventId, bookingId));
-    return user.userId() + "." + sign(kind, ended, user.userId(), version, eventId, bookingId);
+    var holder = isForOneSale ? user.userId() + "." + SALE : user.userId();
+    return holder + "." + sign(kind, ended, holder, version, eventId, bookingId);
   }
 
   /**
@@ -89,7 +117,7 @@ public final class LinkSigner {
     return users
         .apply(claimedUserId(token))
         .filter(user -> !user.account().getDisabled())
-        .filter(user -> isEqual(token, bookingLink(user, booking).token()));
+        .filter(user -> isEqual(token, signerOf(token).bookingLink(user, booking).token()));
   }
 
   /** The {@link LinkKind#PAY} link of a reservation. */
@@ -108,7 +136,7 @@ public final class LinkSigner {
     return users
         .apply(claimedUserId(token))
         .filter(user -> !user.account().getDisabled())
-        .filter(user -> isEqual(token, billLink(user, reservation).token()));
+        .filter(user -> isEqual(token, signerOf(token).billLink(user, reservation).token()));
   }
 
   /** Returns the id of the user that a token of any kind names. It does not check the token. */

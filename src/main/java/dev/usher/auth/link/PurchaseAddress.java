@@ -3,6 +3,7 @@ package dev.usher.auth.link;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.Contact;
+import dev.usher.directory.proto.BookingAddress;
 import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.BookingRecord;
@@ -45,6 +46,20 @@ public final class PurchaseAddress {
   public static String emailOf(User owner, BookingRecord booking) {
     var purchase = of(owner, booking);
     return owner.addressOf(purchase.getEventId(), purchase.getBookingId()).getEmail();
+  }
+
+  /**
+   * Returns the address that the sender of tickets has typed for their receiver. The sender must
+   * not learn a later one, so it is empty once the receiver's mail has moved, which raises the
+   * version of the link. It is also empty if the receiver is erased.
+   */
+  public static String typedFor(
+      AccountDirectoryView view, String receiverId, BookingRecord booking) {
+    return view.user(receiverId)
+        .map(receiver -> receiver.addressOf(booking.getEventId(), booking.getBookingId()))
+        .filter(address -> address.getLinkVersion() == 0)
+        .map(BookingAddress::getEmail)
+        .orElse("");
   }
 
   /** Returns a person's contact with the address of a booking of one of its users. */

@@ -154,7 +154,16 @@ public final class ShiftCommands {
                       CounterServiceGrpc.getListShiftsMethod(), request.setPageToken(page).build()),
               ListShiftsResponse::getShiftsList,
               ListShiftsResponse::getNextPageToken);
-      var table = Table.of("TILL", "SHIFT", "STATE", "OPENED", "EXPECTED", "COUNTED", "DIFFERENCE");
+      var table =
+          Table.of(
+              "TILL",
+              "SHIFT",
+              "STATE",
+              "OPENED",
+              "EXPECTED",
+              "COUNTED",
+              "DIFFERENCE",
+              "AFTER LATE ENTRIES");
       for (var shift : shifts) {
         table.row(
             TillOption.idOf(shift),
@@ -163,7 +172,8 @@ public final class ShiftCommands {
             Times.text(shift.getOpenTime()),
             Amounts.text(shift.getExpectedCash()),
             Amounts.text(shift.getCountedCash()),
-            Amounts.text(shift.getDifference()));
+            Amounts.text(shift.getDifference()),
+            shift.hasLateCash() ? Amounts.text(shift.getRemainingDifference()) : "");
       }
       return print(shifts, () -> shifts.isEmpty() ? "No shifts." : table.render());
     }
@@ -304,9 +314,20 @@ public final class ShiftCommands {
             "Expected: " + Amounts.text(shift.getExpectedCash()));
     return !shift.hasCountedCash()
         ? sums
-        : "%s\nCounted: %s\nDifference: %s"
+        : "%s\nCounted: %s\nDifference: %s%s"
             .formatted(
-                sums, Amounts.text(shift.getCountedCash()), Amounts.text(shift.getDifference()));
+                sums,
+                Amounts.text(shift.getCountedCash()),
+                Amounts.text(shift.getDifference()),
+                lateEntries(shift));
+  }
+
+  private static String lateEntries(Shift shift) {
+    return shift.hasLateCash()
+        ? "\nCash entered after the count: %s\nDifference after late entries: %s"
+            .formatted(
+                Amounts.text(shift.getLateCash()), Amounts.text(shift.getRemainingDifference()))
+        : "";
   }
 
   private static String inAndOut(Money in, Money out) {

@@ -120,7 +120,7 @@ public final class ApiKeyCommands {
     @Override
     protected int run(UsherClient client) {
       var keys = list(client);
-      var table = Table.of("ID", "NAME", "ROLES", "EVENTS", "EXPIRES");
+      var table = Table.of("ID", "NAME", "ROLES", "EVENTS", "EXPIRES", "CREATOR");
       for (var key : keys) {
         table.row(
             ShortNames.id(key.getName()),
@@ -131,7 +131,10 @@ public final class ApiKeyCommands {
                 : key.getEventsList().stream()
                     .map(ShortNames::id)
                     .collect(Collectors.joining(", ")),
-            expiry(key));
+            expiry(key),
+            key.getCreatorDisplayName().isEmpty()
+                ? ShortNames.id(key.getCreator())
+                : key.getCreatorDisplayName());
       }
       return print(keys, () -> keys.isEmpty() ? "No API keys." : table.render());
     }

@@ -32,6 +32,7 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -107,7 +108,28 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, 
           ErrorReason.LINK_INVALID,
           "This link is incomplete or no longer valid; ask for a new one.");
     }
-    return as(user.get(), call);
+    var opened = as(user.get(), call);
+    return LinkSigner.isOfOneSale(token) ? opened.withinSale(saleOf(booking, call)) : opened;
+  }
+
+  /**
+   * Returns what the sale link of a booking or order opens. The two belong together only if the
+   * booking's pay link has made the order, and the order has bought nothing else.
+   */
+  private static Set<BookingRef> saleOf(BookingRecord opened, CallContext call) {
+    var order =
+        opened.getOrderId().isEmpty()
+            ? Optional.of(opened)
+            : call.readBooking(Orders.ref(opened.getOrderId()));
+    var sale = new HashSet<>(Set.of(BookingRefs.of(opened)));
+    order
+        .filter(each -> each.getOrder().getGiftsCount() == 0)
+        .filter(
+            each ->
+                Orders.solePart(each.getOrder()).equals(Optional.of(each.getOrder().getPayLink())))
+        .ifPresent(
+            each -> sale.addAll(List.of(BookingRefs.of(each), each.getOrder().getPayLink())));
+    return sale;
   }
 
   private static String eventOf(Matcher ids) {
@@ -156,6 +178,9 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, 
    * same address. {@link LinkRevocation} ends exactly those links when a code is replaced.
    */
   public static boolean reachesPayer(BookingRef opened, BookingRef payer, CallContext call) {
+    if (call.isOutsideSale(payer)) {
+      return false;
+    }
     return !call.isByLink()
         || call.user()
             .orElseThrow()

@@ -255,6 +255,7 @@ public record BillRpcHandler(OrderReads reads, Predicate<User> isUnproved) {
               .setKeeping(booking.getCounter().getKeeping().getId());
       orders.stream()
           .filter(order -> Orders.isPartOf(booking, order.getBookingId()))
+          .filter(order -> !call.isOutsideSale(BookingRefs.of(order)))
           .filter(
               order ->
                   email.isEmpty()

@@ -299,7 +299,8 @@ public final class BuyerRules {
 
   /** Empty if the secret cannot be read: bookings then come without links. */
   Optional<LinkSigner> signer(CallContext call) {
-    return awaitOrElse(signers.get(call.timeout().dividedBy(2)), Optional.empty());
+    return awaitOrElse(signers.get(call.timeout().dividedBy(2)), Optional.<LinkSigner>empty())
+        .map(call::signerFor);
   }
 
   private static void require(Optional<CallLimiter.Refusal> refusal, String limit) {

@@ -52,7 +52,7 @@ public final class ReservationLinks {
     var record =
         found
             .filter(each -> Reservations.isOpen(each) || booking.getCounter().hasOnlinePayment())
-            .filter(each -> call.has(Role.BOX_OFFICE) || each.getUserId().equals(call.userId()))
+            .filter(each -> getsLinks(each, call))
             .orElse(null);
     if (record == null || !areOn(call)) {
       return booking;
@@ -62,6 +62,14 @@ public final class ReservationLinks {
     return customer.isPresent() && signer.isPresent()
         ? signed(booking, record, customer.get(), signer.get())
         : booking;
+  }
+
+  /** A key that is limited to events gets only the links of the reservations that it has made. */
+  private static boolean getsLinks(BookingRecord reservation, CallContext call) {
+    return reservation.getUserId().equals(call.userId())
+        || (call.has(Role.BOX_OFFICE)
+            && (call.eventScope().isEmpty()
+                || reservation.getCounter().getReservedBy().equals(call.userId())));
   }
 
   private static Booking signed(

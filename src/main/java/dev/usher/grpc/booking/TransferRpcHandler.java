@@ -11,6 +11,7 @@ import dev.usher.booking.ResourceIds;
 import dev.usher.booking.recovery.PassOnRecovery;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.Contact;
 import dev.usher.directory.proto.CreateRecipient;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.error.ErrorReason;
@@ -27,7 +28,6 @@ import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ReissueTickets;
 import dev.usher.seats.proto.SeatCommand;
-import dev.usher.seats.proto.TicketIssue;
 import dev.usher.seats.proto.TransferTickets;
 import java.util.List;
 import java.util.Optional;
@@ -67,7 +67,7 @@ record TransferRpcHandler(LinkMailer mails, BuyerRules buyers) {
     }
     var record = preview.getDone().getBooking();
     if (TicketHolders.issueTo(record, recipient.getUserId()) > 0) {
-      requireSameAddress(recipient, call);
+      requireSameAddress(recipient, record, call);
     } else {
       record = send(recipient, command, call);
     }
@@ -84,9 +84,11 @@ record TransferRpcHandler(LinkMailer mails, BuyerRules buyers) {
     return call.propose("", transfer).getBooking();
   }
 
-  private void requireSameAddress(CreateRecipient recipient, CallContext call) {
-    var known = call.readDirectory(view -> view.user(recipient.getUserId()).map(view::recordOf));
-    if (known.isPresent() && !known.get().email().equals(recipient.getEmail())) {
+  private void requireSameAddress(
+      CreateRecipient recipient, BookingRecord record, CallContext call) {
+    var typed =
+        call.readDirectory(view -> PurchaseAddress.typedFor(view, recipient.getUserId(), record));
+    if (!typed.isEmpty() && !typed.equals(recipient.getEmail())) {
       throw ApiErrors.of(
           ErrorReason.REQUEST_ID_REUSED,
           "This request id was already used to send the tickets to another address; use a new"
@@ -174,13 +176,14 @@ record TransferRpcHandler(LinkMailer mails, BuyerRules buyers) {
         continue;
       }
       var seatId = HolderViews.seatId(ticket.build());
-      var recipient =
+      // Only staff are shown the holder.
+      var email =
           ticket.getHolder().isEmpty()
-              ? TicketHolders.sentBy(record, seatId, userId).map(TicketIssue::getHolderId)
-              : Optional.of(TicketHolders.holderOf(record, seatId));
-      recipient
-          .flatMap(id -> PurchaseAddress.contactOf(users, id, record))
-          .ifPresent(contact -> ticket.setRecipientEmail(contact.email()));
+              ? TicketHolders.sentBy(record, seatId, userId)
+                  .map(issue -> PurchaseAddress.typedFor(users, issue.getHolderId(), record))
+              : PurchaseAddress.contactOf(users, TicketHolders.holderOf(record, seatId), record)
+                  .map(Contact::email);
+      email.ifPresent(ticket::setRecipientEmail);
     }
     return described.build();
   }

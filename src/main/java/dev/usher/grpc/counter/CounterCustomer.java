@@ -31,7 +31,7 @@ public record CounterCustomer(String userId, boolean isAccount, CreateRecipient 
         call.fields().optionalName("customer.display_name", in.getDisplayName(), MAX_NAME_LENGTH);
     var guest =
         CreateRecipient.newBuilder()
-            .setUserId(ResourceIds.recipientId(call.userId(), bookingId, "customer"))
+            .setUserId(guestId(call.userId(), bookingId))
             .setEmail(in.getEmail().isBlank() ? "" : BuyerRpcHandler.email(in.getEmail()))
             .setDisplayName(name)
             .setLanguage(BuyerRpcHandler.language(in.getLanguage(), call.fields()))
@@ -48,6 +48,11 @@ public record CounterCustomer(String userId, boolean isAccount, CreateRecipient 
     }
     var userId = ResourceNames.parse(in.getUser(), "users", "customer.user", call.fields());
     return new CounterCustomer(userId, false, guest);
+  }
+
+  /** Returns the id of the new guest that a sale or reservation makes. */
+  static String guestId(String staffUserId, String bookingId) {
+    return ResourceIds.recipientId(staffUserId, bookingId, "customer");
   }
 
   public boolean isNobody() {

@@ -118,14 +118,14 @@ record ReservationUpdate(
     if (!needsCustomer()) {
       return propose(call.requestKey(), change);
     }
-    var customer = requireEditable(call.readDirectory(view -> view.user(old.getUserId())));
+    var customer = requireEditable(call.readDirectory(view -> view.user(old.getUserId())), old);
     var move = AddressMove.ofGuest(customer.userId(), choice, true, call);
     var changed = propose(call.requestKey(), change);
     storeContact(changed);
     return readdress(customer, changed, move);
   }
 
-  private User requireEditable(Optional<User> found) {
+  private User requireEditable(Optional<User> found, BookingRecord reservation) {
     var customer =
         found.orElseThrow(
             () ->
@@ -141,7 +141,22 @@ record ReservationUpdate(
           email.isEmpty() ? "display_name" : "email",
           "belongs to an account, so only the account's owner can change it");
     }
+    boolean renames =
+        !contact.getDisplayName().isEmpty()
+            && !contact.getDisplayName().equals(shown.displayName());
+    if (renames && call.eventScope().isPresent() && !isOwnGuest(shown, reservation)) {
+      throw ApiErrors.of(
+          ErrorReason.EVENT_NOT_ALLOWED,
+          "A customer's name counts for all events, so a key that is limited to events cannot"
+              + " change it. Leave display_name out.");
+    }
     return customer;
+  }
+
+  /** Whether the caller has made this guest for the reservation, and staff have not saved it. */
+  private boolean isOwnGuest(User user, BookingRecord reservation) {
+    return !user.isCustomer()
+        && user.userId().equals(CounterCustomer.guestId(call.userId(), reservation.getBookingId()));
   }
 
   private void storeContact(BookingRecord reservation) {

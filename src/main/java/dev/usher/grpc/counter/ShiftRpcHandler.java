@@ -37,8 +37,10 @@ import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.ShiftTotals;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
  * Opens, reads and closes shifts. A close first fences the shift in every seat group, which gives
@@ -106,13 +108,14 @@ final class ShiftRpcHandler {
     var page =
         pages.page(
             shifts, window, shift -> position.apply(shift).compareTo(window.after()) > 0, position);
+    var lateCash = lateCash(page.items().stream().filter(ShiftRecord::hasEnd).toList(), call);
     var described =
         awaitAll(
             page.items().stream()
                 .map(
                     shift ->
                         shift.hasEnd()
-                            ? CompletableFuture.completedStage(closed(shift))
+                            ? CompletableFuture.completedStage(closed(shift, lateCash))
                             : call.start(() -> describe(shift, call)))
                 .toList());
     return ListShiftsResponse.newBuilder()
@@ -170,7 +173,7 @@ final class ShiftRpcHandler {
         "",
         Bytes.EMPTY,
         DirectoryCommand.newBuilder().setEndShift(end.setSums(sum(totals))).build());
-    return describe(ApiErrors.readBack(() -> name.read(call)), call);
+    return ApiErrors.readBack(() -> describe(name.read(call), call));
   }
 
   /**
@@ -233,7 +236,7 @@ final class ShiftRpcHandler {
   /** Reads the sums of a shift that is not closed from the seat groups. */
   private Shift describe(ShiftRecord shift, CallContext call) {
     if (shift.hasEnd()) {
-      return closed(shift);
+      return closed(shift, lateCash(List.of(shift), call));
     }
     var totals = totals(shift, call);
     return message(shift, sum(totals))
@@ -244,13 +247,40 @@ final class ShiftRpcHandler {
         .build();
   }
 
-  private static Shift closed(ShiftRecord shift) {
+  /** Returns the cash that was entered after the count, by the names of these closed shifts. */
+  private static Map<String, Long> lateCash(List<ShiftRecord> shifts, CallContext call) {
+    if (shifts.isEmpty()) {
+      return Map.of();
+    }
+    return call
+        .readAll(
+            view ->
+                shifts.stream()
+                    .map(
+                        shift ->
+                            Map.entry(
+                                ShiftTable.name(shift),
+                                view.ledger()
+                                    .lateCashOf(shift.getStart().getTillId(), shift.getNumber())))
+                    .toList(),
+            Map.Entry.<String, Long>comparingByKey())
+        .stream()
+        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Long::sum));
+  }
+
+  private static Shift closed(ShiftRecord shift, Map<String, Long> lateCash) {
     var end = shift.getEnd();
     long differenceMinor = end.getCountedMinor() - expectedMinor(shift, end.getSums());
-    return message(shift, end.getSums())
+    long lateMinor = lateCash.getOrDefault(ShiftTable.name(shift), 0L);
+    var message = message(shift, end.getSums());
+    if (lateMinor != 0) {
+      message.setLateCash(money(shift, lateMinor));
+    }
+    return message
         .setState(Shift.State.STATE_CLOSED)
         .setCountedCash(money(shift, end.getCountedMinor()))
         .setDifference(money(shift, differenceMinor))
+        .setRemainingDifference(money(shift, differenceMinor - lateMinor))
         .setCloseTime(Timestamps.fromMillis(shift.getCloseTimeMillis()))
         .setCloseUser(ResourceNames.user(end.getUserId()))
         .build();

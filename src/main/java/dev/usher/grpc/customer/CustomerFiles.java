@@ -70,7 +70,14 @@ record CustomerFiles(ReportSources sources, CustomerRpcHandler records) {
     var all =
         call.readDirectory(
             view ->
-                contacts.stream().map(each -> records.toProto(each.user(), view).build()).toList());
+                contacts.stream()
+                    .map(
+                        each ->
+                            records
+                                .toProto(each.user(), view)
+                                .addAllFormerEmails(each.user().account().getFormerEmailsList())
+                                .build())
+                    .toList());
     var file =
         CustomerFile.newBuilder()
             .setCustomer(all.getFirst())

@@ -16,6 +16,7 @@ import dev.usher.api.apikey.v1.RevokeApiKeyRequest;
 import dev.usher.api.apikey.v1.RotateApiKeyRequest;
 import dev.usher.auth.CredentialFormat;
 import dev.usher.auth.Role;
+import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.integration.ApiKeyTable;
 import dev.usher.directory.proto.ApiKeyCommand;
 import dev.usher.directory.proto.ApiKeyGrant;
@@ -144,14 +145,32 @@ public final class ApiKeyGrpcService {
   private ListApiKeysResponse list(CallContext call) {
     requirePerson(call);
     boolean seesAll = call.has(Role.OPERATOR) || call.has(Role.AUDITOR);
-    var rows = call.readDirectory(view -> view.apiKeys().all());
+    record Row(ApiKeyState key, String creator) {}
+    var rows =
+        call.readDirectory(
+            view ->
+                view.apiKeys().all().stream()
+                    .filter(key -> seesAll || ApiKeyTable.isGateKey(key.getGrant()))
+                    .map(key -> new Row(key, creatorOf(key, seesAll, view)))
+                    .toList());
     var keys =
         rows.stream()
-            .filter(row -> seesAll || ApiKeyTable.isGateKey(row.getGrant()))
-            .sorted(Comparator.comparingLong(ApiKeyState::getCreateTimeMillis).reversed())
-            .map(row -> toProto(row).build())
+            .sorted(
+                Comparator.<Row>comparingLong(row -> row.key().getCreateTimeMillis()).reversed())
+            .map(row -> toProto(row.key()).setCreatorDisplayName(row.creator()).build())
             .toList();
     return ListApiKeysResponse.newBuilder().addAllApiKeys(keys).build();
+  }
+
+  /**
+   * @param readsAccounts false for a clerk, who must not learn the address with which a colleague
+   *     logs in
+   */
+  private static String creatorOf(
+      ApiKeyState key, boolean readsAccounts, AccountDirectoryView view) {
+    return view.user(key.getGrant().getCreatorId())
+        .map(user -> readsAccounts ? user.staffName() : view.recordOf(user).name())
+        .orElse("");
   }
 
   private ApiKey rotate(RotateApiKeyRequest in, CallContext call) {

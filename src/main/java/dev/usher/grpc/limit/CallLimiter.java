@@ -35,7 +35,7 @@ public final class CallLimiter {
   private static final Duration ORDER_LIFETIME = Duration.ofMinutes(1);
 
   /** A response counts as one more request per chunk of this size. */
-  private static final int RESPONSE_BYTES_PER_REQUEST = 32 << 10;
+  public static final int RESPONSE_BYTES_PER_REQUEST = 32 << 10;
 
   /** One address may use one of this many shares of the memory for open requests. */
   private static final int REQUEST_MEMORY_SHARES = 4;

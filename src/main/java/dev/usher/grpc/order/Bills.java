@@ -16,6 +16,7 @@ import dev.usher.grpc.account.LinkEnds;
 import dev.usher.grpc.booking.BookingRpcHandler;
 import dev.usher.raft.Bytes;
 import dev.usher.seats.CustomerBill;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.ChangeReservation;
@@ -107,6 +108,7 @@ public final class Bills {
       User user, BookingRecord anchor, BookingRecord reservation, CallContext call) {
     return call.isByLink()
         ? LinkEnds.opens(user, anchor, reservation)
+            && !call.isOutsideSale(BookingRefs.of(reservation))
         : user.hasSameAddress(
             User.bookingKey(reservation.getEventId(), reservation.getBookingId()),
             User.bookingKey(anchor.getEventId(), anchor.getBookingId()));

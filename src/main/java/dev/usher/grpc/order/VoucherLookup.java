@@ -32,7 +32,7 @@ public record VoucherLookup(LinkSigners signers, CallLimiter limits) {
 
   public VoucherCodes codes(CallContext call) {
     ApiErrors.requireSupported(ClusterFeature.GUESTS.isOn(call.directory().replica()));
-    var signer = await(signers.get(call.timeout()));
+    var signer = await(signers.get(call.timeout())).map(call::signerFor);
     return new VoucherCodes(
         signer.orElseThrow(() -> ApiErrors.noLeader(call.directory().replica().leader())));
   }

@@ -3,6 +3,7 @@ package dev.usher.grpc.policy;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import dev.usher.api.policy.v1.Policy;
+import dev.usher.auth.link.LinkSigner;
 import dev.usher.ticket.BookingName;
 import java.util.List;
 import java.util.Optional;
@@ -23,10 +24,14 @@ public record EventScope(Set<String> eventIds) {
   private static final Pattern ORDER_OR_VOUCHER =
       Pattern.compile("(orders/o|vouchers/v)[0-9a-f]{32,}");
 
-  /** A link can lead to a buyer's purchases at any event, so no such key gets one. */
+  /** Any but a sale link can lead to a buyer's purchases at any event, so no such key gets it. */
   private static final Pattern LINK_FIELD = Pattern.compile("(.*_)?link");
 
-  /** What a link names in place of an event's id. No key has it among its events. */
+  /** Matches the link of a booking or bill, with the groups event and token. */
+  private static final Pattern BOOKING_LINK =
+      Pattern.compile("/(?:tickets|pay)/([^/]+)/[^#]+#(.+)");
+
+  /** What such a link names in place of an event's id. No key has it among its events. */
   private static final String ANY_EVENT = "*";
 
   /** The fields that say to which event a part of a response belongs. */
@@ -44,8 +49,8 @@ public record EventScope(Set<String> eventIds) {
   }
 
   /**
-   * The response without its links, the parts that belong to other events, and the fields that name
-   * one.
+   * The response without the parts that belong to other events, the fields that name one, and the
+   * links that could lead to one.
    */
   public Message filter(Message response) {
     if (mentionedEvents(response).allMatch(eventIds::contains)) {
@@ -86,11 +91,17 @@ public record EventScope(Set<String> eventIds) {
   private static Stream<String> mentionedEvents(FieldDescriptor field, Object value) {
     return switch (value) {
       case Message nested -> mentionedEvents(nested);
-      case String link when LINK_FIELD.matcher(field.getName()).matches() -> Stream.of(ANY_EVENT);
+      case String link when LINK_FIELD.matcher(field.getName()).matches() ->
+          Stream.of(eventOfLink(link));
       case String id when field.getName().matches("(.*_)?event_ids?") -> Stream.of(id);
       case String text -> eventOf(text).stream();
       default -> Stream.empty();
     };
+  }
+
+  private static String eventOfLink(String link) {
+    var parts = BOOKING_LINK.matcher(link);
+    return parts.matches() && LinkSigner.isOfOneSale(parts.group(2)) ? parts.group(1) : ANY_EVENT;
   }
 
   private static Stream<?> items(FieldDescriptor field, Object value) {

@@ -5,7 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.primitives.Ints;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.text.Characters;
 import java.nio.ByteBuffer;
+import java.text.Normalizer.Form;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -14,7 +18,8 @@ import java.util.function.Consumer;
  * ranking needs. Immutable.
  *
  * <p>Its bytes are the creation time, a byte of flags, the end of each {@link Text}, and then the
- * texts in UTF-8.
+ * texts in UTF-8. Folding can make 18 characters of one, and a user can have any number of
+ * receipts. So each name or address is cut, and so is each {@link Text}.
  */
 final class IndexedUser {
   enum Text {
@@ -33,6 +38,12 @@ final class IndexedUser {
     /** The id of the customer into which the user is merged. */
     MERGED_INTO
   }
+
+  /** The most bytes of one name or address that are folded, after its characters are expanded. */
+  static final int MAX_SOURCE_BYTES = 512;
+
+  /** The most bytes of one {@link Text}. It has room for the addresses of 200 bookings. */
+  static final int MAX_TEXT_BYTES = 16 << 10;
 
   private static final List<Text> TEXTS = List.of(Text.values());
   private static final int FLAGS_AT = Long.BYTES;
@@ -61,7 +72,7 @@ final class IndexedUser {
 
     IndexedUser fold() {
       var user = known.user();
-      var texts = TEXTS.stream().map(text -> fold(text).getBytes(UTF_8)).toList();
+      var texts = TEXTS.stream().map(text -> encode(fold(text))).toList();
       var out = ByteBuffer.allocate(HEADER_BYTES + texts.stream().mapToInt(it -> it.length).sum());
       out.putLong(user.createTimeMs());
       out.put(
@@ -77,14 +88,53 @@ final class IndexedUser {
 
     private String fold(Text text) {
       return switch (text) {
-        case WORDS -> CustomerQuery.fold(known.texts());
-        case TELEPHONES -> TelephoneQuery.fold(known.telephones());
-        case SPELLINGS -> NameQuery.fold(names, known.purchaseEmails());
+        case WORDS -> CustomerQuery.fold(first(known.texts()));
+        case TELEPHONES -> TelephoneQuery.fold(first(known.telephones()));
+        case SPELLINGS -> NameQuery.fold(cut(names), first(known.purchaseEmails()));
         case CUSTOMER_TELEPHONE -> TelephoneQuery.fold(List.of(customerTelephone));
-        case NAME -> Traits.Sieve.foldName(known);
-        case DIGITS -> Traits.Sieve.foldDigits(known);
+        case NAME -> Traits.Sieve.foldName(cut(known.name()));
+        case DIGITS -> Traits.Sieve.foldDigits(known.note(), first(known.telephones()));
         case MERGED_INTO -> known.user().mergedInto();
       };
+    }
+
+    /** Returns the first different texts, each one cut, until they fill a {@link Text}. */
+    private static List<String> first(List<String> texts) {
+      var kept = new LinkedHashSet<String>();
+      int length = 0;
+      for (var rest = texts.iterator(); rest.hasNext() && length < MAX_TEXT_BYTES; ) {
+        var text = cut(rest.next());
+        length += kept.add(text) ? text.length() : 0;
+      }
+      return List.copyOf(kept);
+    }
+
+    private static String cut(String text) {
+      int bytes = 0;
+      for (int i = 0; i < text.length(); i = text.offsetByCodePoints(i, 1)) {
+        int c = text.codePointAt(i);
+        bytes +=
+            c < 0x80
+                ? 1
+                : Characters.normalize(Character.toString(c), Form.NFKC).getBytes(UTF_8).length;
+        if (bytes > MAX_SOURCE_BYTES) {
+          return text.substring(0, i);
+        }
+      }
+      return text;
+    }
+
+    /** Returns the UTF-8 of as many whole characters as fit. */
+    private static byte[] encode(String folded) {
+      var bytes = folded.getBytes(UTF_8);
+      if (bytes.length <= MAX_TEXT_BYTES) {
+        return bytes;
+      }
+      int end = MAX_TEXT_BYTES;
+      while ((bytes[end] & 0xC0) == 0x80) {
+        end--;
+      }
+      return Arrays.copyOf(bytes, end);
     }
 
     private static boolean isKnown(User user) {
@@ -153,7 +203,7 @@ final class IndexedUser {
     return new String(bytes, start + from, endOf(text.ordinal()) - from, UTF_8);
   }
 
-  private int length() {
+  int length() {
     return endOf(TEXTS.size() - 1);
   }
 

@@ -75,13 +75,17 @@ public record KnownUser(
     return numbers;
   }
 
-  /** Its names, its customer number, and its postal and email addresses. */
+  /**
+   * Its names, its customer number, and its postal and email addresses. Those of purchases come
+   * last, because the index may cut the list.
+   */
   List<String> texts() {
-    var texts = new ArrayList<>(emails());
+    var texts = new ArrayList<String>();
     texts.add(user.displayName());
-    texts.addAll(user.account().getFormerEmailsList());
     texts.add(customerNumber());
     texts.add(user.account().getProfile().getPostalAddress());
+    texts.addAll(user.account().getFormerEmailsList());
+    texts.addAll(emails());
     for (var receipt : receipts) {
       texts.add(receipt.getDisplayName());
       texts.add(receipt.getPostalAddress());

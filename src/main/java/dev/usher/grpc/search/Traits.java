@@ -149,13 +149,13 @@ public record Traits(
     }
 
     /** Returns the words of the name without its titles, joined by spaces. */
-    static String foldName(KnownUser user) {
-      return String.join(" ", withoutTitles(CustomerQuery.wordsOf(user.name())));
+    static String foldName(String name) {
+      return String.join(" ", withoutTitles(CustomerQuery.wordsOf(name)));
     }
 
-    /** Returns all digits of the telephone numbers and the note. */
-    static String foldDigits(KnownUser user) {
-      return CustomerQuery.DIGIT.retainFrom(String.join("", user.telephones()) + user.note());
+    /** Returns all digits of the note and the telephone numbers. */
+    static String foldDigits(String note, List<String> telephones) {
+      return CustomerQuery.DIGIT.retainFrom(note + String.join("", telephones));
     }
 
     boolean passes(IndexedUser user) {

@@ -46,6 +46,7 @@ import dev.usher.grpc.account.LinkMailer;
 import dev.usher.grpc.account.UserMapper;
 import dev.usher.grpc.payment.PaymentMethodRpcHandler;
 import dev.usher.mail.AccountMails.Change;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.ticket.QrCode;
 import java.util.EnumSet;
 import java.util.HexFormat;
@@ -323,7 +324,15 @@ final class AuthGrpcService {
     call.fields().required("secret", in.getSecret(), MAX_CODE_LENGTH);
     call.fields().required("totp_code", in.getTotpCode(), MAX_CODE_LENGTH);
     call.check();
-    boolean replaces = !call.user().orElseThrow().account().getTotpSecret().isEmpty();
+    var user = call.user().orElseThrow();
+    if (!user.isStaff()
+        && links.isUnproved(user)
+        && ClusterFeature.PROVED_SECOND_FACTORS.isOn(call.directory().replica())) {
+      throw ApiErrors.of(
+          ErrorReason.EMAIL_UNCONFIRMED,
+          "Confirm your email address before you set up a second factor.");
+    }
+    boolean replaces = user.hasSecondFactor();
     if (replaces) {
       buyers.proveOwner(Optional.empty(), in.getOldTotpCode(), call);
     }

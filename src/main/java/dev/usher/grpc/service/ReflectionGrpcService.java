@@ -9,6 +9,8 @@ import com.google.protobuf.Descriptors.GenericDescriptor;
 import com.google.rpc.Code;
 import com.google.rpc.ErrorDetailsProto;
 import com.google.rpc.StatusProto;
+import dev.usher.error.ErrorReason;
+import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.DrainControl;
 import dev.usher.grpc.policy.ApiDescriptors;
 import grpc.reflection.v1alpha.reflection.ErrorResponse;
@@ -27,6 +29,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.pekko.NotUsed;
+import org.apache.pekko.stream.StreamLimitReachedException;
 import org.apache.pekko.stream.scaladsl.Source;
 import org.jspecify.annotations.Nullable;
 import scala.collection.immutable.Seq;
@@ -37,6 +40,9 @@ import scala.jdk.javaapi.CollectionConverters;
  * nested type, enum or field, and sends a file without its imports.
  */
 final class ReflectionGrpcService implements ServerReflection {
+  /** A request of a few bytes gets a whole file. This is enough for every file many times over. */
+  static final long MAX_ANSWER_BYTES = 16 << 20;
+
   private static final ServerReflectionResponse EMPTY = ServerReflectionResponse.defaultInstance();
 
   private final Map<String, FileDescriptor> files = new HashMap<>();
@@ -100,6 +106,15 @@ final class ReflectionGrpcService implements ServerReflection {
     return requests
         .asJava()
         .map(in -> answer(in, sentFiles).withValidHost(in.host()).withOriginalRequest(in))
+        .limitWeighted(MAX_ANSWER_BYTES, answer -> (long) answer.serializedSize())
+        .mapError(
+            StreamLimitReachedException.class,
+            tooMany ->
+                ApiErrors.of(
+                    ErrorReason.MESSAGE_TOO_LARGE,
+                    "One stream of reflection gets at most "
+                        + MAX_ANSWER_BYTES
+                        + " bytes. Ask for each file only once, or open another stream."))
         .via(drainControl.<ServerReflectionResponse>untilShutdown())
         .asScala();
   }

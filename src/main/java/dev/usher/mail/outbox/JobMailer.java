@@ -314,15 +314,18 @@ public record JobMailer(
 
   /** The address at the other end of a transfer; empty for other jobs, and if there is none. */
   private String otherParty(MailJob job, BookingRecord booking) {
-    if (job.getKind() != MailJob.Kind.KIND_SENT && job.getKind() != MailJob.Kind.KIND_TRANSFER) {
+    if (job.getKind() == MailJob.Kind.KIND_SENT) {
+      var receiverId = TicketHolders.holderOfIssue(booking, job.getIssue());
+      return await(
+          directory
+              .replica()
+              .readStale(view -> PurchaseAddress.typedFor(view, receiverId, booking)));
+    }
+    if (job.getKind() != MailJob.Kind.KIND_TRANSFER) {
       return "";
     }
-    int issue = job.getIssue();
-    var userId =
-        job.getKind() == MailJob.Kind.KIND_SENT
-            ? TicketHolders.holderOfIssue(booking, issue)
-            : TicketHolders.senderOfIssue(booking, issue);
-    var other = new Reader(userId, booking.getOrderId());
+    var other =
+        new Reader(TicketHolders.senderOfIssue(booking, job.getIssue()), booking.getOrderId());
     return await(directory.replica().readStale(view -> Addressee.find(view, other, job)))
         .map(Addressee::address)
         .orElse("");

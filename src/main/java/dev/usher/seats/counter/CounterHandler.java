@@ -183,6 +183,9 @@ final class CounterHandler implements CounterView {
       books.put(index, timeMs, joined);
     }
     if (command.hasPayByMillis()) {
+      if (version.has(ClusterFeature.SALE_LINKS)) {
+        booking.getCounterBuilder().setReservedBy(command.getSeats().getUserId());
+      }
       return SeatResults.done(
           reservations.reserve(index, timeMs, booking, command.getPayByMillis()));
     }

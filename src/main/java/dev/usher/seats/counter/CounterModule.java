@@ -55,7 +55,9 @@ public record CounterModule(
         CommandCase.FENCE_SHIFT,
         books.needsLedger(
             (index, timeMs, command) -> counter.fence(command.getFenceShift().getShift())));
-    var settling = new SettleHandler(books, counter.till(), counter.payouts(core.version()), mail);
+    var settling =
+        new SettleHandler(
+            books, counter.till(), counter.payouts(core.version()), mail, core.version());
     on.command(
         CommandCase.SETTLE_BOOKING,
         SeatCommand::getSettleBooking,

@@ -1,6 +1,7 @@
 package dev.usher.seats.counter;
 
 import dev.usher.error.ErrorReason;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.statemachine.ContentEtag;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
@@ -9,6 +10,7 @@ import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.core.Bookkeeper;
+import dev.usher.seats.core.GroupVersion;
 import dev.usher.seats.core.RefundRules;
 import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
@@ -33,7 +35,12 @@ import java.util.Optional;
  * {@link SetOffs} bring what is owed to that member first, or take a payment to the others
  * afterwards.
  */
-record SettleHandler(Bookkeeper books, TillMoney till, PayoutHandler payouts, MailTables mail) {
+record SettleHandler(
+    Bookkeeper books,
+    TillMoney till,
+    PayoutHandler payouts,
+    MailTables mail,
+    GroupVersion version) {
   SeatResult settle(long index, long timeMs, SettleBooking command) {
     return books.withBookingOrOrder(
         keyOf(command.getBooking()),
@@ -98,8 +105,31 @@ record SettleHandler(Bookkeeper books, TillMoney till, PayoutHandler payouts, Ma
             () ->
                 till.checkReceived(
                     minor, booking.getCurrency(), command.getPaymentsList(), command.getShift()))
-        .filter(
-            refusal -> !(isLate && refusal.getReason().equals(ErrorReason.SHIFT_CLOSED.name())));
+        .flatMap(
+            refusal ->
+                isLate && refusal.getReason().equals(ErrorReason.SHIFT_CLOSED.name())
+                    ? checkLate(booking, command)
+                    : Optional.of(refusal));
+  }
+
+  /**
+   * No count checks a late entry, so it must leave nothing that another till could pay out. The
+   * set-offs are what the purchase's other members have to pay.
+   */
+  private Optional<Refusal> checkLate(BookingRecord booking, SettleBooking command) {
+    long toPay =
+        Invoices.open(booking)
+            + command.getSetOffsList().stream()
+                .mapToLong(SettleBooking.SetOff::getAmountMinor)
+                .sum();
+    return version.has(ClusterFeature.BOUNDED_LATE_ENTRIES) && command.getReceivedMinor() > toPay
+        ? Optional.of(
+            SeatResults.refusal(
+                ErrorReason.FIELD_INVALID,
+                "A closed shift takes at most what is to pay.",
+                "field",
+                "received"))
+        : Optional.empty();
   }
 
   private SeatResult settle(long index, long timeMs, BookingRecord booking, SettleBooking command) {

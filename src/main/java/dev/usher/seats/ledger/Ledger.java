@@ -14,6 +14,7 @@ import dev.usher.replica.statemachine.UnknownFieldCheck;
 import dev.usher.seats.proto.LedgerBlock;
 import dev.usher.seats.proto.LedgerEnd;
 import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.ReceiptNumber;
 import dev.usher.seats.proto.SeatSnapshotPiece;
 import dev.usher.seats.storage.HashIndex;
@@ -49,12 +50,19 @@ public final class Ledger implements LedgerView {
 
   private static final int BLOCK_HEAP_BYTES = 40;
   private static final int EVENT_HEAP_BYTES = 130;
+  private static final int SHIFT_HEAP_BYTES = 150;
 
   /** Multiplier of Fibonacci hashing, which moves similar hashes far apart. */
   private static final int HASH_SPREAD = 0x9E3779B9;
 
   /** A full block, with the number and log time of its last record. */
   private record Block(int address, long lastNumber, long lastTimeMs) {}
+
+  private record ShiftId(String tillId, long number) {
+    static ShiftId of(MoneyMovement money) {
+      return new ShiftId(money.getTillId(), money.getShiftNumber());
+    }
+  }
 
   private final ScratchFile.Factory files;
   private final ReceiptNumber firstSeries;
@@ -180,6 +188,23 @@ public final class Ledger implements LedgerView {
         .findFirst();
   }
 
+  @Override
+  public long lateCashOf(String tillId, long shiftNumber) {
+    var shift = new ShiftId(tillId, shiftNumber);
+    return stored.lateCashByShift.getOrDefault(shift, 0L)
+        + lateCash(open)
+            .filter(money -> ShiftId.of(money).equals(shift))
+            .mapToLong(MoneyMovement::getAmountMinor)
+            .sum();
+  }
+
+  private static Stream<MoneyMovement> lateCash(List<LedgerRecord> records) {
+    return records.stream()
+        .filter(LedgerRecord::getAfterClose)
+        .flatMap(record -> record.getMoneyList().stream())
+        .filter(money -> money.getMethod() == MoneyMovement.Method.METHOD_CASH);
+  }
+
   private Stream<LedgerRecord> candidates(int[] addresses) {
     return Stream.concat(
         Arrays.stream(addresses).mapToObj(stored::read).flatMap(List::stream), open.stream());
@@ -275,6 +300,7 @@ public final class Ledger implements LedgerView {
     return 3L * openBytes
         + (long) BLOCK_HEAP_BYTES * stored.count
         + (long) EVENT_HEAP_BYTES * stored.lastByEvent.size()
+        + (long) SHIFT_HEAP_BYTES * stored.lateCashByShift.size()
         + stored.file.heapBytes()
         + stored.indexPages.heapBytes()
         + stored.byBooking.heapBytes()
@@ -292,6 +318,7 @@ public final class Ledger implements LedgerView {
     final HashIndex byBooking;
     final HashIndex byReceipt;
     final Map<String, Long> lastByEvent = new HashMap<>();
+    final Map<ShiftId, Long> lateCashByShift = new HashMap<>();
 
     /**
      * The full blocks, oldest first. An element never changes once it is set, so readers on other
@@ -322,6 +349,9 @@ public final class Ledger implements LedgerView {
           byReceipt.add(receiptHash(record.getReceipt()), address);
         }
       }
+      lateCash(records)
+          .forEach(
+              money -> lateCashByShift.merge(ShiftId.of(money), money.getAmountMinor(), Long::sum));
       if (count == blocks.length) {
         blocks = Arrays.copyOf(blocks, 2 * count);
       }

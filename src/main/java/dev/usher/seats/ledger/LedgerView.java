@@ -33,6 +33,12 @@ public interface LedgerView {
   /** Returns the records of one booking, oldest first. */
   List<LedgerRecord> ofBooking(String eventId, String bookingId);
 
+  /**
+   * Returns the cash that was entered for a shift after its close, in minor units. It is negative
+   * if corrections have taken cash away.
+   */
+  long lateCashOf(String tillId, long shiftNumber);
+
   /** The record of a receipt or credit note. */
   Optional<LedgerRecord> findReceipt(ReceiptNumber receipt);
 }

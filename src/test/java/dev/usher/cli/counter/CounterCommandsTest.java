@@ -133,7 +133,9 @@ class CounterCommandsTest {
         .contains("terminal 11.00 EUR");
     assertThat(run("shift add --to-safe 11").err()).contains("takes only notes");
     ok("shift add --note found");
-    assertThat(ok("shift show")).contains("Note: found", "Difference: -11.00 EUR");
+    assertThat(ok("shift show"))
+        .contains("Note: found", "Difference: -11.00 EUR", "after late entries: 0.00 EUR");
+    assertThat(ok("shift list")).containsPattern("-11.00 EUR +0.00 EUR");
     assertThat(ok("shift open sud --float 0 --output json")).contains("Süd");
     assertThat(ok("shift sales")).contains("None.");
     assertThat(ok("shift sales 1")).containsPattern("after the close +cash +-11.00 EUR");

@@ -254,7 +254,7 @@ class AddressChangeTest {
   }
 
   @Test
-  void aKeyThatIsLimitedToEventsGetsNoLink() {
+  void aKeyThatIsLimitedToEventsGetsNoLinkOfAnothersSale() {
     buy("customer");
     edge.accounts.addKey("key", Set.of(Role.BOX_OFFICE), List.of(scene.get("$eventId")));
 

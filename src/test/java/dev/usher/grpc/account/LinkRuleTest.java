@@ -2,9 +2,11 @@ package dev.usher.grpc.account;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.order.v1.Bill;
 import dev.usher.api.order.v1.ListCreditResponse;
 import dev.usher.api.order.v1.Order;
+import dev.usher.auth.Role;
 import dev.usher.auth.link.LinkKind;
 import dev.usher.auth.link.LinkSigner;
 import dev.usher.grpc.CallAuthorizer;
@@ -264,19 +266,32 @@ class LinkRuleTest {
     final Set<String> links = new HashSet<>();
     final List<String> answers = new ArrayList<>();
     private final ArrayDeque<String> untried = new ArrayDeque<>();
+    private final String toPay;
+
+    Explorer() {
+      this("$kept");
+    }
+
+    /**
+     * @param toPay the reservation that it tries to pay by each bill
+     */
+    Explorer(String toPay) {
+      this.toPay = toPay;
+    }
 
     Explorer follow(List<String> given) {
       given.forEach(this::add);
       while (!untried.isEmpty()) {
         var link = untried.remove();
-        var names = new ArrayList<>(THINGS);
+        var names =
+            new ArrayList<>(Stream.concat(THINGS.stream(), Stream.of(toPay)).distinct().toList());
         // A link to something that the explorer has bought names it in its path.
         var own =
             link.replaceFirst(".*/tickets/([^/]+)/", "events/$1/bookings/")
                 .replaceFirst(".*/orders/", "orders/")
                 .replaceFirst("#.*", "");
         if (own.matches("(events|orders)/.*")
-            && THINGS.stream().map(scene::get).noneMatch(own::equals)) {
+            && names.stream().map(scene::get).noneMatch(own::equals)) {
           scene.put("$new", own);
           names.add("$new");
         }
@@ -295,7 +310,8 @@ class LinkRuleTest {
         for (var thing : things) {
           var name = line.matches("GetBill.*|.* bill:.*") ? thing + "/bill" : thing;
           scene.put("$it", scene.fill(name));
-          attempt(headers, line).ifPresent(answer -> note(line, name, answer));
+          attempt(headers, line.replace("$kept", toPay))
+              .ifPresent(answer -> note(line, name, answer));
         }
       }
       return this;
@@ -386,6 +402,103 @@ class LinkRuleTest {
     sellToACustomer();
 
     assertThat(new Explorer().tryNames(scene.headersOf(caller), THINGS).links).isEmpty();
+  }
+
+  /** A key that is limited to $event reserves $own for the $buyer, and reads its links. */
+  private Booking reserveByKey() {
+    edge.accounts.addKey(
+        "key", Set.of(Role.BOX_OFFICE, Role.CUSTOMER), List.of(scene.get("$eventId")));
+    var request = "parent: '$event' choice { seats: '$event/seats/A-4' } $to request_id: 'own'";
+    scene.put("$own", scene.field("key", "ReserveTickets name", request));
+    return scene.call(Booking.class, "key", "GetBooking", "name: '$own'");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, false", "false, false", "true, true"})
+  void theLinksOfALimitedKeyOpenItsOwnSaleAndNothingElseOfTheCustomer(
+      boolean isPayLink, boolean hasAccount) {
+    if (hasAccount) {
+      scene.get("$confirmed");
+      sellToAnAccount();
+    } else {
+      sellToACustomer();
+    }
+    var counter = reserveByKey().getCounter();
+    var link = isPayLink ? counter.getBillLink() : counter.getPaymentLink();
+    var others = THINGS.stream().map(scene::get).toList();
+    assertThat(
+            scene.reasonByLink(
+                link, "QuoteOrder", "bill: '$own/bill' items { reservations: '$kept' }"))
+        .isEqualTo(isPayLink ? "RESOURCE_NOT_FOUND" : "LINK_INVALID");
+
+    var partner = new Explorer("$own").follow(List.of(link));
+
+    assertThat(partner.reached).containsExactlyInAnyOrder("$own", "$own/bill", "$new");
+    assertThat(partner.links).hasSizeGreaterThan(2).allMatch(LinkSigner::isOfOneSale);
+    assertThat(partner.answers)
+        .noneMatch(answer -> others.stream().anyMatch(answer::contains))
+        .noneMatch(answer -> answer.contains(scene.get("$elsewhere")));
+    assertThat(reachOf(link.replace(".sale.", "."))).isEmpty();
+  }
+
+  @Test
+  void aSaleLinkDoesNotFollowItsReservationIntoAnOrderOfTheCustomer() {
+    sellToACustomer();
+    var counter = reserveByKey().getCounter();
+    var mailed = scene.field("clerk", "GetBooking counter.bill_link", "name: '$own'");
+    var order =
+        byLink(
+            mailed,
+            "CreateOrder",
+            "bill: '$own/bill' items { reservations: '$own' reservations: '$keptToo' } $visa"
+                + " request_id: 'both'");
+    assertThat(order).contains("STATE_CONFIRMED");
+    var ofCustomer = scene.field("clerk", "GetBooking counter.bill_link", "name: '$kept'");
+    assertThat(byLink(ofCustomer, "GetBill", "name: '$kept/bill'"))
+        .contains(scene.get("$elsewhere"));
+    assertThat(byLink(mailed, "GetBill", "name: '$own/bill'")).contains("order_link");
+    byLink(
+        counter.getPaymentLink(),
+        "ReturnTickets",
+        "name: '$own' as_credit: true request_id: 'back'");
+
+    var partner =
+        new Explorer("$own").follow(List.of(counter.getPaymentLink(), counter.getBillLink()));
+
+    assertThat(partner.reached).containsExactlyInAnyOrder("$own", "$own/bill");
+    assertThat(partner.links).hasSize(2);
+    assertThat(byLink(counter.getPaymentLink(), "ListCredit", "name: '$own'")).isEmpty();
+    assertThat(partner.answers).noneMatch(answer -> answer.contains(scene.get("$elsewhere")));
+  }
+
+  @Test
+  void aLimitedKeyThatBooksForItselfGetsTheLinkOfItsTickets() {
+    edge.accounts.addKey("key", Set.of(Role.CUSTOMER), List.of(scene.get("$eventId")));
+    var booking =
+        scene.call(
+            Booking.class,
+            "key",
+            "CreateBooking",
+            "parent: '$event' booking { $seats } $visa request_id: 'b'");
+    scene.put("$own", booking.getName());
+
+    assertThat(byLink(booking.getLink(), "GetBooking", "name: '$own'")).contains("code:");
+    assertThat(
+            List.of(
+                scene.field("key", "GetBooking link", "name: '$own'"),
+                scene.field("key", "ListBookings bookings.link", "parent: '$event'")))
+        .containsOnly(booking.getLink());
+  }
+
+  @Test
+  void aSaleLinkEndsWithTheCustomersLinks() {
+    sellToACustomer();
+    var counter = reserveByKey().getCounter();
+
+    scene.call("clerk", "EndCustomerLinks", "name: '$buyer'");
+
+    assertThat(opens(counter.getPaymentLink(), "$own")).isFalse();
+    assertThat(opens(counter.getBillLink(), "$own/bill")).isFalse();
   }
 
   @Test

@@ -103,6 +103,27 @@ class StolenAccountTest {
   }
 
   @Test
+  void anOperatorsRemovalOfASecondFactorEndsTheSessionsAndTheOwnersOwnDoesNot() {
+    owner.enableTotp();
+    owner.ok("auth/DisableTotp", Map.of("name", "users/me", "password", PASSWORD));
+    operator.ok("auth/DisableTotp", Map.of("name", account));
+    owner.enableTotp();
+
+    operator.ok("auth/DisableTotp", Map.of("name", account));
+
+    assertThat(owner.reason("auth/GetUser", ME)).isEqualTo("SESSION_EXPIRED");
+  }
+
+  @Test
+  void aPersonsExportHasTheFormerAddresses() {
+    owner.moveTo(other, PASSWORD);
+
+    var file = clerk.ok("customer/GetCustomer", Map.of("name", account));
+
+    assertThat(file.at("/customer/formerEmails")).map(each -> each.asText()).containsExactly(email);
+  }
+
+  @Test
   void staffFindAStolenAccountByItsFirstAddressAndAnOperatorGivesItBack() {
     stranger.ok("auth/RecoverAccount", recovery(resetToken(), ""));
     stranger.moveTo(other, PASSWORD + "!");

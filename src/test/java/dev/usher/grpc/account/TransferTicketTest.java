@@ -58,6 +58,22 @@ class TransferTicketTest {
   }
 
   @Test
+  void theSenderDoesNotLearnTheFriendsLaterAddress() {
+    var request = request("a-1", friendEmail);
+    request.put("requestId", "once");
+    buyer.ok(TRANSFER, request);
+    var friend = read(office).at("/tickets/0/holder").asText();
+    var later = shop.newEmail();
+
+    office.ok("auth/UpdateContact", Map.of("name", friend, "email", later));
+
+    assertThat(read(office).at("/tickets/0/recipientEmail").asText()).isEqualTo(later);
+    var export = office.ok("customer/GetCustomer", Map.of("name", sold.get("user").asText()));
+    assertThat(List.of(read(buyer), buyer.ok(TRANSFER, request), export))
+        .noneMatch(answer -> answer.toString().contains(later));
+  }
+
+  @Test
   void theBuyerSeesWhereTheTicketWentButNotItsCode() {
     var answer = buyer.ok(TRANSFER, request("a-1", " " + friendEmail + " "));
 

@@ -5,7 +5,9 @@ import static dev.usher.grpc.account.ShopFixture.Visitor.holdRequest;
 import static dev.usher.grpc.testing.EdgeFixture.GOOD_CARD;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.auth.TestTotp;
 import dev.usher.grpc.account.ShopFixture.Visitor;
+import dev.usher.replica.ClusterVersion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,9 +28,13 @@ class UnprovedAddressTest {
   private final Visitor owner = shop.visitor();
 
   private Map<String, String> recovery() {
-    owner.ok("auth/SendPasswordLink", Map.of("email", email));
+    return recovery(shop, email);
+  }
+
+  private static Map<String, String> recovery(ShopFixture house, String address) {
+    house.visitor().ok("auth/SendPasswordLink", Map.of("email", address));
     return Map.of(
-        "token", shop.mailedToken(email, "/account/reset#"), "newPassword", PASSWORD + "!");
+        "token", house.mailedToken(address, "/account/reset#"), "newPassword", PASSWORD + "!");
   }
 
   private Map<String, ?> saleToAccount(String event, String seat) {
@@ -58,23 +64,62 @@ class UnprovedAddressTest {
   }
 
   @Test
-  void noResetPassesASecondFactorAndAnOperatorGivesSuchAnAccountToTheMailboxsOwner(
-      @TempDir Path home) throws IOException {
-    stranger.signUp(email);
-    stranger.enableTotp();
-    assertThat(owner.reason("auth/RecoverAccount", recovery())).isEqualTo("TOTP_CODE_REQUIRED");
+  void aSecondFactorNeedsAProvedAddressOrARoleOfStaff() {
+    var account = stranger.signUp(email).at("/user/name").asText();
+    var secret = stranger.ok("auth/CreateTotpSecret", Map.of()).get("secret").asText();
+    var request =
+        Map.of("password", PASSWORD, "secret", secret, "totpCode", TestTotp.codeNow(secret));
 
-    var given =
-        shop.staff("OPERATOR")
-            .cli(home)
-            .run("", "user", "give-back", email, email, "--remove-second-factor");
+    assertThat(stranger.reason("auth/EnableTotp", request)).isEqualTo("EMAIL_UNCONFIRMED");
 
-    assertThat(given.out()).containsPattern("second factor +no");
-    owner.ok(
-        "auth/RecoverAccount",
-        Map.of("token", shop.mailedToken(email, "/account/reset#"), "newPassword", PASSWORD + "!"));
-    assertThat(stranger.reason("auth/GetUser", Map.of("name", "users/me")))
-        .isEqualTo("SESSION_EXPIRED");
+    var user = Map.of("name", account, "roles", List.of("ROLE_CUSTOMER", "ROLE_GATE"));
+    shop.staff("OPERATOR").ok("auth/UpdateUser", Map.of("user", user, "updateMask", "roles"));
+    stranger.logIn(email);
+    assertThat(stranger.enableTotp()).isNotEmpty();
+  }
+
+  @Test
+  void aHouseWithoutMailLetsEveryAccountSetUpASecondFactor() {
+    try (var quiet = new ShopFixture()) {
+      quiet.restartWithoutMail();
+      var buyer = quiet.visitor();
+      buyer.signUp(email);
+
+      assertThat(buyer.enableTotp()).isNotEmpty();
+    }
+  }
+
+  @Test
+  void aSecondFactorFromBeforeTheUpgradeBlocksNoAddressUnlessItsMailWasStolen(@TempDir Path home)
+      throws IOException {
+    try (var old = new ShopFixture(ClusterVersion.V9)) {
+      var squatter = old.visitor();
+      squatter.signUp(email);
+      squatter.enableTotp();
+      var robbed = old.visitor();
+      var stolen = old.newEmail();
+      var account = robbed.signUp(stolen).at("/user/name").asText();
+      robbed.enableTotp();
+      old.staff("BOX_OFFICE").ok("customer/EndCustomerLinks", Map.of("name", account));
+      old.edge.groups().forEach(log -> log.raiseClusterVersion(ClusterVersion.V10));
+
+      var user = old.visitor().ok("auth/RecoverAccount", recovery(old, email)).get("user");
+
+      assertThat(user.path("totpEnabled").asBoolean()).isFalse();
+      assertThat(squatter.reason("auth/GetUser", Map.of("name", "users/me")))
+          .isEqualTo("SESSION_EXPIRED");
+      assertThat(old.visitor().reason("auth/RecoverAccount", recovery(old, stolen)))
+          .isEqualTo("TOTP_CODE_REQUIRED");
+
+      var given =
+          old.staff("OPERATOR")
+              .cli(home)
+              .run("", "user", "give-back", stolen, stolen, "--remove-second-factor");
+
+      assertThat(given.out()).containsPattern("second factor +no");
+      var token = old.mailedToken(stolen, "/account/reset#");
+      robbed.ok("auth/RecoverAccount", Map.of("token", token, "newPassword", PASSWORD + "!"));
+    }
   }
 
   @Test

@@ -3,9 +3,11 @@ package dev.usher.grpc.bill;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.type.Money;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingPdf;
 import dev.usher.api.counter.v1.ListOpenInvoicesResponse;
+import dev.usher.api.counter.v1.ListShiftsResponse;
 import dev.usher.api.counter.v1.Shift;
 import dev.usher.api.order.v1.SettleResponse;
 import dev.usher.api.report.v1.BookingHistory;
@@ -510,6 +512,71 @@ class SettleTest extends AtTheTill {
     assertThat(accounts()).containsExactly("cash 40");
     assertThat(scene.call(Shift.class, "clerk", "GetShift", "name: '$shift'").getExpectedCash())
         .isEqualTo(closed.getExpectedCash());
+  }
+
+  @Test
+  void aClosedShiftTakesAtMostWhatIsToPay() {
+    var paid = sell(1, 40, "$cash");
+    var first = sell(1, 40, "$school");
+    var second = sell(1, 30, "$school");
+    things.call("clerk", "CloseShift", "name: '$shift' counted_cash" + eur(50));
+    var late = "$cash late_reason: 'Forgotten' ";
+    var both = late + "other_names: '" + second + "' ";
+
+    assertThat(
+            List.of(
+                request(paid, 0, late + "received" + eur(500)),
+                request(first, 40, late + "received" + eur(41)),
+                request(first, 70, both + "received" + eur(71))))
+        .map(request -> things.reason("clerk", "Settle", request))
+        .containsOnly("FIELD_INVALID");
+    settle(first, 70, both + "received" + eur(65));
+
+    assertThat(List.of(paid, first, second))
+        .map(this::balance)
+        .containsExactly("40 40 0 0 0", "40 65 0 0 0", "30 0 0 5 0");
+  }
+
+  @Test
+  void aClosedShiftTakesAnyAmountAtVersion9SoThatItsLogsReplay() {
+    try (var old = new StaffScene(ClusterVersion.V9)) {
+      old.things.call("clerk", "CloseShift", "name: '$shift' counted_cash { $euros } # $sale");
+      var request = request("$sale", 0, "$cash late_reason: 'Forgotten' received" + eur(500));
+
+      assertThat(old.things.reason("clerk", "Settle", request)).isEmpty();
+    }
+  }
+
+  @Test
+  void aClosedShiftShowsItsDifferenceAfterLatePaymentsAndCorrections() {
+    var unpaid = sell(1, 100, "$school");
+    var byCard = sell(1, 20, "$cash");
+    // The drawer has the float of 10, the 100 that nobody has entered, and 2 too little.
+    var counted =
+        scene.call(Shift.class, "clerk", "CloseShift", "name: '$shift' counted_cash" + eur(108));
+    assertThat(counted.hasLateCash()).isFalse();
+    assertThat(counted.getRemainingDifference()).isEqualTo(counted.getDifference());
+
+    settle(unpaid, 100, "$cash late_reason: 'Forgotten'");
+    things.call(
+        "clerk",
+        "CorrectMethod",
+        once(
+            "name: '"
+                + byCard
+                + "' tender { method: METHOD_TERMINAL slip_number: '7' } reason: 'Wrong key'"));
+
+    assertThat(
+            List.of(
+                scene.call(Shift.class, "clerk", "GetShift", "name: '$shift'"),
+                scene
+                    .call(ListShiftsResponse.class, "clerk", "ListShifts", "parent: 'tills/-'")
+                    .getShifts(0)))
+        .map(
+            shift ->
+                List.of(shift.getDifference(), shift.getLateCash(), shift.getRemainingDifference()))
+        .map(amounts -> amounts.stream().map(Money::getUnits).toList())
+        .containsOnly(List.of(78L, 80L, -2L));
   }
 
   @Test

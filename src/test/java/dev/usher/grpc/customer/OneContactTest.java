@@ -479,6 +479,40 @@ class OneContactTest {
   }
 
   @Test
+  void aKeyThatIsLimitedToEventsRenamesOnlyTheGuestThatItHasMade() {
+    var ann = save("display_name: 'Ann'");
+    // The key calls as the scene's owner.
+    scene.put(
+        "$token",
+        edge.accounts.addKey("partner", Set.of(Role.BOX_OFFICE), List.of(scene.get("$eventId"))));
+    var ofAnn = reserveWith("owner", "user: '" + ann + "'", "", "a");
+    var ofClerk = reserveWith("clerk", "display_name: 'Bob'", "", "b");
+    var own = reserveWith("owner", "display_name: 'Cy'", "", "c");
+
+    assertThat(List.of(ofAnn, ofClerk, own))
+        .map(reservation -> renameByKey(reservation, "Eve"))
+        .containsExactly("EVENT_NOT_ALLOWED", "EVENT_NOT_ALLOWED", "");
+    assertThat(renameByKey(ofAnn, "Ann")).isEmpty();
+    assertThat(List.of(ann, buyerOf(ofClerk), buyerOf(own)))
+        .map(user -> record(user).getDisplayName())
+        .containsExactly("Ann", "Bob", "Eve");
+
+    scene.call("clerk", "MergeCustomer", "name: '" + ann + "' other: '" + buyerOf(own) + "'");
+    assertThat(renameByKey(own, "Mallory")).isEqualTo("EVENT_NOT_ALLOWED");
+  }
+
+  private String buyerOf(String booking) {
+    return scene.field("clerk", "GetBooking user", "name: '" + booking + "'");
+  }
+
+  private String renameByKey(String reservation, String name) {
+    return scene.reason(
+        "owner",
+        "UpdateReservation",
+        "name: '%s' display_name: '%s' request_id: '%2$s%1$s'".formatted(reservation, name));
+  }
+
+  @Test
   void aKeyThatIsLimitedToEventsCorrectsOnlyTheBookingAndReadsOnlyItsNumber() {
     var ann = save("display_name: 'Ann' telephone: '030 999' email: '$email'");
     var booking = sellTo(ann, "a");

@@ -109,7 +109,9 @@ class ApiKeyServiceTest {
     api.refusal(OPERATOR, RevokeApiKeyRequest.newBuilder().setName("apiKeys/" + secret));
 
     assertThat(api.create(request)).isEqualTo(current(secret));
-    assertThat(list(OPERATOR)).containsExactly(key.toBuilder().clearSecret().build());
+    assertThat(list(OPERATOR))
+        .containsExactly(
+            key.toBuilder().clearSecret().setCreatorDisplayName("operator@example.org").build());
     assertThat(api.edge.auditLog()).contains(key.getName()).doesNotContain(secret.substring(4));
     assertThat(api.edge.system.applied())
         .noneMatch(entry -> new String(entry.unsafeArray(), ISO_8859_1).contains(secret));
@@ -197,6 +199,16 @@ class ApiKeyServiceTest {
   }
 
   @Test
+  void theListNamesTheCreatorOfAKeyButGivesAClerkNoColleaguesAddress() {
+    api.create(newKey(ROLE_GATE, HAMLET));
+
+    assertThat(list(OPERATOR))
+        .map(ApiKey::getCreatorDisplayName)
+        .containsExactly("operator@example.org");
+    assertThat(list(BOX_OFFICE)).map(ApiKey::getCreatorDisplayName).containsExactly("");
+  }
+
+  @Test
   void aLimitedKeyReachesNothingOfOtherEvents() {
     api.edge.draft("lear");
     var request = newKey(ROLE_ORGANIZER, HAMLET);
@@ -269,7 +281,8 @@ class ApiKeyServiceTest {
     var file = Files.writeString(home.resolve("key"), "\uFEFF" + created.out().strip() + "\r\n");
     var ledger = "ledger hamlet".split(" ");
 
-    assertThat(operator.run("", "api-key", "list").out()).contains("Books", "finance", "hamlet");
+    assertThat(operator.run("", "api-key", "list").out())
+        .containsPattern("Books +finance +hamlet +never +operator@example.org");
     var withFile = program.run("", "ledger", "hamlet", "--api-key-file", "" + file);
     assertThat(withFile.code()).as(withFile.err()).isZero();
 

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.Message;
+import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.chatbot.v1.SendMessageRequest;
 import dev.usher.api.ledger.v1.ListLedgerRecordsResponse;
 import dev.usher.api.policy.v1.Policy;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class EventScopeTest {
   private final EventScope scope = new EventScope(Set.of("hamlet"));
@@ -23,6 +26,20 @@ class EventScopeTest {
     all.addRecordsBuilder().getEventBuilder().setName("events/lear");
 
     assertThat(scope.filter(all.build())).isEqualTo(own.build());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "/tickets/hamlet/b1#u1.sale.MAC, true",
+    "/pay/hamlet/b1#u1.sale.MAC, true",
+    "/pay/hamlet/b1#u1.MAC, false",
+    "/tickets/lear/b1#u1.sale.MAC, false",
+    "/orders/o1#u1.sale.MAC, false"
+  })
+  void aResponseKeepsOnlyTheSaleLinksOfTheKeysEvents(String link, boolean isKept) {
+    var booking = Booking.newBuilder().setLink(link).build();
+
+    assertThat(scope.filter(booking)).isEqualTo(isKept ? booking : Booking.getDefaultInstance());
   }
 
   /** The assistant books whichever event the text names. */

@@ -6,6 +6,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import dev.usher.PropertySeeds.DemandsCoverage;
 import dev.usher.api.table.v1.ContactDetails;
+import dev.usher.directory.AccountDirectoryLimits;
 import dev.usher.directory.AccountDirectoryState;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.RandomDirectoryCommands;
@@ -18,6 +19,7 @@ import dev.usher.grpc.search.IndexedUser.Text;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.Proposal;
 import dev.usher.replica.statemachine.LocalReplica;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,6 +57,9 @@ class UserIndexTest {
           "postal_address", ADDRESSES,
           "telephone", TELEPHONES,
           "note", list("|Mobile: 0171 998877|Aisle seat"));
+
+  /** One character that folds to 18. */
+  private static final String EXPANDING = "\uFDFA";
 
   /** These write texts, or link and erase users. Other commands come less often. */
   private static final Set<CommandCase> FREQUENT =
@@ -264,6 +269,56 @@ class UserIndexTest {
     assertThat(find("lee")).containsExactly("bob", "ann");
   }
 
+  @Test
+  void aNameThatFoldsToThousandsOfLettersIsCutAndItsOwnerIsStillFound() {
+    saveCustomer("ann", "Ann " + EXPANDING.repeat(195));
+    setAddress("ann", 0, "lee@example.org");
+
+    assertThat(find("ann lee@example")).containsExactly("ann");
+    assertThat(indexed().getFirst().length()).isLessThan(5 * IndexedUser.MAX_SOURCE_BYTES);
+  }
+
+  @Test
+  void aUserWithEverMoreTextsFillsEachOfThemOnlyToItsBound() {
+    saveCustomer("ann", "Ann " + EXPANDING.repeat(195));
+    for (int i = 0; i < AccountDirectoryLimits.MAX_BOOKING_ADDRESSES_PER_USER; i++) {
+      setAddress("ann", i, i + "я".repeat(60) + "@example.org");
+    }
+    for (int i = 0; i < 500; i++) {
+      var command = DirectoryCommand.newBuilder();
+      command
+          .getSetReservationContactBuilder()
+          .setUserId("ann")
+          .setEventId("hamlet")
+          .setBookingId("b" + i)
+          .setTelephone("1".repeat(36) + i);
+      apply(command);
+    }
+
+    assertThat(find("ann")).containsExactly("ann");
+    var user = indexed().getFirst();
+    assertThat(List.of(Text.WORDS, Text.SPELLINGS, Text.TELEPHONES, Text.DIGITS))
+        .map(user::text)
+        .noneMatch(text -> text.contains("\uFFFD"))
+        .map(text -> text.getBytes(StandardCharsets.UTF_8).length)
+        .allSatisfy(
+            bytes ->
+                assertThat(bytes)
+                    .isBetween(IndexedUser.MAX_TEXT_BYTES - 1, IndexedUser.MAX_TEXT_BYTES));
+    assertThat(user.length())
+        .isLessThan(4 * IndexedUser.MAX_TEXT_BYTES + 2 * IndexedUser.MAX_SOURCE_BYTES);
+  }
+
+  private void setAddress(String userId, int booking, String email) {
+    var command = DirectoryCommand.newBuilder();
+    command
+        .getSetBookingAddressBuilder()
+        .setUserId(userId)
+        .setBooking("hamlet/b" + booking)
+        .setEmail(email);
+    apply(command);
+  }
+
   private void saveAccount() {
     var command = DirectoryCommand.newBuilder();
     command
@@ -275,11 +330,15 @@ class UserIndexTest {
   }
 
   private List<String> wordsAfterFollowing() {
-    var words = new ArrayList<String>();
+    return indexed().stream().map(user -> user.text(Text.WORDS)).toList();
+  }
+
+  private List<IndexedUser> indexed() {
+    var users = new ArrayList<IndexedUser>();
     for (var block : (List<?>) index.follow().toCompletableFuture().join()) {
-      ((IndexedUser.Block) block).forEach(user -> words.add(user.text(Text.WORDS)));
+      ((IndexedUser.Block) block).forEach(users::add);
     }
-    return words;
+    return users;
   }
 
   private List<String> find(String typed) {

@@ -314,7 +314,9 @@ record Settlers(SimulatedHouse house, Clerks clerks, OrderClerks counter) {
     if (cents(tender.getCashPart()) >= Math.abs(amount)) {
       tender.clearCashPart();
     }
-    var closed = till.anyClosedShift().filter(any -> amount > 0 && house.chance(30));
+    // A closed shift takes at most what is to pay.
+    boolean mayBeLate = amount > 0 && amount <= cents(request.getExpectedBalance());
+    var closed = till.anyClosedShift().filter(any -> mayBeLate && house.chance(30));
     if (closed.isPresent()) {
       call(
           counter.clerk(),

@@ -17,6 +17,8 @@ import dev.usher.api.mail.v1.MessageHoldersRequest;
 import dev.usher.api.mail.v1.MessageHoldersResponse;
 import dev.usher.api.mail.v1.ResendTicketsRequest;
 import dev.usher.api.mail.v1.ResendTicketsResponse;
+import dev.usher.booking.ResourceIds;
+import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.document.TestPdfs;
 import dev.usher.grpc.testing.Interruption;
 import dev.usher.mail.TestInbox;
@@ -129,6 +131,21 @@ class TransferMailTest {
     assertThat(mail.text())
         .contains("Sent on: Stalls, Row F, Seat 2", "To: " + FRIEND, "no longer admits");
     assertThat(codes(mail)).containsExactly(code(0));
+  }
+
+  @Test
+  void aMailThatHasWaitedDoesNotTellTheSenderTheFriendsLaterAddress() {
+    send(1, 2, FRIEND, "");
+    var correction = DirectoryCommand.newBuilder();
+    correction
+        .getSetContactBuilder()
+        .setUserId(ResourceIds.recipientId(ALICE, OutboxFixture.id(1), "seat-2"))
+        .setEmail("later@example.org")
+        .setByStaff(true);
+    box.propose(correction);
+
+    assertThat(all("later@example.org", "transfer")).hasSize(1);
+    assertThat(only(BUYER, "sent").text()).contains("Seat 2").doesNotContain("later@example.org");
   }
 
   @Test

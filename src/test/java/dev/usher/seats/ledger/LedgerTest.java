@@ -9,6 +9,7 @@ import dev.usher.raft.Bytes;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.seats.proto.LedgerEvent;
 import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.SeatSnapshotPiece;
 import dev.usher.seats.storage.ScratchFile;
 import java.util.ArrayList;
@@ -59,6 +60,30 @@ class LedgerTest {
     var digest = new StateDigest();
     ledger.digest(digest);
     return digest.finish();
+  }
+
+  @Test
+  void knowsTheLateCashOfEachShiftAlsoAfterARestore() throws InvalidProtocolBufferException {
+    for (int n = 1; n <= 70; n++) {
+      var record = LedgerRecord.newBuilder().setAfterClose(n > 2);
+      record.getEventBuilder().setEventId("hamlet");
+      for (var method : List.of(Method.METHOD_CASH, Method.METHOD_TERMINAL)) {
+        record
+            .addMoneyBuilder()
+            .setMethod(method)
+            .setAmountMinor(10)
+            .setTillId("main")
+            .setShiftNumber(1 + n % 2);
+      }
+      ledger.append(n, n, record);
+    }
+
+    for (var each : List.of(ledger, restored(ledger.snapshot().toList()))) {
+      assertThat(List.of(1, 2, 3))
+          .map(shift -> each.lateCashOf("main", shift))
+          .containsExactly(340L, 340L, 0L);
+      assertThat(each.lateCashOf("foyer", 1)).isZero();
+    }
   }
 
   @Test
