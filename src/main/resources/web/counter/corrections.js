@@ -125,11 +125,13 @@ export function KindDialog({ booking, event, onDone, onClose }) {
   const more = preview.value?.priceDifference;
   // A booking's own open invoice always takes the difference.
   const paying = useSurcharge(more, {
+    members: [booking],
     ways: booking.counter?.paymentDue && ['later'],
     usual: Boolean(booking.balance?.toSettle) && 'later',
     covered: preview.value,
   });
   const correct = async () => {
+    await paying.savePayer();
     await send('CorrectKind', {
       name,
       ...values,

@@ -291,7 +291,7 @@ function rowsOf(sums, waives, add) {
  *
  * @param {Props & { event: EventJson, sums: ExchangeSumsJson, choice: SeatChoiceJson, onClose: () => void }} props
  */
-function ExchangeDialog({ order, event, isExchangeOnly, isOpen, sums, choice, onDone, onClose }) {
+function ExchangeDialog({ order, old, event, isExchangeOnly, isOpen, sums, choice, onDone, onClose }) {
   const holding = useMemo(
     () => api(COUNTER, 'HoldSeats', { parent: order.newEvent, choice, requestId: newRequestId() }),
     [],
@@ -299,6 +299,7 @@ function ExchangeDialog({ order, event, isExchangeOnly, isOpen, sums, choice, on
   const held = useLoaded(() => holding, []);
   const [reason, setReason] = useState(sums.freeChange ? x.freeChange : '');
   const paying = useSurcharge(sums.payment, {
+    members: [old],
     ways: order.add ? undefined : ['cash', 'terminal', 'later', 'waive'],
     usual: sums.freeChange ? 'waive' : isOpen && 'later',
     covered: sums,
@@ -307,6 +308,7 @@ function ExchangeDialog({ order, event, isExchangeOnly, isOpen, sums, choice, on
   const waives = paying.entry.way === 'waive';
   const exchange = async () => {
     const terms = waives ? { waive: true, reason } : paying.request;
+    await paying.savePayer();
     const sold = await send('ExchangeTickets', {
       ...order,
       ...terms,

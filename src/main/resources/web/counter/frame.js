@@ -11,7 +11,7 @@ import { inArea } from '../staff/area.js';
 import { Loaded } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
 import { CloseShift, OpenShift } from './shift.js';
-import { hasUnanswered, isSending, repeatUnanswered, useShifts } from './till.js';
+import { hasUnanswered, isSending, isUnansweredPayment, repeatUnanswered, useShifts } from './till.js';
 import { t } from './words.js';
 
 /** @import { ShiftJson } from '@api/counter/v1/counter_service_pb.js' */
@@ -35,23 +35,28 @@ export function CounterFrame({ title, children }) {
 export function UnlessUnanswered({ children }) {
   const [isRepeating, setRepeating] = useState(false);
   const [refusal, setRefusal] = useState(/** @type {Error | undefined} */ (undefined));
-  if (!useStore(isSending) && hasUnanswered() && !isRepeating) setRepeating(true);
+  const [isPayment, setPayment] = useState(true);
+  if (!useStore(isSending) && hasUnanswered() && !isRepeating) {
+    setRepeating(true);
+    setPayment(isUnansweredPayment());
+  }
+  const words = isPayment ? t : t.withoutMoney;
   /** @param {Error} error */
   const refused = (error) => {
     setRefusal(error);
     setRepeating(false);
   };
   return html`
-    ${refusal && html`<p><b>${t.notRecorded}</b></p><${Problem} error=${refusal} texts=${{ ...o.problems, ...t.problems }} />`}
-    ${isRepeating ? html`<${Unanswered} onRefused=${refused} onRecorded=${() => setRepeating(false)} />` : children}`;
+    ${refusal && html`<p><b>${words.notRecorded}</b></p><${Problem} error=${refusal} texts=${{ ...o.problems, ...t.problems }} />`}
+    ${isRepeating ? html`<${Unanswered} words=${words} onRefused=${refused} onRecorded=${() => setRepeating(false)} />` : children}`;
 }
 
-/** @param {{ onRecorded: () => void, onRefused: (error: Error) => void }} props */
-function Unanswered({ onRecorded, onRefused }) {
+/** @param {{ words: typeof t.withoutMoney, onRecorded: () => void, onRefused: (error: Error) => void }} props */
+function Unanswered({ words, onRecorded, onRefused }) {
   const { run, isBusy } = useAction(() =>
     repeatUnanswered().then(
       (booking) => {
-        notify(t.recorded);
+        notify(words.recorded);
         onRecorded();
         navigate(inArea(booking.name));
       },
@@ -60,8 +65,8 @@ function Unanswered({ onRecorded, onRefused }) {
   );
   useEffect(() => void run(), []);
   return html`
-    <${Note} title=${t.unanswered}>
-      <p>${t.unansweredText}</p>
+    <${Note} title=${words.unanswered}>
+      <p>${words.unansweredText}</p>
       <button class="quiet" aria-busy=${isBusy} onClick=${() => run()}>${w.tryAgain}</button>
     <//>`;
 }

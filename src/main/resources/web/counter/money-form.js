@@ -10,10 +10,12 @@ import { Dialog } from '../staff/dialog.js';
 import { AmountField, CheckField, Switch, TextField, useValues } from '../staff/fields.js';
 import { Loaded } from '../staff/layout.js';
 import { ReasonField, useTender } from './parts.js';
+import { usePayer } from './payer.js';
 import { OpenShift, ShiftField } from './shift.js';
 import { useShifts } from './till.js';
 import { t } from './words.js';
 
+/** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { SettleResponseJson } from '@api/order/v1/counter_order_service_pb.js' */
 /** @import { Money } from '../shared/words.js' */
 /** @import { FactRows } from '../staff/layout.js' */
@@ -54,12 +56,12 @@ export function useEntry(offered, usual) {
  *
  * @param {ReturnType<typeof useEntry>} entry
  * @param {Money | undefined} total
- * @param {{ isPayout?: boolean, takesAny?: boolean, mayBeLate?: boolean }} options `takesAny` adds a field for another amount
+ * @param {{ isPayout?: boolean, takesAny?: boolean, mayBeLate?: boolean, forgives?: boolean }} options `takesAny` adds a field for another amount
  */
 export function useMoney(
   { values, field, change, ways, way, shift, shifts },
   total,
-  { isPayout, takesAny, mayBeLate } = {},
+  { isPayout, takesAny, mayBeLate, forgives } = {},
 ) {
   const [isOpening, setOpening] = useState(false);
   const isAtTill = way === 'cash' || way === 'terminal';
@@ -76,9 +78,9 @@ export function useMoney(
   const givesChange = way === 'cash' && !isPayout && !isLate;
   const rest = difference(total, amount);
   const outcome =
-    nanos(rest) > 0
+    nanos(rest) > 0 && !forgives
       ? t.remains(exactMoney(rest))
-      : isFree(rest)
+      : nanos(rest) >= 0
         ? t.clears
         : t.surplus(exactMoney(difference(amount, total)));
   const askForShift = () => {
@@ -100,6 +102,7 @@ export function useMoney(
       lateReason: isLate ? values.reason : undefined,
     },
     isShort: Boolean(hasAmount && amount) && nanos(rest) > 0,
+    rest,
     isWrong: lacksShift || ((givesChange || way === 'terminal') && paying.isWrong),
     change: givesChange ? paying.change : undefined,
     choice: html`<${Switch} label=${t.method} options=${ways.map((each) => [each, t.ways[each]])} ...${field('way')} value=${way} />`,
@@ -130,12 +133,12 @@ export function useWayFocus({ way, shift, isReady }, isShown = true) {
 
 /**
  * How a change's higher price is paid: now at the till, later, or in one of the other ways. If a waiting refund pays,
- * the till takes nothing, since it would take the whole price.
+ * the till takes nothing, since it would take the whole price. Call `savePayer` before the change.
  *
  * @param {Money | undefined} payment
- * @param {{ ways?: Way[], usual?: Way | false, covered?: Covered }} options
+ * @param {{ members: (BookingJson | undefined)[], ways?: Way[], usual?: Way | false, covered?: Covered }} options `members` as in `usePayer`
  */
-export function useSurcharge(payment, { ways = ['cash', 'terminal', 'later'], usual, covered = {} }) {
+export function useSurcharge(payment, { members, ways = ['cash', 'terminal', 'later'], usual, covered = {} }) {
   const isDue = nanos(payment) > 0;
   /** @type {Way[]} */
   const offered = covered.paidByRefund ? ['refund', ...ways.filter((way) => way === 'waive')] : ways;
@@ -148,11 +151,16 @@ export function useSurcharge(payment, { ways = ['cash', 'terminal', 'later'], us
       : entry.way === 'later' && t.laterText;
   const hasChoice = !covered.paidByRefund || offered.length > 1;
   const money = useMoney(entry, payment);
+  const leavesDebt = entry.way === 'later' || (entry.way === 'refund' && !isFree(covered.leftToPay));
+  const payer = usePayer(members, isDue && leavesDebt);
   return {
     ...money,
     entry,
+    savePayer: payer.save,
     request: { payLater: true, tender: money.request.tender },
-    fields: isDue && html`${hasChoice && money.choice}${money.fields}${hint && html`<p class="hint">${hint}</p>`}`,
+    fields:
+      isDue &&
+      html`${hasChoice && money.choice}${money.fields}${payer.field}${hint && html`<p class="hint">${hint}</p>`}`,
   };
 }
 

@@ -13,7 +13,7 @@ import { html, useRef, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { serverNow } from '../shared/rpc.js';
 import { useLoaded, useStore } from '../shared/store.js';
-import { isFree, nanos } from '../shared/words.js';
+import { difference, isFree, nanos } from '../shared/words.js';
 import { api, hasRole } from '../staff/api.js';
 import { inArea } from '../staff/area.js';
 import { Confirm, Dialog } from '../staff/dialog.js';
@@ -24,6 +24,8 @@ import { Performance } from '../staff/performance.js';
 import { houseZone } from '../staff/words.js';
 import { extrasOf, extraText, LineText, loadBill, payingOrderOf } from './bill.js';
 import { OwedElsewhere, useEntry, useMoney, useWayFocus, waysOfRoles, withChange } from './money-form.js';
+import { OwnVouchers } from './own-vouchers.js';
+import { usePayer } from './payer.js';
 import { basket, COUNTER_ORDERS, caller, eventsOf, lastOrder, send, toRequest } from './till.js';
 import { t } from './words.js';
 
@@ -85,7 +87,7 @@ function Settling({ bill: name, about, way: firstWay, loaded: bill, state, onDon
   const hasSeats = lines.length + eventsOf(items).length > 0;
   const canWait = hasRole('BOX_OFFICE') && hasSeats;
   const entry = useEntry([...waysOfRoles(), canWait && 'later', canWait && 'invoice'], firstWay);
-  const { values, field } = useValues({ withExtras: true, payByTime: usualDeadline(items, lines) });
+  const { values, field } = useValues({ withExtras: true, setsOff: false, payByTime: usualDeadline(items, lines) });
   const { way } = entry;
   const { payByTime } = values;
   const isNow = way !== 'later' && way !== 'invoice';
@@ -108,9 +110,8 @@ function Settling({ bill: name, about, way: firstWay, loaded: bill, state, onDon
   }, [JSON.stringify([all, isPlain, prices])]);
   // A gift voucher could be spent before it is paid, so it waits unless all the money is there.
   const typed = isNow && hasSeats ? entry.values.typed?.amount : undefined;
-  const leavesGifts =
-    (hasKeptGifts || invoiced.length < items.length) &&
-    (way === 'invoice' || (Boolean(typed) && nanos(typed) < nanos(whole.value?.money)));
+  const hasGifts = hasKeptGifts || invoiced.length < items.length;
+  const leavesGifts = hasGifts && (way === 'invoice' || (Boolean(typed) && nanos(typed) < nanos(whole.value?.money)));
   const request = leavesGifts ? { ...all, gifts: [], keptExtras: keptExtras && !hasKeptGifts } : all;
   const lessGifts = useLoaded(
     async () => (leavesGifts ? api(COUNTER_ORDERS, 'QuoteCounterOrder', { items: request }) : undefined),
@@ -118,16 +119,25 @@ function Settling({ bill: name, about, way: firstWay, loaded: bill, state, onDon
   );
   const quoted = leavesGifts ? lessGifts : whole;
   const quote = quoted.value;
-  // The fields keep their currency and the keyboard while the next quote loads.
-  const due = useRef(quote?.money);
-  due.current = quote?.money ?? due.current;
-  const money = useMoney(entry, due.current, { takesAny: hasSeats && !isFree(due.current) });
   const first = bill.lines[0]?.name;
   const preview = useLoaded(
     async () => (first ? api(COUNTER_ORDERS, 'Settle', { name: first, validateOnly: true }) : {}),
     [first],
   );
+  const { owedElsewhere, owingPurchases } = preview.value ?? {};
+  const maySetOff = isNow && hasSeats && !hasGifts && Boolean(owedElsewhere);
+  const setOff =
+    maySetOff && values.setsOff && (nanos(owedElsewhere) < nanos(quote?.money) ? owedElsewhere : quote?.money);
+  const toPay = quote && (setOff ? difference(quote.money, setOff) : quote.money);
+  // The fields keep their currency and the keyboard while the next quote loads.
+  const due = useRef(toPay);
+  due.current = toPay ?? due.current;
+  const money = useMoney(entry, due.current, { takesAny: hasSeats && !isFree(due.current) });
   const payer = name ? bill : customer;
+  const unnamed = usePayer(
+    lines.map(({ booking }) => booking),
+    money.isShort,
+  );
   const terms = useInvoiceTerms(payer);
   const user = !name && customer ? { user: customer.name } : undefined;
 
@@ -157,8 +167,10 @@ function Settling({ bill: name, about, way: firstWay, loaded: bill, state, onDon
     finish(kept, payer?.email ? t.linkSent : t.keptWithoutMail);
   };
   const sell = async () => {
-    const payment = isNow ? money.request : { invoice: terms.invoice };
-    if (isPlain && way !== 'transfer' && !money.request.received) {
+    await unnamed.save();
+    const offset = setOff && { received: money.request.received ?? toPay, setOffPurchases: owingPurchases };
+    const payment = isNow ? { ...money.request, ...offset } : { invoice: terms.invoice };
+    if (isPlain && !setOff && way !== 'transfer' && !money.request.received) {
       await send('PayBooking', { ...payment, name: reservations[0], expectedTotal: quote?.money });
       return finish(reservations, isNow ? withChange(t.paymentTaken, money.change) : invoiceWords.issued);
     }
@@ -187,12 +199,13 @@ function Settling({ bill: name, about, way: firstWay, loaded: bill, state, onDon
     invoice: html`${terms.fields}<p class="hint">${invoiceWords.sellText}</p>`,
   };
   const sums = quote && [
-    [t.total, isNow && quote.spentVouchers?.length ? exactMoney(quote.total) : ''],
+    [t.total, isNow && (setOff || quote.spentVouchers?.length) ? exactMoney(quote.total) : ''],
     ...(quote.spentVouchers ?? []).map(({ voucher, amount }) => [
       v.title(voucher?.number),
       exactMoney(negated(amount)),
     ]),
-    [leavesGifts ? t.withoutGifts : o.toPay, exactMoney(quote.money)],
+    setOff && [t.setOffRow, exactMoney(negated(setOff))],
+    [leavesGifts ? t.withoutGifts : o.toPay, exactMoney(toPay)],
   ];
   const label = { later: items.length > 0 ? t.reserve : t.saveAndSend, invoice: invoiceWords.sell };
   const texts = { ...t.problems, ...o.problems, PRICE_CHANGED: t.stale };
@@ -204,18 +217,20 @@ function Settling({ bill: name, about, way: firstWay, loaded: bill, state, onDon
       <${Lines} lines=${bill.lines} picked=${picked} onChange=${setPicked} isSole=${Boolean(name) && bill.lines.length === 1} />
       ${extras.length > 0 && html`<${CheckField} label=${extras.map(extraText).join(', ')} ...${field('withExtras')} />`}
       ${name && inBasket.length > 0 && html`<p class="hint">${t.basketStays}</p>`}
+      ${maySetOff && html`<${CheckField} label=${t.setOff(exactMoney(owedElsewhere))} ...${field('setsOff')} />`}
       <div role="status">${sums && html`<${Facts} kind="sums" rows=${sums} />`}</div>
       ${money.choice}
       <${Problem} error=${state.error ?? quoted.error} texts=${texts} labels=${{ items: o.items }} />
       <div class="stack" ref=${box}>
         ${asksFirst && customerField}
-        ${way === 'terminal' && !isFree(quote?.money) && html`<p>${o.terminalText}</p>`}
+        ${way === 'terminal' && !isFree(toPay) && html`<p>${o.terminalText}</p>`}
         ${Reflect.get(fields, way) ?? money.fields}
       </div>
       ${money.isShort && html`<p><b>${t.issues}</b></p>`}
       ${leavesGifts && html`<p><b>${isNow ? t.giftsNeed(exactMoney(whole.value?.money)) : t.giftsNotInvoiced} ${hasRole('BOX_OFFICE') ? t.giftsWait : t.giftsEnd}</b></p>`}
-      <${OwedElsewhere} ...${preview.value} />
-      ${isNow && hasSeats && html`<${Vouchers} vouchers=${vouchers} onChange=${setVouchers} />`}
+      ${unnamed.field}
+      ${!maySetOff && html`<${OwedElsewhere} ...${preview.value} />`}
+      ${isNow && hasSeats && html`<${Vouchers} user=${name ? bill.user : customer?.name} currency=${due.current?.currencyCode} vouchers=${vouchers} onChange=${setVouchers} />`}
       ${!asksFirst && customerField && html`<details open=${Boolean(customer) || needsCustomer}><summary>${t.customer}</summary>${customerField}</details>`}
     <//>
     ${money.opening}`;
@@ -240,8 +255,8 @@ function Lines({ lines, picked, isSole, onChange }) {
   );
 }
 
-/** @param {{ vouchers: VoucherJson[], onChange: (vouchers: VoucherJson[]) => void }} props */
-function Vouchers({ vouchers, onChange }) {
+/** @param {{ user?: string, currency?: string, vouchers: VoucherJson[], onChange: (vouchers: VoucherJson[]) => void }} props */
+function Vouchers({ user, currency, vouchers, onChange }) {
   const [code, setCode] = useState('');
   const add = useAction(async () => {
     if (!code.trim()) return;
@@ -256,6 +271,7 @@ function Vouchers({ vouchers, onChange }) {
     add.run();
   };
   return html`
+    <${OwnVouchers} ...${{ user, currency }} chosen=${vouchers} onChoose=${(/** @type {VoucherJson} */ own) => onChange([...vouchers, own])} />
     <div class="adding">
       <${TextField} label=${o.code} name="voucherCode" maxlength="100" spellcheck=${false} pattern="(?!)" title=${t.addVoucherFirst} value=${code} onChange=${setCode} onKeyDown=${onKeyDown} />
       <button type="button" class="quiet" aria-busy=${add.isBusy} onClick=${add.run}>${o.add}</button>

@@ -16,6 +16,7 @@ import { Facts, Loaded } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
 import { Performance } from '../staff/performance.js';
 import { OwedElsewhere, useEntry, useMoney, useWayFocus, waysOfRoles } from './money-form.js';
+import { usePayer } from './payer.js';
 import { COUNTER_ORDERS, lastOrder, send } from './till.js';
 import { t } from './words.js';
 
@@ -70,11 +71,16 @@ function LateSale({ all, reload, onClose: close }) {
   const due = preview.value?.balance?.toSettle;
   const entry = useEntry(waysOfRoles());
   const money = useMoney(entry, due, { takesAny: true });
+  const payer = usePayer(
+    all.map(({ booking }) => booking),
+    money.isShort,
+  );
   // Only the first price moves the keyboard, so that it stays in the list while seats are ticked.
   const box = useWayFocus(entry, Boolean(due) || all.some(({ seats }, i) => seats !== picked[i]));
   if (!entry.isReady) return html`<span hidden aria-busy="true"></span>`;
 
   const action = async () => {
+    await payer.save();
     const order = await send('Settle', { ...chosen, ...money.request, expectedBalance: due }).catch(explain);
     lastOrder.set({ change: money.change });
     navigate(inArea(order.name));
@@ -110,6 +116,7 @@ function LateSale({ all, reload, onClose: close }) {
       <div role="status">${due && html`<${Facts} kind="sums" rows=${[[o.toPay, exactMoney(due)]]} />`}</div>
       ${due && money.choice}
       <div class="stack" ref=${box}>${due && money.fields}</div>
+      ${payer.field}
       ${money.isShort && html`<p><b>${t.issues}</b></p>`}
       <${OwedElsewhere} ...${preview.value} />
     <//>

@@ -14,16 +14,19 @@ import { difference, isFree, nanos } from '../shared/words.js';
 import { api, hasRole } from '../staff/api.js';
 import { inArea } from '../staff/area.js';
 import { Confirm, Dialog, useDialogs } from '../staff/dialog.js';
-import { CheckField } from '../staff/fields.js';
+import { CheckField, useValues } from '../staff/fields.js';
 import { Loaded } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
 import { OwedElsewhere, useEntry, useMoney, useWayFocus, waysOfRoles, withChange } from './money-form.js';
+import { ReasonField } from './parts.js';
+import { usePayer } from './payer.js';
 import { Settle } from './settle-dialog.js';
 import { SettleLapsed } from './settle-lapsed.js';
 import { COUNTER, COUNTER_ORDERS, send } from './till.js';
 import { t } from './words.js';
 
 /** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { SettleResponseJson } from '@api/order/v1/counter_order_service_pb.js' */
 /** @import { OrderJson } from '@api/order/v1/order_service_pb.js' */
 /** @import { Column } from '../staff/table.js' */
 
@@ -68,7 +71,7 @@ async function loadBalance({ booking: { name, balance }, isSubscription }, joine
   const own = (isSubscription && (await api(SERIES, 'GetSubscription', { name })).purchases) || [
     balance?.purchase ?? name ?? '',
   ];
-  const names = { name: own[0], otherNames: [...own.slice(1), ...joined] };
+  const names = { name: own[0], otherNames: [...new Set([...own.slice(1), ...joined])] };
   const [preview, { booking: first = {}, buyer }] = await Promise.all([
     api(COUNTER_ORDERS, 'Settle', { ...names, validateOnly: true }),
     api('report.ReportService', 'GetBookingHistory', { name: own[0] }),
@@ -77,18 +80,21 @@ async function loadBalance({ booking: { name, balance }, isSubscription }, joine
   const unpaid =
     hasRole('FINANCE') && preview.balance?.standing === 'STANDING_TO_PAY' ? await unpaidPurchases(first) : [];
   const joinable = unpaid.filter((each) => !own.includes(each)).slice(0, MAX_PURCHASES - own.length);
-  return { ...preview, names, buyer, joinable, counter: first.counter };
+  return { ...preview, names, buyer, joinable, first };
 }
 
 /** @param {Props} props */
 function SettleBalance(props) {
   const { order, isFurther, reload, onDone } = props;
   const [joined, setJoined] = useState(/** @type {string[]} */ ([]));
-  const state = useLoaded(() => loadBalance(props, joined), [joined]);
+  const [setOff, chooseSetOff] = useState(/** @type {SettleResponseJson | undefined} */ (undefined));
+  const state = useLoaded(() => loadBalance(props, [...joined, ...(setOff?.owingPurchases ?? [])]), [joined, setOff]);
+  const { values, field } = useValues({ forgives: false, forgiveReason: t.forgiveReason });
   // What was typed stays while a stale balance is read again.
   const last = useRef(state.value);
   last.current = state.value ?? last.current;
-  const { names, balance = {}, counter = {}, buyer, joinable = [] } = last.current ?? {};
+  const { names, balance = {}, first, buyer, joinable = [] } = last.current ?? {};
+  const counter = first?.counter ?? {};
   const zero = { currencyCode: balance.value?.currencyCode };
   const { toSettle = zero } = balance;
   const isPayout = !isFurther && nanos(toSettle) < 0;
@@ -96,14 +102,29 @@ function SettleBalance(props) {
   const takes = Boolean(isFurther) || nanos(toSettle) > 0;
   const needsWay = takes || isPayout || isReserved;
   const total = isPayout ? difference(zero, toSettle) : nanos(toSettle) > 0 ? toSettle : zero;
+  const owes = nanos(toSettle) > 0 && !isReserved && !isFurther;
+  const mayForgive = owes && hasRole('FINANCE');
   const entry = useEntry(
     isFurther
       ? ['transfer']
-      : [...waysOfRoles(), isPayout && 'voucher', isPayout && counter.imported && hasRole('BOX_OFFICE') && 'elsewhere'],
+      : [
+          ...waysOfRoles(),
+          mayForgive && !isFree(balance.paid) && 'waive',
+          isPayout && 'voucher',
+          isPayout && counter.imported && hasRole('BOX_OFFICE') && 'elsewhere',
+        ],
     isPayout && Boolean(counter.payments?.some(({ method }) => method === 'terminal')) && 'terminal',
   );
   const { way } = entry;
-  const money = useMoney(entry, total, { isPayout, takesAny: takes, mayBeLate: takes && !isReserved });
+  const money = useMoney(entry, total, {
+    isPayout,
+    takesAny: takes,
+    mayBeLate: takes && !isReserved,
+    forgives: mayForgive && values.forgives,
+  });
+  const forgives = mayForgive && (way === 'waive' || (money.isShort && values.forgives));
+  const payer = usePayer([first], owes && money.isShort && !forgives);
+  const owed = setOff ?? (owes && last.current?.owedElsewhere ? last.current : undefined);
   const box = useWayFocus(entry, Boolean(names));
   const isPageStale = useRef(false);
   const onClose = () => {
@@ -121,7 +142,9 @@ function SettleBalance(props) {
       ...names,
       expectedBalance: toSettle,
       ...(needsWay && (Reflect.get(others, way) ?? money.request)),
+      ...(forgives && { forgiveReason: values.forgiveReason }),
     };
+    await payer.save();
     const { name } = await send('Settle', request).catch((error) => {
       isPageStale.current = true;
       if (error.reason === 'PRICE_CHANGED') state.reload();
@@ -144,14 +167,18 @@ function SettleBalance(props) {
   const hint =
     isPayout && Reflect.get({ transfer: t.sentBack, voucher: o.asCreditHint, elsewhere: t.elsewhereText }, way);
   return html`
-    <${Confirm} title=${t.settle} label=${isPayout ? t.payOut : takes ? t.takePayment : t.settle} ...${{ action, onClose, sums }} texts=${{ ...t.problems, PRICE_CHANGED: t.stale }}
+    <${Confirm} title=${t.settle} label=${isPayout ? t.payOut : takes && way !== 'waive' ? t.takePayment : t.settle} ...${{ action, onClose, sums }} texts=${{ ...t.problems, PRICE_CHANGED: t.stale, CREDIT_EXCEEDS_PRICE: t.forgiveProblem }}
       head=${html`<p><b><bdi>${nameOf(buyer)}</bdi></b></p>`} disabled=${!state.value || isIdle || lacksGifts || (needsWay && money.isWrong)}>
       <${Problem} error=${state.error} retry=${state.reload} />
       ${joinable.length + joined.length > 0 && html`<${CheckField} label=${t.withOthers(joined.length || joinable.length)} name="withOthers" value=${joined.length > 0} onChange=${(isOn = false) => setJoined(isOn ? joinable : [])} />`}
+      ${owed && html`<${CheckField} label=${t.setOff(exactMoney(owed.owedElsewhere))} name="setOff" value=${Boolean(setOff)} onChange=${(isOn = false) => chooseSetOff(isOn ? owed : undefined)} />`}
       ${needsWay ? html`${money.choice}<div class="stack way-fields" ref=${box}>${money.fields}</div>` : html`<p>${isIdle ? t.nothingOpen : t.covered}</p>`}
+      ${mayForgive && money.isShort && html`<${CheckField} label=${t.forgive(exactMoney(money.rest))} ...${field('forgives')} />`}
+      ${forgives && html`<${ReasonField} hint=${t.forgiveHint} ...${field('forgiveReason')} />`}
+      ${payer.field}
       ${hint && html`<p class="hint">${hint}</p>`}
       ${isReserved && money.isShort && html`<p><b>${lacksGifts ? t.giftsNeedAll : t.issues}</b></p>`}
-      <${OwedElsewhere} ...${last.current} />
+      ${!owed && html`<${OwedElsewhere} ...${last.current} />`}
     <//>
     ${money.opening}`;
 }

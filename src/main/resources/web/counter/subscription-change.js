@@ -133,21 +133,27 @@ function ChangeDialog(props) {
     return html`<${Dialog} ...${frame}><${AgreedElsewhere} error=${preview.error} /><//>`;
   if (preview.error) return html`<${Dialog} ...${frame}><${Problem} error=${preview.error} texts=${problems()} /><//>`;
   if (!sums) return html`<span hidden aria-busy="true"></span>`;
-  /** @param {object} [tender] */
-  const change = (tender) =>
-    send('ChangeSubscription', { ...request, tender, expectedTotal: sums.newTotal }).catch(refused);
+  /** Naming the payer changes the subscription's etag. @type {(tender: object | undefined, isNamed: boolean) => Promise<unknown>} */
+  const change = async (tender, isNamed) => {
+    const { etag } = isNamed ? (await loadSubscription(name)).subscription : subscription;
+    return send('ChangeSubscription', { ...request, etag, tender, expectedTotal: sums.newTotal }).catch(refused);
+  };
   return html`<${Confirmation} ...${props} ...${frame} ...${{ sums, change }} />`;
 }
 
-/** @param {Asked & { sums: SubscriptionChangeJson, change: (tender?: object) => Promise<unknown> }} props */
+/** @param {Asked & { sums: SubscriptionChangeJson, change: (tender: object | undefined, isNamed: boolean) => Promise<unknown> }} props */
 function Confirmation({ name, subscription, events, dates, choice, seats, sums, change, onClose }) {
   const { newTotal, payment, refund } = sums;
-  const paying = useSurcharge(payment, { usual: Boolean(subscription.balance?.toSettle) && 'later', covered: sums });
+  const paying = useSurcharge(payment, {
+    members: subscription.bookings ?? [],
+    usual: Boolean(subscription.balance?.toSettle) && 'later',
+    covered: sums,
+  });
   const isConfirmed = sums.keepsTickets && events.length > 0;
   const covered = refundRows(sums);
   const box = useWayFocus(paying.entry);
   const action = async () => {
-    await change(paying.request.tender);
+    await change(paying.request.tender, await paying.savePayer());
     notify(withChange(isConfirmed ? t.confirmed : t.changed, paying.change));
     navigate(`${subscriptionPath(name)}${isConfirmed ? '' : '#changed'}`, { replace: true });
   };

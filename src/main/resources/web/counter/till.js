@@ -149,6 +149,12 @@ export const isSending = new Store(false);
 
 export const hasUnanswered = () => Boolean(unanswered.get());
 
+/** Whether the call that has no answer yet takes or pays any money. */
+export const isUnansweredPayment = () =>
+  ['tender', 'bankTransfer', 'lostPayment', 'asVoucher'].some((key) =>
+    Reflect.get(unanswered.get()?.request ?? {}, key),
+  );
+
 /**
  * Keeps the call until its outcome is known, so that it is repeated under its ID instead of being made again.
  *

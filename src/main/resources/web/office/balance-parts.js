@@ -4,7 +4,7 @@ import { balanceWords, linesOf, standingText } from '../shared/balance.js';
 import { html } from '../shared/preact.js';
 import { inArea } from '../staff/area.js';
 import { Badge, Figures } from '../staff/layout.js';
-import { houseZone, when } from '../staff/words.js';
+import { day, houseZone, when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
 import { b } from './booking-words.js';
 import { o } from './order-words.js';
@@ -43,7 +43,9 @@ function whereOwed(balance) {
 /** @param {{ balance?: Balance, shown?: (string | undefined)[] }} props `shown` names the members that the page lists itself */
 export function BalanceBar({ balance, shown = [] }) {
   if (!balance?.value) return null;
-  const dueBy = balance.payByTime && b.dueBy(when(balance.payByTime, houseZone()));
+  // A reservation lapses at a minute, and an invoice is due on a day.
+  const deadline = balance.standing === 'STANDING_RESERVED' ? when : day;
+  const dueBy = balance.payByTime && b.dueBy(deadline(balance.payByTime, houseZone()));
   const hints = {
     toPay: balance.badDebt ? b.ofItBadDebt(exactMoney(balance.badDebt)) : dueBy,
     owed: whereOwed(balance),

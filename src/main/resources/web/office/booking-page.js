@@ -30,6 +30,7 @@ import { b } from './booking-words.js';
 import { CustomerLink } from './customer-field.js';
 import { FailedRefund } from './failed-refunds.js';
 import { loadHall } from './hall-places.js';
+import { TermsDialog } from './invoice-dialogs.js';
 import { t as invoiceWords } from './invoice-words.js';
 import { SeriesOfPart, VoucherRefunds } from './order-parts.js';
 import { o } from './order-words.js';
@@ -99,6 +100,7 @@ function Booking({ shown, reload }) {
     canSend && [b.resend, open(ResendDialog)],
     can(booking, 'ACTION_PRINT') && [b.pdf, pdf.run],
     booking.counter?.invoiceDueTime && [invoiceWords.print, invoice.run],
+    booking.balance?.invoiced && [invoiceWords.terms, open(TermsDialog)],
     booking.receipts && [buyerWords.title, open(ReceiptBuyerDialog)],
     can(booking, 'ACTION_CREDIT') && [b.credit, open(CreditDialog)],
   ];
@@ -207,6 +209,7 @@ function Money({ booking }) {
       <${Facts} rows=${[
         [b.firstTotal, total && exactMoney(total)],
         [b.promoCode, promoCode],
+        [invoiceWords.buyerOrderNumber, booking.balance?.buyerOrderNumber],
         [
           counterWords.method,
           [...new Set(payments?.filter(isOwnMethod).map(({ method }) => methodName(method, booking.wayToPay)))].join(

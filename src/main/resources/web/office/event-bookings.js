@@ -16,6 +16,7 @@ import { b } from './booking-words.js';
 import { allPages } from './catalog.js';
 import { Downloads } from './downloads.js';
 import { loadHall } from './hall-places.js';
+import { t as invoiceWords } from './invoice-words.js';
 import { OpenOrders } from './order-parts.js';
 import { usePageState } from './parts.js';
 import { REPORTS, SCAN } from './report-parts.js';
@@ -186,7 +187,11 @@ function DoorList({ event, describe }) {
   };
   /** @type {Column<DoorPartyJson>[]} */
   const columns = [
-    { title: b.holder, cell: ({ holder }) => html`<${PersonName} person=${holder} />` },
+    {
+      title: b.holder,
+      cell: ({ holder, toPay }) =>
+        html`<${PersonName} person=${holder} />${toPay && html` <${Badge} tone="warn">${invoiceWords.toPay}<//>`}`,
+    },
     {
       title: b.number,
       isMinor: true,

@@ -10,7 +10,7 @@ import { TextField } from '../staff/fields.js';
 import { Badge, Figures, PageHeader } from '../staff/layout.js';
 import { matches } from '../staff/matches.js';
 import { Table } from '../staff/table.js';
-import { houseZone, when } from '../staff/words.js';
+import { day, houseZone } from '../staff/words.js';
 import { exactMoney, moneyOrDash } from './amounts.js';
 import { b } from './booking-words.js';
 import { allPages } from './catalog.js';
@@ -80,7 +80,7 @@ function Invoices() {
       cell: (row) =>
         html`<bdi>${row.buyerDisplayName ?? row.customerDisplayName}</bdi> ${row.overdue && html`<${Badge} tone="bad">${t.overdue}<//>`}<small>${row.customerEmail}</small>`,
     },
-    { title: t.due, isMinor: true, cell: (row) => when(dueOf(row), houseZone()) },
+    { title: t.due, isMinor: true, cell: (row) => day(dueOf(row), houseZone()) },
     { title: t.open, kind: 'number', cell: (row) => moneyOrDash(openOf(row)) },
     settle.column,
   ];

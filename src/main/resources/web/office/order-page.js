@@ -21,6 +21,7 @@ import { BookingBadge, nameOf } from './booking-parts.js';
 import { b } from './booking-words.js';
 import { CustomerLink } from './customer-field.js';
 import { FailedRefund } from './failed-refunds.js';
+import { TermsDialog } from './invoice-dialogs.js';
 import { t as invoiceWords } from './invoice-words.js';
 import { LowerDialog, leftOf, RefundQuestion } from './order-credits.js';
 import { ORDERS, OrderBadge, VoucherRefunds } from './order-parts.js';
@@ -72,6 +73,7 @@ function Order({ shown, reload }) {
   const canSend = offers(order, 'ACTION_RESEND') && (buyer?.guest || buyer?.email);
   const more = [
     canSend && [b.resend, open(ResendDialog)],
+    order.balance?.invoiced && [invoiceWords.terms, open(TermsDialog, { booking: order })],
     offers(order, 'ACTION_CANCEL') && [o.cancel, open(CancelDialog)],
   ];
   /** Leads to the only tickets that allow an action, or asks which. @param {keyof typeof PATHS} action */
@@ -202,6 +204,7 @@ function Money({ order }) {
     <${Card} title=${b.money}>
       <${Facts} rows=${[
         [b.firstTotal, order.total && exactMoney(order.total)],
+        [invoiceWords.buyerOrderNumber, order.balance?.buyerOrderNumber],
         ...(order.refusal ? [] : spentVouchers).map(({ voucher, amount }) => [
           html`<a href=${inArea(voucher?.name)}>${v.title(voucher?.number)}</a>`,
           exactMoney(amount),

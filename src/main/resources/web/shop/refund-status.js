@@ -1,7 +1,7 @@
 /** Tells a buyer the balance of a purchase, and where its refunds go. */
 import { ownWords } from '../shared/own-words.js';
 import { wayName } from '../shared/way-names.js';
-import { dateAndTime, isFree, money, sum, w } from '../shared/words.js';
+import { isFree, longDate, money, sum, w } from '../shared/words.js';
 
 /** @import { Money } from '../shared/words.js' */
 /** @import { PurchaseBalanceJson as Balance } from '@api/booking/v1/balance_pb.js' */
@@ -115,7 +115,7 @@ function describeBalance(balance, { zone, sayPaid = w.paid, refunds = [] }) {
     refunds,
     say(balance.writtenOff, refundWords.settled),
     say(balance.toPay, (amount) =>
-      payByTime ? refundWords.toPay(amount, dateAndTime(payByTime, zone)) : w.beingCharged(amount),
+      payByTime ? refundWords.toPay(amount, longDate(payByTime, zone)) : w.beingCharged(amount),
     ),
     say(balance.owedThroughProvider, w.refundPending),
     say(balance.owedToVoucher, w.refundPending),

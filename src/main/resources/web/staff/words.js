@@ -188,9 +188,17 @@ export const houseZone = () => site.house.timeZone || Intl.DateTimeFormat().reso
  * @param {string | undefined} time
  * @param {string} [zone]
  */
-export function when(time, zone) {
+export const when = (time, zone) => (time ? `${day(time, zone)}, ${zonedClock(time, zone)}` : '');
+
+/**
+ * Returns the day of `when` alone, such as for a due date.
+ *
+ * @param {string | undefined} time
+ * @param {string} [zone]
+ */
+export function day(time, zone) {
   if (!time) return '';
   const [year] = /\d{4}/.exec(longDate(time, zone)) ?? [];
   const isThisYear = year === String(new Date().getFullYear());
-  return `${shortDate(time, zone)}${year && !isThisYear ? ` ${year}` : ''}, ${zonedClock(time, zone)}`;
+  return `${shortDate(time, zone)}${year && !isThisYear ? ` ${year}` : ''}`;
 }

@@ -9,6 +9,7 @@ import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.purchase.Purchase;
 import dev.usher.ticket.BookingNumber;
 import java.time.Instant;
 import java.time.ZonedDateTime;
@@ -91,6 +92,17 @@ public record InvoicePapers(
     // A receipt keeps its amount and the letter does not, so they must not share a title.
     return words()
         .say("booking.invoice", BookingNumber.of(first.getEventId(), first.getBookingId()));
+  }
+
+  /** Names the buyer's own order numbers; empty if there are none. */
+  public String orderNumbers() {
+    var numbers =
+        balance.purchases().stream()
+            .map(Purchase::buyerOrderNumber)
+            .filter(number -> !number.isEmpty())
+            .distinct()
+            .collect(Collectors.joining(" · "));
+    return numbers.isEmpty() ? "" : words().say("invoice.order-number", numbers);
   }
 
   public String fileName() {

@@ -197,6 +197,10 @@ public enum ClusterFeature {
   RENEWALS_OF_DELETED_SERIES(ClusterVersion.V10),
   /** A new address takes a person's other records along, and can replace their codes. */
   MAIL_MOVES(ClusterVersion.V10),
+  /** A purchase has one due date and its buyer's order number, and can get a customer later. */
+  PURCHASE_TERMS(ClusterVersion.V10),
+  /** Settling can forgive a rest, and a sale can be paid by what other purchases owe. */
+  SETTLING_WITHOUT_MONEY(ClusterVersion.V10),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

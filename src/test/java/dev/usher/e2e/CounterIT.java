@@ -36,9 +36,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
@@ -133,6 +136,7 @@ class CounterIT {
     counter.page.locator("[name=exchange]:enabled").waitFor();
     findBarriers(counter.page);
 
+    leaveADebtOnASaleToNobody(counter);
     assertThat(counter.closeShift("136")).containsPattern("Expected cash\\s+€136");
 
     counter.page.navigate(firstBooking);
@@ -452,6 +456,7 @@ class CounterIT {
     counter.page.reload();
     settleAStaleBalanceAndMoneyOfAClosedShift(counter, office);
     reserveAgainAndSettleALateTransfer(fixture, clerk, counter, office);
+    settleWithWhatTheCustomerHas(fixture, clerk, office);
 
     var buyer = fixture.buyers(1).getFirst();
     var order =
@@ -602,6 +607,78 @@ class CounterIT {
     assertThat(page.locator("dialog .sums")).containsText("To pay€21.00");
     finance.confirm("Take payment");
     assertThat(page.locator(".page-header .badge")).hasText("Paid");
+  }
+
+  /** The clerk has the page that changes a booking without a customer. */
+  private void leaveADebtOnASaleToNobody(BrowserCounter counter) {
+    var page = counter.page;
+    var clerk = new BrowserOffice(page);
+    page.getByLabel("Keep these tickets").check();
+    page.locator("[name=exchange]:enabled").click();
+    counter.button("Pay later").click();
+    counter.addCustomer("Orgon", "");
+    page.locator("dialog .primary:enabled").click();
+    page.locator(".exchanged").getByText("Show booking").click();
+    page.locator("main:has(.booking)").getByText("Orgon").first().waitFor();
+
+    var day = LocalDate.now(ZoneOffset.UTC).plusDays(40);
+    clerk.more("Due date and order number");
+    page.locator("[name=payByTime]").fill(day.toString());
+    page.locator("[name=buyerOrderNumber]").fill("PO-17");
+    clerk.confirm("Save");
+    page.getByText("PO-17").waitFor();
+    assertThat(page.locator(".balance .figures"))
+        .containsText(
+            Pattern.compile("To pay€18.00by [^:]*\\b" + day.getDayOfMonth() + "\\b[^:]*$"));
+  }
+
+  /** Each ticket costs 18.00. */
+  private void settleWithWhatTheCustomerHas(
+      EndToEndFixture fixture, TextClient clerk, BrowserOffice finance) {
+    var page = finance.page();
+    var user = clerk.make("SaveCustomer", "customer { display_name: 'Luciana' }");
+    var one =
+        "parent: 'events/errors' choice { best_available { count: 1 } } customer { user: '%s' }";
+    var invoice =
+        one + " invoice { buyer_display_name: 'Luciana' buyer_postal_address: 'Ephesus' }";
+    Consumer<String> settle =
+        name -> {
+          page.navigate(fixture.site() + "/office/" + name);
+          finance.button("Settle").click();
+        };
+    var first = clerk.make("SellTickets", invoice, user);
+    settle.accept(first);
+    finance.field("Amount to record").fill("17");
+    page.getByLabel("Waive the remaining €1.00").check();
+    finance.confirm("Take payment");
+    assertThat(page.locator(".balance")).hasText("Value€17.00Paid€17.00");
+
+    clerk.call("ReturnTickets", "name: '%s' reason: 'Ill'", first);
+    var second = clerk.make("SellTickets", invoice, user);
+    settle.accept(second);
+    page.getByLabel("Set off the €17.00").check();
+    assertThat(finance.field("Amount to record")).hasValue(Pattern.compile("^1\\b"));
+    finance.confirm("Take payment");
+    assertThat(page.locator(".page-header .badge")).hasText("Paid");
+
+    clerk.call("ReturnTickets", "name: '%s' reason: 'Ill'", second);
+    var third = clerk.make("ReserveTickets", one, user);
+    settle.accept(third);
+    page.getByLabel("Set off the €18.00").check();
+    assertThat(page.locator("dialog .sums")).containsText("To pay€0.00");
+    finance.confirm("Take payment");
+    page.locator("h1").getByText("Order").waitFor();
+    assertThat(page.locator(".balance")).not().containsText("To pay");
+
+    clerk.call("ReturnTickets", "name: '%s' reason: 'Ill'", third);
+    clerk.call(
+        "Settle", "name: '%s' expected_balance %s as_voucher: true", third, TextClient.euros(-18));
+    settle.accept(clerk.make("ReserveTickets", one, user));
+    page.getByText("Pay with the customer’s credit").waitFor();
+    page.getByText("Pay with the customer’s credit").click();
+    assertThat(page.locator("dialog .sums")).containsText("To pay€0.00");
+    finance.confirm("Take payment");
+    page.locator("h1").getByText("Order").waitFor();
   }
 
   private void payTheInvoiceAndReturnOneTicket(EndToEndFixture fixture, BrowserCounter counter) {

@@ -42,7 +42,8 @@ public record ExchangeOrder(ExchangeCommand lock, SellTickets terms) {
       sale.getExchangeBuilder()
           .setPayLater(true)
           .setUnpaidMinor(exchange.getUnpaidMinor())
-          .setInvoiceDueMillis(exchange.getUnpaidMinor() > 0 ? Invoices.dueMs(locked) : 0);
+          .setInvoiceDueMillis(
+              exchange.getUnpaidMinor() > 0 && !terms.hasDue() ? Invoices.dueMs(locked) : 0);
     }
     if (terms.getExchange().getKeepTerms()) {
       sale.getExchangeBuilder().setPromoSpelling(locked.getPromoSpelling());

@@ -11,6 +11,7 @@ import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SettleBooking;
 import dev.usher.seats.purchase.Balance;
 import dev.usher.seats.purchase.Purchase;
+import dev.usher.seats.purchase.PurchaseReader;
 import dev.usher.seats.purchase.SetOffPlan;
 import java.util.List;
 import java.util.Optional;
@@ -52,9 +53,13 @@ public record SettleSteps(SeatSteps log) {
     return inTurn(
         Exchanges.recalls(member),
         recalled ->
-            log.apply(
-                    SeatCommand.newBuilder().setAcceptSetOff(recalled),
-                    recalled.getBooking().getEventId())
+            PurchaseReader.readDue(recalled.getBooking(), log.seats(), log.timeout())
+                .thenCompose(
+                    due -> {
+                      var command = SeatCommand.newBuilder().setAcceptSetOff(recalled);
+                      due.ifPresent(command.getAcceptSetOffBuilder()::setDue);
+                      return log.apply(command, recalled.getBooking().getEventId());
+                    })
                 .thenCompose(new TicketTender(log)::makeSetOffs));
   }
 

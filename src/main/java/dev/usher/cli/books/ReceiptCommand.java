@@ -166,7 +166,7 @@ public final class ReceiptCommand extends ApiCommand {
     if (receipt.hasDueTime()) {
       lines.add(
           "Issued as payable by "
-              + time(receipt.getDueTime(), zone)
+              + Times.instant(receipt.getDueTime()).atZone(zone).toLocalDate()
               + " to "
               + receipt.getBankAccount());
     }

@@ -123,7 +123,9 @@ final class CorrectionCommands {
     @Option(names = "--dry-run", description = "Only show the new total.")
     boolean dryRun;
 
-    @Option(names = "--later", description = "Leave a higher price to pay within 14 days.")
+    @Option(
+        names = "--later",
+        description = "Leave a higher price to pay by the purchase's due date.")
     boolean later;
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();

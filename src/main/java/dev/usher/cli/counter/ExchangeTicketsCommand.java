@@ -74,7 +74,8 @@ public final class ExchangeTicketsCommand extends ApiCommand {
 
   @Option(
       names = "--later",
-      description = "Leave a shortfall to pay within 14 days. The old tickets may be unpaid.",
+      description =
+          "Leave a shortfall to pay by the purchase's due date. The old tickets may be unpaid.",
       order = 24)
   boolean later;
 

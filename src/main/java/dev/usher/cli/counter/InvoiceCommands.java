@@ -1,5 +1,6 @@
 package dev.usher.cli.counter;
 
+import com.google.protobuf.Timestamp;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.counter.v1.CounterServiceGrpc;
 import dev.usher.api.counter.v1.ListOpenInvoicesRequest;
@@ -7,6 +8,10 @@ import dev.usher.api.counter.v1.ListOpenInvoicesResponse;
 import dev.usher.api.counter.v1.PayBookingRequest;
 import dev.usher.api.counter.v1.RecordBankTransferRequest;
 import dev.usher.api.counter.v1.RecordBankTransferRequest.Kind;
+import dev.usher.api.house.v1.GetHouseRequest;
+import dev.usher.api.house.v1.HouseServiceGrpc;
+import dev.usher.api.order.v1.CounterOrderServiceGrpc;
+import dev.usher.api.order.v1.UpdatePurchaseRequest;
 import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
@@ -19,6 +24,9 @@ import dev.usher.cli.event.EventClock;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.BalanceText;
 import dev.usher.cli.term.Table;
+import dev.usher.cli.term.Times;
+import dev.usher.text.TimeReader;
+import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -38,6 +46,7 @@ public final class InvoiceCommands {
         "invoice",
         "Invoice reservations, and record bank transfers.",
         new CreateInvoice(),
+        new UpdateInvoice(),
         new ListInvoices(),
         new RecordTransfer());
   }
@@ -77,6 +86,12 @@ public final class InvoiceCommands {
         description = "Days until the invoice is due (default: 14).")
     Optional<Integer> days = Optional.empty();
 
+    @Option(
+        names = "--order-number",
+        paramLabel = "TEXT",
+        description = "The buyer's own order number. It is kept for good, so name no person.")
+    String orderNumber = "";
+
     @Mixin final RequestIdOption requestId = new RequestIdOption();
 
     @Override
@@ -90,7 +105,8 @@ public final class InvoiceCommands {
           .getInvoiceBuilder()
           .setBuyerDisplayName(buyer)
           .setBuyerPostalAddress(String.join("\n", address))
-          .setDays(days.orElse(0));
+          .setDays(days.orElse(0))
+          .setBuyerOrderNumber(orderNumber);
       var sold =
           requestId.call(cli, client, CounterServiceGrpc.getPayBookingMethod(), request.build());
       return print(
@@ -98,6 +114,63 @@ public final class InvoiceCommands {
           () ->
               "Confirmed %s. %s\n→ Print tickets and invoice: usher tickets %s --pdf"
                   .formatted(sold.getNumber(), balance(sold), sold.getName()));
+    }
+  }
+
+  @Command(
+      name = "update",
+      header = "Change the due date or the buyer's order number of a purchase.",
+      footer = {
+        "",
+        "Example:",
+        "  usher invoice update BOOKING --due 2030-05-02 --order-number 4711"
+      })
+  static final class UpdateInvoice extends ApiCommand {
+    @Mixin final BookingNameParameter booking = new BookingNameParameter();
+
+    @Option(
+        names = "--due",
+        paramLabel = "DAY",
+        description = "The day by which all is to be paid.")
+    Optional<String> due = Optional.empty();
+
+    @Option(
+        names = "--order-number",
+        paramLabel = "TEXT",
+        description =
+            "The buyer's own order number, or '' to remove it. It is kept for good, so name no"
+                + " person.")
+    Optional<String> orderNumber = Optional.empty();
+
+    @Mixin final RequestIdOption requestId = new RequestIdOption();
+
+    @Override
+    protected int run(UsherClient client) {
+      if (due.isEmpty() && orderNumber.isEmpty()) {
+        throw CliException.usage("give --due, --order-number or both");
+      }
+      var request =
+          UpdatePurchaseRequest.newBuilder()
+              .setName(booking.orOrder(client))
+              .setRequestId(requestId.id());
+      due.ifPresent(day -> request.setPayByTime(noonOf(day, client)));
+      orderNumber.ifPresent(request::setBuyerOrderNumber);
+      var after =
+          requestId.call(
+              cli, client, CounterOrderServiceGrpc.getUpdatePurchaseMethod(), request.build());
+      return print(after, () -> "Saved. " + BalanceText.next(after));
+    }
+
+    private static Timestamp noonOf(String day, UsherClient client) {
+      var house =
+          client.call(HouseServiceGrpc.getGetHouseMethod(), GetHouseRequest.getDefaultInstance());
+      var zone = EventClock.zone(house.getTimeZone());
+      try {
+        return Times.timestamp(
+            TimeReader.date(day).atTime(LocalTime.NOON).atZone(zone).toInstant());
+      } catch (IllegalArgumentException e) {
+        throw CliException.usage("--due: " + e.getMessage());
+      }
     }
   }
 
@@ -138,7 +211,7 @@ public final class InvoiceCommands {
                 ? each.getCustomerDisplayName()
                 : each.getBuyerDisplayName(),
             Amounts.text(sums.getToPay()),
-            clock.text(booking.getCounter().getInvoiceDueTime(), booking.getName())
+            clock.inZone(booking.getCounter().getInvoiceDueTime(), booking.getName()).toLocalDate()
                 + (each.getOverdue() ? ", overdue" : ""),
             booking.getName());
       }

@@ -38,6 +38,13 @@ public final class BalanceText {
         + (amounts.isEmpty() ? "" : " (" + amounts + ")");
   }
 
+  /** A reservation lapses at a minute, and an invoice is due on a day. */
+  private static String deadline(PurchaseBalance balance) {
+    return balance.getStanding() == PurchaseBalance.Standing.STANDING_RESERVED
+        ? Times.text(balance.getPayByTime())
+        : Times.day(balance.getPayByTime());
+  }
+
   /** Says what staff have to do next. */
   public static String next(PurchaseBalance balance) {
     var lines = new ArrayList<String>();
@@ -45,7 +52,7 @@ public final class BalanceText {
       lines.add(
           "Left to pay: "
               + Amounts.text(balance.getToPay())
-              + (balance.hasPayByTime() ? " by " + Times.text(balance.getPayByTime()) : ""));
+              + (balance.hasPayByTime() ? " by " + deadline(balance) : ""));
     }
     if (balance.hasOwed()) {
       lines.add("Owed to the buyer: " + Amounts.text(balance.getOwed()));

@@ -24,6 +24,11 @@ public final class Times {
     return SECONDS.format(time.atZone(ZoneId.systemDefault()));
   }
 
+  /** Returns the day in this machine's zone, such as {@code 2030-03-01}. */
+  public static String day(Timestamp timestamp) {
+    return instant(timestamp).atZone(ZoneId.systemDefault()).toLocalDate().toString();
+  }
+
   public static Instant instant(Timestamp timestamp) {
     return Instant.ofEpochSecond(timestamp.getSeconds(), timestamp.getNanos());
   }

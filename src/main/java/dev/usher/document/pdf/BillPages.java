@@ -89,6 +89,7 @@ record BillPages(TextPages pages) {
     var small = new Style(Math.max(7, size - 1), false, PdfSheet.MUTED);
     float gap = 0.7f * size;
     var body = new ArrayList<Paragraph>();
+    body.add(new Paragraph(invoice.orderNumbers(), plain, gap));
     body.add(
         new Paragraph(
             invoice.balance().requestOrSurplus(),

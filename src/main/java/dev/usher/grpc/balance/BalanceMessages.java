@@ -10,6 +10,7 @@ import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.account.BookingAccess;
 import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.proto.BookingRecord;
@@ -54,6 +55,19 @@ public final class BalanceMessages {
     return message;
   }
 
+  public static PurchaseBalance.Builder of(Purchase purchase) {
+    return describe(purchase, of(purchase.balance()));
+  }
+
+  /** Adds to a balance what only a single purchase has. */
+  public static PurchaseBalance.Builder describe(
+      Purchase purchase, PurchaseBalance.Builder balance) {
+    return balance
+        .setPurchase(purchase.name())
+        .setInvoiced(purchase.isInvoiced())
+        .setBuyerOrderNumber(purchase.buyerOrderNumber());
+  }
+
   /** Sets a field unless its amount is 0. */
   public static void set(Consumer<Money> field, long minor, String currency) {
     if (minor != 0) {
@@ -65,7 +79,10 @@ public final class BalanceMessages {
   public static Optional<PurchaseBalance.Builder> alone(StoredOrder order) {
     return Purchase.isLinked(order.record()) || order.record().getCurrency().isEmpty()
         ? Optional.empty()
-        : Optional.of(of(Balance.shareOf(order)).setPurchase(Orders.name(order.id())));
+        : Optional.of(
+            Invoices.has(order.record())
+                ? of(Purchase.alone(order.record()).orElseThrow())
+                : of(Balance.shareOf(order)).setPurchase(Orders.name(order.id())));
   }
 
   /** Returns the sum of balances. It is empty for none, and for several currencies. */
@@ -82,7 +99,7 @@ public final class BalanceMessages {
     if (!purchase.isVisible(maySee)) {
       return PurchaseBalance.newBuilder().setStanding(purchase.balance().standing()).build();
     }
-    var message = of(purchase.balance()).setPurchase(purchase.name());
+    var message = of(purchase);
     if (purchase.members().size() > 1 && !purchase.debtors().isEmpty()) {
       message.setReference(purchase.reference());
     }

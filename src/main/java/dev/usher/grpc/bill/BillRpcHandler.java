@@ -62,6 +62,9 @@ public record BillRpcHandler(OrderReads reads, Predicate<User> isUnproved) {
     rpcs.unary(
         CounterOrderServiceGrpc.getSettleMethod(),
         (in, call) -> new SettleCall(in, orders, reads, call).run());
+    rpcs.unary(
+        CounterOrderServiceGrpc.getUpdatePurchaseMethod(),
+        new PurchaseUpdate(reads.clock(), isUnproved)::run);
   }
 
   Bill get(GetBillRequest in, CallContext call) {

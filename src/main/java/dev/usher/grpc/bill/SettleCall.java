@@ -36,6 +36,7 @@ import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.StoredOrder;
@@ -43,6 +44,7 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.RecordPayout;
+import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.SettleBooking;
 import dev.usher.seats.purchase.Balance;
 import dev.usher.seats.purchase.OlderSettling;
@@ -91,6 +93,7 @@ final class SettleCall {
     parse();
     var open = openOrder();
     if (open.isPresent()) {
+      refuseForgiving();
       refuseSeats();
       return in.getValidateOnly()
           ? preview(Balance.shareOf(open.get()), open.get().record())
@@ -99,6 +102,7 @@ final class SettleCall {
     read();
     requireOneCustomer();
     if (members().stream().anyMatch(member -> member.getCounter().getLapsed())) {
+      refuseForgiving();
       return settleLapsed();
     }
     refuseSeats();
@@ -108,6 +112,7 @@ final class SettleCall {
     var orderId = ResourceIds.orderId(call.userId(), in.getRequestId());
     if (members().stream().allMatch(Reservations::isOpen)
         || members().stream().anyMatch(member -> Orders.isPartOf(member, orderId))) {
+      refuseForgiving();
       return payReservations(
           members().stream()
               .filter(member -> BookingRefs.of(member).equals(Orders.ref(orderId)))
@@ -133,6 +138,21 @@ final class SettleCall {
     named.clear();
     addName(order.getName(), "name");
     return sold(order);
+  }
+
+  private boolean forgives() {
+    return !in.getForgiveReason().isEmpty() && !in.getValidateOnly();
+  }
+
+  private void refuseForgiving() {
+    if (forgives()) {
+      call.fields().add("forgive_reason", "is only for tickets that are issued");
+    }
+    call.check();
+  }
+
+  private ForgivenRest rest() {
+    return ForgivenRest.parse(in, call);
   }
 
   private void refuseSeats() {
@@ -163,7 +183,7 @@ final class SettleCall {
                   .filter(has -> has)
                   .count()
               != 1
-          && (in.hasReceived() || expectedMinor() != 0)) {
+          && (in.hasReceived() || (expectedMinor() != 0 && !forgives()))) {
         fields.add("tender", "give one of tender, bank_transfer and as_voucher");
       } else if (in.getAsVoucher() && (in.hasReceived() || expectedMinor() > 0)) {
         fields.add("as_voucher", "is only for money that is owed");
@@ -278,10 +298,11 @@ final class SettleCall {
   }
 
   private SettleResponse.Builder answer(Balance balance) {
-    return SettleResponse.newBuilder()
-        .setBalance(
-            BalanceMessages.of(balance)
-                .setPurchase(purchases.size() == 1 ? purchases.getFirst().name() : ""));
+    var message = BalanceMessages.of(balance);
+    if (purchases.size() == 1) {
+      BalanceMessages.describe(purchases.getFirst(), message);
+    }
+    return SettleResponse.newBuilder().setBalance(message);
   }
 
   /**
@@ -339,6 +360,9 @@ final class SettleCall {
       if (done.isPresent()) {
         return done;
       }
+      if (forgives() && !in.hasReceived() && balance().toSettle() == 0) {
+        return Optional.empty(); // A repetition finds nothing left to forgive.
+      }
       boolean isStale =
           !MoneyCodec.toProto(balance().toSettle(), balance().currency())
               .equals(in.getExpectedBalance());
@@ -358,6 +382,9 @@ final class SettleCall {
       }
       if (await(steps.next(members(), isPayout()))) {
         continue;
+      }
+      if (forgives()) {
+        rest().requirePossible(members(), call);
       }
       if (money.getMoneyCase() == SettleBooking.MoneyCase.MONEY_NOT_SET) {
         return Optional.empty();
@@ -437,11 +464,14 @@ final class SettleCall {
   /** Returns the last command without its booking. It has no money if a set-off is all. */
   private SettleBooking money() {
     var command = SettleBooking.newBuilder().setStaffUserId(call.userId()).setRequestId(requestId);
+    if (forgives()) {
+      command.setWithoutMail(rest().minor() > 0);
+    }
     if (in.getAsVoucher()) {
       command.setAsVoucher(true);
     } else if (isPayout()) {
       command.setPayout(payout());
-    } else if (in.hasReceived() || expectedMinor() > 0) {
+    } else if (in.hasReceived() || (expectedMinor() > 0 && !forgives())) {
       var way = tillOrTransfer();
       command
           .addAllPayments(way.payments())
@@ -486,6 +516,14 @@ final class SettleCall {
     settled.ifPresent(
         member -> await(tickets.refundToVouchers(await(tickets.makeSetOffs(member)))));
     read();
+    // A repeated call finds the rest credited, or else credits it now.
+    if (forgives() && balance().toSettle() == rest().minor()) {
+      var credited = ApiErrors.readBack(() -> rest().credit(members(), call));
+      if (!Exchanges.handBacks(credited, RefundRecord.State.STATE_DUE).isEmpty()) {
+        await(tickets.refund(credited));
+      }
+      read();
+    }
     var response = answer(balance());
     settled.stream()
         .flatMap(member -> member.getRefundsList().stream())

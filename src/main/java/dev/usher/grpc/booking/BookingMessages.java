@@ -5,6 +5,7 @@ import static dev.usher.environment.Waiting.await;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.Refund;
 import dev.usher.api.order.v1.Order;
@@ -139,6 +140,13 @@ public final class BookingMessages {
         message instanceof Booking part && !part.getOrder().isEmpty()
             ? withOrder(part, member, purchase, call)
             : message.toBuilder();
+    if (completed instanceof Booking.Builder booking) {
+      BookingProtoMapper.withDueDate(booking, purchase);
+    } else if (completed instanceof Order.Builder order
+        && order.hasInvoiceDueTime()
+        && order.hasPaymentDue()) {
+      order.setInvoiceDueTime(Timestamps.fromMillis(purchase.dueMs()));
+    }
     return completed
         .setField(
             message.getDescriptorForType().findFieldByName("balance"),

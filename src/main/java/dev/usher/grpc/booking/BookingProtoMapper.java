@@ -322,11 +322,15 @@ public final class BookingProtoMapper {
     }
     var share = Balance.shareOf(record);
     BalanceMessages.set(message::setRefundPending, share.refundsDue(), currency);
-    if (!Purchase.isLinked(record)) {
-      message.setBalance(BalanceMessages.of(share).setPurchase(message.getName()));
-    }
     if (record.hasCounter()) {
       message.setCounter(counter(record, share));
+    }
+    if (Invoices.has(record)) {
+      Purchase.alone(record)
+          .ifPresent(
+              purchase -> withDueDate(message, purchase).setBalance(BalanceMessages.of(purchase)));
+    } else if (!Purchase.isLinked(record)) {
+      message.setBalance(BalanceMessages.of(share).setPurchase(message.getName()));
     }
     if (Orders.isPart(record)) {
       message.setOrder(Orders.name(record.getOrderId()));
@@ -343,6 +347,14 @@ public final class BookingProtoMapper {
     return Orders.isPart(record)
         ? withOrderRefunds(message, RefundTrail.alone(record), BookingProtoMapper::share)
         : message;
+  }
+
+  /** Gives an open invoice the due date of its purchase. */
+  static Booking.Builder withDueDate(Booking.Builder member, Purchase purchase) {
+    if (member.getCounter().hasInvoiceDueTime() && member.getCounter().hasPaymentDue()) {
+      member.getCounterBuilder().setInvoiceDueTime(Timestamps.fromMillis(purchase.dueMs()));
+    }
+    return member;
   }
 
   static Booking.Builder withOrderRefunds(

@@ -8,6 +8,7 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.replica.ClusterFeature;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.MoneyMovement;
@@ -27,11 +28,14 @@ final class BankTransferRpcHandler {
     var command = SeatCommand.newBuilder();
     switch (in.getKind()) {
       case KIND_RECEIVED -> command.setRecordBankTransfer(transfer);
-      case KIND_CORRECTION ->
-          command.setRecordBankTransfer(
-              transfer
-                  .setAmountMinor(-transfer.getAmountMinor())
-                  .setInvoiceDays(hasOpenAmounts(call) ? Invoices.DEFAULT_DAYS : 0));
+      case KIND_CORRECTION -> {
+        NewInvoice.dueOf(BookingRefs.of(transfer.getEventId(), transfer.getBookingId()), call)
+            .ifPresent(transfer::setDue);
+        command.setRecordBankTransfer(
+            transfer
+                .setAmountMinor(-transfer.getAmountMinor())
+                .setInvoiceDays(hasOpenAmounts(call) ? Invoices.DEFAULT_DAYS : 0));
+      }
       case KIND_PAID_BACK -> command.setRecordPayout(payout(transfer));
       case KIND_UNSPECIFIED, UNRECOGNIZED ->
           call.fields().add("kind", "is required", ViolationCode.REQUIRED);

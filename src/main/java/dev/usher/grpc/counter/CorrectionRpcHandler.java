@@ -62,6 +62,9 @@ record CorrectionRpcHandler(CounterLog log, BookingCoordinator bookings, Environ
           ShiftName.refOf(ShiftName.parse(in.getShift(), "shift", call.fields()).find(call)));
     }
     call.check();
+    if (in.getNotPaid()) {
+      NewInvoice.dueOf(refOf(command.getCorrection()), call).ifPresent(command::setDue);
+    }
     var done = call.propose("", SeatCommand.newBuilder().setCorrectMethod(command).build());
     return afterRecalls(done.getBooking(), call);
   }
@@ -116,15 +119,20 @@ record CorrectionRpcHandler(CounterLog log, BookingCoordinator bookings, Environ
     command.setPayLater(NewInvoice.allowsLater(in.getPayLater(), call));
     command.setPaidByVouchers(
         ClusterFeature.SETTLING.isOn(call.seats().all())
-            && isPaidByVouchers(
-                BookingRefs.of(correction.getEventId(), correction.getBookingId()), call));
+            && isPaidByVouchers(refOf(command.getCorrection()), call));
     if (in.hasTender()) {
       var payment = TillPayment.parse(in.getTender(), call.fields());
       command.addAllPayments(payment.payments()).setShift(payment.findShift(call));
+    } else {
+      NewInvoice.dueOf(refOf(command.getCorrection()), call).ifPresent(command::setDue);
     }
     var corrected =
         call.propose("", SeatCommand.newBuilder().setCorrectKind(command).build()).getBooking();
     return log.show(refund(corrected, call), call);
+  }
+
+  private static BookingRef refOf(Correction correction) {
+    return BookingRefs.of(correction.getEventId(), correction.getBookingId());
   }
 
   private static boolean isPaidByVouchers(BookingRef booking, CallContext call) {

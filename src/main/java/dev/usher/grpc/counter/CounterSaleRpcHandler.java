@@ -158,7 +158,11 @@ record CounterSaleRpcHandler(CounterLog log, Predicate<User> isUnproved, Parties
       call.fields().add("customer", "is required for an invoice", ViolationCode.REQUIRED);
     }
     call.check();
-    var command = complete(sale.setInvoiceDays(invoice.days()), customer, call);
+    var command =
+        complete(
+            sale.setInvoiceDays(invoice.days()).setBuyerOrderNumber(invoice.orderNumber()),
+            customer,
+            call);
     invoice.prepareSale(sale.getUserId(), call);
     return log.change(command, call);
   }

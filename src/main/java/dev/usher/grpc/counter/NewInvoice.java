@@ -3,6 +3,7 @@ package dev.usher.grpc.counter;
 import dev.usher.api.counter.v1.InvoiceTerms;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.ReceiptBuyer;
+import dev.usher.environment.Waiting;
 import dev.usher.error.ErrorReason;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
@@ -12,7 +13,10 @@ import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.OpenOrder;
+import dev.usher.seats.proto.PurchaseDue;
+import dev.usher.seats.purchase.PurchaseReader;
 import dev.usher.ticket.BookingName;
 import java.util.Optional;
 
@@ -20,7 +24,7 @@ import java.util.Optional;
  * The {@link InvoiceTerms} of a request. The buyer is stored before the sale, so that no copy of
  * the invoice lacks them. That of a refused sale is erased with a guest who has bought nothing.
  */
-public record NewInvoice(ReceiptBuyer buyer, int days) {
+public record NewInvoice(ReceiptBuyer buyer, int days, String orderNumber) {
 
   public static NewInvoice parse(
       InvoiceTerms in, String eventId, String bookingId, CallContext call) {
@@ -39,7 +43,22 @@ public record NewInvoice(ReceiptBuyer buyer, int days) {
             "invoice.", in.getBuyerDisplayName(), in.getBuyerPostalAddress(), call.fields());
     return new NewInvoice(
         buyer.setEventId(eventId).setBookingId(bookingId).build(),
-        in.getDays() == 0 ? Invoices.DEFAULT_DAYS : in.getDays());
+        in.getDays() == 0 ? Invoices.DEFAULT_DAYS : in.getDays(),
+        parseOrderNumber("invoice.buyer_order_number", in.getBuyerOrderNumber(), call));
+  }
+
+  /** Reads the buyer's own order number, which may be empty. */
+  public static String parseOrderNumber(String field, String typed, CallContext call) {
+    var number = call.fields().optionalName(field, typed, Invoices.MAX_ORDER_NUMBER_LENGTH);
+    ApiErrors.requireSupported(
+        number.isEmpty() || ClusterFeature.PURCHASE_TERMS.isOn(call.seats().all()));
+    return number;
+  }
+
+  /** Reads the due date of a member's purchase, as {@link PurchaseReader#readDue} does. */
+  public static Optional<PurchaseDue> dueOf(BookingRef member, CallContext call) {
+    call.check();
+    return Waiting.await(PurchaseReader.readDue(member, call.seats(), call.timeout()));
   }
 
   static void requireSupported(CallContext call) {
@@ -66,7 +85,7 @@ public record NewInvoice(ReceiptBuyer buyer, int days) {
           buyer.toBuilder()
               .setEventId(part.getBooking().getEventId())
               .setBookingId(part.getBooking().getBookingId());
-      new NewInvoice(named.build(), days)
+      new NewInvoice(named.build(), days, orderNumber)
           .nameBuyer(order.getTerms().getNoCustomer() ? "" : order.getUserId(), call);
     }
   }

@@ -45,8 +45,10 @@ import dev.usher.ticket.BookingNumber;
 import java.time.Clock;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Lists and settles the bookings that wait for the counter: reservations, invoices, payouts. */
@@ -75,7 +77,7 @@ record OpenBookingRpcHandler(CounterLog log, Clock clock) {
         call.fields().add("invoice", "give either tender or invoice");
       }
       call.check();
-      pay.setInvoiceDays(invoice.days());
+      pay.setInvoiceDays(invoice.days()).setBuyerOrderNumber(invoice.orderNumber());
       invoice.prepareReservation(call);
       return log.change(command, call);
     }
@@ -157,10 +159,13 @@ record OpenBookingRpcHandler(CounterLog log, Clock clock) {
     var eventId = ResourceNames.parse(parent, "events", "parent", call.fields());
     var invoices = read(eventId, "", Integer.MAX_VALUE, CounterView::receivables, call);
     var purchases = await(PurchaseReader.read(invoices, call.seats(), call.timeout()));
-    var overdue = invoices.stream().filter(each -> Invoices.isOverdue(each, clock.millis()));
+    var overdue =
+        invoices.stream()
+            .map(purchases::of)
+            .filter(each -> each.balance().isOverdue(clock.millis()));
     return ListOpenInvoicesResponse.newBuilder()
         .addAllOpenTotals(toPay(invoices.stream().map(purchases::of), call))
-        .addAllOverdueTotals(toPay(overdue.map(purchases::of), call));
+        .addAllOverdueTotals(toPay(overdue, call));
   }
 
   private static List<Money> toPay(Stream<Purchase> purchases, CallContext call) {
@@ -214,11 +219,27 @@ record OpenBookingRpcHandler(CounterLog log, Clock clock) {
     var next = read(eventId, window.after(), window.size() + 1, table, call);
     var page = pages.pageOfNext(next, window, OpenBookingRpcHandler::position);
     var subscriptions = SubscriptionBalances.read(page.items(), call.seats(), call);
+    var overdue = overdue(page.items(), call);
     return call.readDirectory(
         view ->
             new Paginator.Page<>(
-                page.items().stream().map(each -> withCustomer(each, subscriptions, view)).toList(),
+                page.items().stream()
+                    .map(
+                        each ->
+                            withCustomer(each, subscriptions, view)
+                                .setOverdue(overdue.contains(each))
+                                .build())
+                    .toList(),
                 page.nextToken()));
+  }
+
+  /** Returns those with an open invoice whose purchase is overdue. */
+  private Set<BookingRecord> overdue(List<BookingRecord> bookings, CallContext call) {
+    var debtors = bookings.stream().filter(each -> Invoices.open(each) > 0).toList();
+    var purchases = await(PurchaseReader.read(debtors, call.seats(), call.timeout()));
+    return debtors.stream()
+        .filter(each -> purchases.of(each).balance().isOverdue(clock.millis()))
+        .collect(Collectors.toSet());
   }
 
   private static List<BookingRecord> read(
@@ -240,14 +261,13 @@ record OpenBookingRpcHandler(CounterLog log, Clock clock) {
     return CounterItems.position(booking.getEventId(), booking.getBookingId());
   }
 
-  private CounterBooking withCustomer(
+  private static CounterBooking.Builder withCustomer(
       BookingRecord booking, SubscriptionBalances subscriptions, AccountDirectoryView view) {
     var message =
         CounterBooking.newBuilder()
             .setBooking(subscriptions.addTo(BookingProtoMapper.booking(booking).orElseThrow()));
     PurchaseAddress.contactOf(view, booking.getUserId(), booking)
         .ifPresent(to -> message.setCustomerDisplayName(to.name()).setCustomerEmail(to.email()));
-    message.setBuyerDisplayName(ReceiptParties.of(view, booking).buyer().getDisplayName());
-    return message.setOverdue(Invoices.isOverdue(booking, clock.millis())).build();
+    return message.setBuyerDisplayName(ReceiptParties.of(view, booking).buyer().getDisplayName());
   }
 }

@@ -85,6 +85,9 @@ public record ExchangeRpcHandler(
     payment.ifPresent(paid -> terms.addAllPayments(paid.payments()).setShift(paid.findShift(call)));
     var old = call.readBooking(lock.getBooking());
     old.ifPresent(found -> passTermsOn(found, terms.getExchangeBuilder(), call));
+    if (!in.getValidateOnly() && (in.getAdd() || in.getPayLater())) {
+      NewInvoice.dueOf(lock.getBooking(), call).ifPresent(terms::setDue);
+    }
     var spelled = SeatRequests.spell(terms.getSeats().toBuilder(), call);
     var order = new ExchangeOrder(lock, terms.setSeats(spelled).build());
     if (in.getAdd()) {

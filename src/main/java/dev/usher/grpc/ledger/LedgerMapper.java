@@ -22,7 +22,6 @@ import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.replica.statemachine.ContentEtag;
 import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.ledger.ReceiptNumbers;
@@ -143,7 +142,8 @@ public final class LedgerMapper {
    * Returns the invoice of an order, or of a booking without a receipt. It has no lines, since only
    * receipts state VAT.
    */
-  static Receipt invoice(BookingRecord booking, RecordedEvent event, ReceiptParties parties) {
+  static Receipt invoice(
+      BookingRecord booking, long dueMs, RecordedEvent event, ReceiptParties parties) {
     var number = BookingNumber.of(booking.getEventId(), booking.getBookingId());
     var seller = parties.house().sellerAt(booking.getCreateTimeMillis());
     return Receipt.newBuilder()
@@ -157,7 +157,7 @@ public final class LedgerMapper {
         .setBooking(ResourceNames.booking(booking.getEventId(), booking.getBookingId()))
         .setBookingNumber(number)
         .setTotal(MoneyCodec.toProto(booking.getTotalMinor(), booking.getCurrency()))
-        .setDueTime(Timestamps.fromMillis(Invoices.dueMs(booking)))
+        .setDueTime(Timestamps.fromMillis(dueMs))
         .setBankAccount(parties.house().current().getBankAccount())
         .build();
   }

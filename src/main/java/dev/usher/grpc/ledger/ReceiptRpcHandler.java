@@ -13,6 +13,7 @@ import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.ReceiptBuyer;
 import dev.usher.document.receipt.ReceiptDocument;
 import dev.usher.document.receipt.ReceiptParties;
+import dev.usher.environment.Waiting;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
@@ -27,6 +28,7 @@ import dev.usher.seats.ledger.ReceiptNumbers;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.ReceiptNumber;
+import dev.usher.seats.purchase.PurchaseReader;
 import dev.usher.ticket.BookingNumber;
 import java.time.ZoneId;
 import java.util.Comparator;
@@ -104,8 +106,12 @@ final class ReceiptRpcHandler {
         call.read(booking.getEventId(), view -> view.event(booking.getEventId()))
             .map(found -> LedgerMapper.event(found, clusterZone))
             .orElse(RecordedEvent.newBuilder().setTimeZone(clusterZone.getId()).build());
+    var purchase = Waiting.await(PurchaseReader.read(booking, call.seats(), call.timeout()));
     return LedgerMapper.invoice(
-        booking, event, call.readDirectory(view -> ReceiptParties.of(view, booking)));
+        booking,
+        purchase.dueMs(),
+        event,
+        call.readDirectory(view -> ReceiptParties.of(view, booking)));
   }
 
   /** The records of the booking that has this receipt. */

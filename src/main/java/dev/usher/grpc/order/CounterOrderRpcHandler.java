@@ -36,6 +36,7 @@ import dev.usher.grpc.payment.LostPayments;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.BookingRefs;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.proto.BookingRecord;
@@ -212,7 +213,7 @@ public final class CounterOrderRpcHandler {
     ApiErrors.requireSupported(ClusterFeature.ORDERS.isOn(call.seats().all()));
     var invoice = in.hasInvoice() ? parseInvoice(in, customer, call) : null;
     if (invoice != null) {
-      payment.setInvoiceDays(invoice.days());
+      payment.setInvoiceDays(invoice.days()).setBuyerOrderNumber(invoice.orderNumber());
     } else if (isByLostPayment) {
       payment.setLostPayment(lost.toSpend(in.getLostPayment(), "lost_payment", call));
     } else if (!in.hasPayByTime()) {
@@ -226,6 +227,7 @@ public final class CounterOrderRpcHandler {
       requireBeforeStart(payByMs, items.wanted().getPartsList(), call);
     }
     var userId = customerOf(items, customer, call);
+    var setOff = SaleSetOff.parse(in, userId, call);
     var basket = items.resolve(userId, withoutCodes, expected, TTL, reads.vouchers(), call);
     var priced = reads.price(basket, call).toBuilder().setPayByMillis(payByMs).build();
     if (invoice != null) {
@@ -233,17 +235,35 @@ public final class CounterOrderRpcHandler {
       refuseGifts(priced.getTerms().getGiftsCount(), "items.kept_extras", call);
       invoice.prepareOrder(id, priced, call);
     }
-    if (in.hasReceived()) {
+    if (setOff.paysAll()) {
+      refuseGifts(priced.getTerms().getGiftsCount(), "received", call);
+      payment.clearPayments().clearShift().setInvoiceDays(Invoices.DEFAULT_DAYS);
+    } else if (in.hasReceived()) {
       // A repeated call finds its reservations locked, and goes on with the terms of the first.
       var currency =
           priced.hasRefusal() ? in.getReceived().getCurrencyCode() : priced.getCurrency();
       addReceived(in.getReceived(), priced.getTerms(), currency, payment, call);
     }
+    if (in.hasReceived()) {
+      reservations(items, call).stream()
+          .mapToLong(each -> each.getCounter().getPayByMillis())
+          .min()
+          .ifPresent(deadlineMs -> keepDeadline(deadlineMs, payment, call));
+    }
     var order = await(OrderReads.saga(call).begin(id, priced));
     if (!in.hasPayByTime()) {
       order = await(OrderReads.saga(call).payOrEnd(order, payment.build()));
+      setOff.pay(order, call);
     }
     return withGiftCodes(reads.outcome(order, call), call);
+  }
+
+  /** Leaves the rest of a part payment due on the agreed day, unless the usual time ends later. */
+  private static void keepDeadline(
+      long deadlineMs, PayOrderAtCounter.Builder payment, CallContext call) {
+    if (ClusterFeature.PURCHASE_TERMS.isOn(call.seats().all())) {
+      payment.getDueBuilder().setDueMillis(deadlineMs);
+    }
   }
 
   private static NewInvoice parseInvoice(
@@ -304,6 +324,7 @@ public final class CounterOrderRpcHandler {
     requirePayable(open, expected);
     if (in.hasReceived()) {
       addReceived(in.getReceived(), open.terms(), open.record().getCurrency(), payment, call);
+      open.attempt().ifPresent(kept -> keepDeadline(kept.getExpireTimeMillis(), payment, call));
     }
     var locked = await(OrderReads.saga(call).lockAll(endIfOvertaken(open, call)));
     var paid = await(OrderReads.saga(call).pay(locked, payment.build()));

@@ -33,6 +33,7 @@ import dev.usher.grpc.booking.BuyerRules;
 import dev.usher.grpc.booking.HolderViews;
 import dev.usher.grpc.booking.MakeUps;
 import dev.usher.grpc.booking.OfferedActions;
+import dev.usher.grpc.counter.NewInvoice;
 import dev.usher.grpc.party.Successor;
 import dev.usher.grpc.payment.PaymentChoice;
 import dev.usher.payment.HouseWays;
@@ -354,6 +355,14 @@ public final class OrderRpcHandler {
         order, how.getInteractive(), BookingRecord.State.STATE_CONFIRMED, choice.cardUse());
   }
 
+  private static PayOrderAtCounter setOffOf(StoredOrder order, CallContext call) {
+    var setOff = PayOrderAtCounter.newBuilder().setBySetOff(true);
+    if (order.isOpen()) {
+      NewInvoice.dueOf(order.terms().getOldTickets().getBooking(), call).ifPresent(setOff::setDue);
+    }
+    return setOff.build();
+  }
+
   private BookingCoordinator.Result place(
       Basket basket,
       BookingCoordinator.BookingRequest payment,
@@ -361,8 +370,7 @@ public final class OrderRpcHandler {
       CallContext call) {
     var saga = OrderReads.saga(call);
     var begun = await(saga.begin(basket.orderId(), reads.price(basket, call)));
-    var setOff = PayOrderAtCounter.newBuilder().setBySetOff(true).build();
-    var order = bySetOff ? await(saga.payOrEnd(begun, setOff)) : begun;
+    var order = bySetOff ? await(saga.payOrEnd(begun, setOffOf(begun, call))) : begun;
     if (order.isUndecided()) {
       // The rest of the time is for the delivery.
       return await(bookings.book(payment, call.timeout().multipliedBy(3).dividedBy(4)));

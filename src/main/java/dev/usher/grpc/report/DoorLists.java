@@ -8,16 +8,21 @@ import dev.usher.api.report.v1.DoorList;
 import dev.usher.api.report.v1.DoorParty;
 import dev.usher.api.report.v1.DoorTicket;
 import dev.usher.api.report.v1.GetDoorListRequest;
+import dev.usher.environment.Waiting;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.seats.SeatGroupView.SoldBooking;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
 import dev.usher.seats.proto.PlanSeat;
+import dev.usher.seats.purchase.Purchase;
+import dev.usher.seats.purchase.PurchaseReader;
 import dev.usher.text.Names;
 import dev.usher.ticket.BookingNumber;
 import java.util.ArrayList;
@@ -42,10 +47,20 @@ public final class DoorLists {
   }
 
   public DoorList list(GetDoorListRequest in, CallContext call) {
+    return list(in, false, call);
+  }
+
+  /**
+   * @param marksDebts whether to set {@code to_pay}, which needs reads of other groups
+   */
+  DoorList list(GetDoorListRequest in, boolean marksDebts, CallContext call) {
     var eventId = ResourceNames.parse(in.getName(), "events", "name", call.fields());
     call.check();
     var list = DoorList.newBuilder().setEvent(sources.requireEvent(eventId, call));
     var parties = parties(eventId, call);
+    if (marksDebts) {
+      markDebts(parties, call);
+    }
     var people = sources.people(parties.stream().map(Party::holderId).toList(), call);
     parties.stream()
         .map(
@@ -63,6 +78,20 @@ public final class DoorLists {
     return list.setTicketCount(tickets.size())
         .setAdmittedCount((int) tickets.stream().filter(DoorTicket::hasRedeemTime).count())
         .build();
+  }
+
+  private void markDebts(List<Party> parties, CallContext call) {
+    var linked = parties.stream().map(Party::booking).filter(DoorLists::mayBeUnpaid).toList();
+    var purchases = Waiting.await(PurchaseReader.read(linked, sources.seats(), call.timeout()));
+    for (var party : parties) {
+      purchases
+          .find(BookingRefs.of(party.booking()))
+          .ifPresent(purchase -> party.message().setToPay(!purchase.debtors().isEmpty()));
+    }
+  }
+
+  private static boolean mayBeUnpaid(BookingRecord booking) {
+    return Invoices.has(booking) || Purchase.isLinked(booking);
   }
 
   private static Sorted sorted(DoorParty party, boolean bySurname) {

@@ -44,7 +44,7 @@ public final class ReportGrpcService {
             scans.run(() -> new OwedReports(sources).report(OwedReports.MAX_ITEMS, call)));
     rpcs.unary(
         ReportServiceGrpc.getGetDoorListMethod(),
-        (in, call) -> scans.run(() -> new DoorLists(sources).list(in, call)));
+        (in, call) -> scans.run(() -> new DoorLists(sources).list(in, true, call)));
     rpcs.unary(
         ReportServiceGrpc.getSearchVisitorsMethod(),
         (in, call) -> lookUps.run(() -> VisitorSearch.search(sources, in, call)));

@@ -52,6 +52,7 @@ import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.OrderTerms;
 import dev.usher.seats.proto.OrderTermsOrBuilder;
 import dev.usher.seats.proto.TicketLine;
+import dev.usher.seats.purchase.PurchaseReader;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -220,6 +221,7 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
         in.getExpectedTotal(), new ChangePreview(held, plan).sums().getNewTotal(), call);
     if (!parts.isEmpty()) {
       pay(in, changes, parts, call);
+      addDueDates(changes.keySet(), parts, call);
       parts.getLast().getRebookingBuilder().setMails(true);
     }
     var olds = Maps.uniqueIndex(changes.keySet(), BookingRefs::of);
@@ -358,6 +360,21 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
         });
     parts.sort(Comparator.comparing(part -> part.getRebooking().getLinesCount() > 0));
     return parts;
+  }
+
+  /** Tells each part that sells tickets when the rest of its purchase is due. */
+  private static void addDueDates(
+      Set<BookingRecord> olds, List<OrderPart.Builder> parts, CallContext call) {
+    if (!ClusterFeature.PURCHASE_TERMS.isOn(call.seats().all())) {
+      return;
+    }
+    var purchases = await(PurchaseReader.read(olds, call.seats(), call.timeout()));
+    for (var part : parts) {
+      purchases
+          .find(part.getBooking())
+          .filter(purchase -> part.getRebooking().getLinesCount() > 0)
+          .ifPresent(purchase -> part.getRebookingBuilder().setDue(purchase.due()));
+    }
   }
 
   /** A reinstated reservation keeps its deadline. If that has passed, it gets an invoice's time. */

@@ -2,6 +2,7 @@ package dev.usher.seats.booking;
 
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecordOrBuilder;
+import dev.usher.seats.proto.PurchaseDue;
 import dev.usher.seats.proto.RefundRecord;
 import java.time.Duration;
 
@@ -16,8 +17,7 @@ public final class Invoices {
   /** Of one invoice, with corrections. One that pays the rest is taken beyond it. */
   public static final int MAX_PAYMENTS = 20;
 
-  /** The invoice prints a date, and the buyer has all of that day. */
-  private static final Duration GRACE = Duration.ofDays(1);
+  public static final int MAX_ORDER_NUMBER_LENGTH = 60;
 
   private Invoices() {}
 
@@ -100,13 +100,33 @@ public final class Invoices {
         .sum();
   }
 
-  /** 0 without an invoice. */
+  /**
+   * Returns the due date that the last debt of this booking got, for the receipt of that entry. It
+   * is 0 without an invoice. The day that holds today is that of the whole purchase.
+   */
   public static long dueMs(BookingRecordOrBuilder booking) {
     return booking.getCounter().getInvoice().getDueMillis();
   }
 
-  public static boolean isOverdue(BookingRecord booking, long timeMs) {
-    return open(booking) > 0 && timeMs > dueMs(booking) + GRACE.toMillis();
+  /**
+   * Gives a booking an invoice for a new debt. While its purchase is unpaid, the debt is due on the
+   * purchase's day. Otherwise it is due after the usual time, or on the agreed day if that is
+   * later.
+   */
+  public static void leaveOpen(long timeMs, BookingRecord.Builder booking, PurchaseDue due) {
+    long usualMs = timeMs + Duration.ofDays(DEFAULT_DAYS).toMillis();
+    booking
+        .getCounterBuilder()
+        .getInvoiceBuilder()
+        .setDueMillis(due.getUnpaid() ? due.getDueMillis() : Math.max(usualMs, due.getDueMillis()))
+        .setDueEdits(due.getDueEdits());
+  }
+
+  /** Stores the buyer's order number with the sale that begins a purchase, unless it is empty. */
+  public static void noteOrderNumber(BookingRecord.Builder first, String number) {
+    if (!number.isEmpty()) {
+      first.getCounterBuilder().getPurchaseBuilder().setBuyerOrderNumber(number);
+    }
   }
 
   public static boolean takes(BookingRecord booking, long minor) {

@@ -107,6 +107,9 @@ record CorrectionHandler(
       InvoiceHandler.setDue(timeMs, corrected, command.getInvoiceDays());
       InvoiceHandler.reopen(booking, corrected);
       RefundRules.balance(corrected, timeMs, record);
+      if (command.hasDue() && (Invoices.open(corrected) > 0 || !Invoices.has(booking))) {
+        Invoices.leaveOpen(timeMs, corrected, command.getDue());
+      }
     } else {
       PaymentRules.replace(corrected, meant[0], right);
     }
@@ -339,8 +342,10 @@ record CorrectionHandler(
             && version.has(ClusterFeature.KINDS_OF_ALL_SALES);
     boolean isInvoiced = more > 0 && Invoices.open(booking) > 0;
     if (hasNoPayment && command.getPayLater() && !isSetOff && !isInvoiced) {
-      TillMoney.leaveOpen(timeMs, SetOffs.markSetsOff(corrected), 0);
+      Invoices.leaveOpen(timeMs, SetOffs.markSetsOff(corrected), command.getDue());
       isInvoiced = true;
+    } else if (isInvoiced && command.hasDue()) {
+      Invoices.leaveOpen(timeMs, corrected, command.getDue());
     }
     if (isInvoiced) {
       Invoices.ask(booking, corrected, more);

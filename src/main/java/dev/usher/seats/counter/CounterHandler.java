@@ -46,6 +46,7 @@ import dev.usher.seats.proto.ShiftTotals;
 import dev.usher.seats.proto.StaffAction;
 import dev.usher.seats.sale.AttemptTable;
 import dev.usher.seats.sale.BookingRejections;
+import dev.usher.upgrade.OlderDueDates;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -195,8 +196,12 @@ final class CounterHandler implements CounterView {
             .setReason(
                 exchange.isPresent() ? command.getExchange().getReason() : command.getFreeReason());
     InvoiceHandler.issue(timeMs, booking, terms.getInvoiceDays());
+    Invoices.noteOrderNumber(booking, command.getBuyerOrderNumber());
     if (openMinor > 0) {
-      TillMoney.leaveOpen(timeMs, booking, command.getExchange().getInvoiceDueMillis());
+      Invoices.leaveOpen(
+          timeMs,
+          booking,
+          command.hasDue() ? command.getDue() : OlderDueDates.ofExchange(command.getExchange()));
     }
     var payments =
         CounterMoney.completed(terms.getPaymentsList(), BookingMoney.value(booking) - openMinor);
@@ -359,6 +364,7 @@ final class CounterHandler implements CounterView {
     var paid = booking.toBuilder();
     paid.getCounterBuilder().setRequestId(command.getRequestId());
     InvoiceHandler.issue(timeMs, paid, command.getInvoiceDays());
+    Invoices.noteOrderNumber(paid, command.getBuyerOrderNumber());
     var staff = StaffAction.newBuilder().setUserId(command.getStaffUserId());
     return confirm(index, timeMs, paid, command.getPaymentsList(), command.getShift(), staff);
   }

@@ -66,6 +66,10 @@ public record CounterModule(
         CommandCase.ACCEPT_SET_OFF,
         SeatCommand::getAcceptSetOff,
         books.needsLedger(settling::accept));
+    on.command(
+        CommandCase.EDIT_PURCHASE,
+        SeatCommand::getEditPurchase,
+        books.needsLedger(new PurchaseEditHandler(books)::edit));
     var reservations = counter.reservationHandler();
     on.command(
         CommandCase.CHANGE_RESERVATION, SeatCommand::getChangeReservation, reservations::change);

@@ -107,6 +107,10 @@ record InvoiceHandler(Bookkeeper books, CounterItems items, MailTables mail, Gro
             .build();
     var paid = booking.toBuilder();
     setDue(timeMs, paid, command.getInvoiceDays());
+    boolean leavesDebt = -command.getAmountMinor() > CounterMoney.payoutDue(booking);
+    if (command.hasDue() && (leavesDebt || !Invoices.has(booking))) {
+      Invoices.leaveOpen(timeMs, paid, command.getDue());
+    }
     var result =
         take(
             index,

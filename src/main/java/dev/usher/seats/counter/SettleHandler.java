@@ -174,7 +174,9 @@ record SettleHandler(
     var paid = withId(SetOffs.receive(booking, timeMs, counted, record), command);
     command.getSetOffsList().forEach(setOff -> SetOffs.send(paid, timeMs, setOff));
     var after = books.put(index, timeMs, booking, paid, List.of(record));
-    mail.tellBuyer(timeMs, after, MailRules::payment);
+    if (!command.getWithoutMail()) {
+      mail.tellBuyer(timeMs, after, MailRules::payment);
+    }
     return after;
   }
 
@@ -218,6 +220,9 @@ record SettleHandler(
     }
     var record = recordOf(command);
     InvoiceHandler.reopen(booking, unpaid);
+    if (command.hasDue() && Invoices.open(unpaid) > 0) {
+      Invoices.leaveOpen(timeMs, unpaid, command.getDue());
+    }
     RefundRules.balance(unpaid, timeMs, record);
     return books.put(index, timeMs, booking, unpaid, List.of(record));
   }

@@ -1,7 +1,6 @@
 package dev.usher.seats.counter;
 
 import dev.usher.seats.booking.CounterMoney;
-import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ExpectedAmount;
@@ -9,7 +8,6 @@ import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.ShiftRef;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -48,18 +46,6 @@ public final class TillMoney {
     return minor <= 0 || minor > MoneyChecks.MAX_PAYMENT_MINOR
         ? SeatCommandChecks.malformed("received", "no possible amount")
         : check(minor, currency, offered, shift);
-  }
-
-  /**
-   * Gives a booking an invoice. It is due when the debt that it takes over was, or after the usual
-   * time if that is 0.
-   */
-  public static void leaveOpen(long timeMs, BookingRecord.Builder booking, long oldDueMs) {
-    booking
-        .getCounterBuilder()
-        .getInvoiceBuilder()
-        .setDueMillis(
-            oldDueMs > 0 ? oldDueMs : timeMs + Duration.ofDays(Invoices.DEFAULT_DAYS).toMillis());
   }
 
   /** Counts checked payments in their shift (G17), and returns them with their amounts. */

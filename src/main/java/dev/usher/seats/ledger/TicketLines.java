@@ -4,7 +4,10 @@ import dev.usher.seats.price.TicketPrice;
 import dev.usher.seats.proto.LedgerLine;
 import dev.usher.seats.proto.TaxedAmount;
 import dev.usher.seats.proto.TicketLine;
+import java.math.BigInteger;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 
 /**
@@ -41,6 +44,29 @@ public final class TicketLines {
    */
   public static TicketLine credited(TicketLine line, long amountMinor) {
     return line.toBuilder().setCreditedMinor(line.getCreditedMinor() + amountMinor).build();
+  }
+
+  /**
+   * Divides an amount among tickets in proportion to what is left of their prices, which together
+   * must cover it. The shares add up to the amount.
+   */
+  public static Map<TicketLine, Long> divide(long minor, List<TicketLine> lines) {
+    var shares = new HashMap<TicketLine, Long>();
+    long rest = minor;
+    long value = left(lines);
+    for (var line : lines) {
+      if (rest > 0 && left(line) > 0) {
+        long share =
+            BigInteger.valueOf(rest)
+                .multiply(BigInteger.valueOf(left(line)))
+                .divide(BigInteger.valueOf(value))
+                .longValueExact();
+        shares.put(line, share);
+        rest -= share;
+        value -= left(line);
+      }
+    }
+    return shares;
   }
 
   /** The line after what is left of its fee is credited alone. */

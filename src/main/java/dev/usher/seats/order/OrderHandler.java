@@ -26,6 +26,7 @@ import dev.usher.seats.proto.OpenOrder;
 import dev.usher.seats.proto.OrderTerms;
 import dev.usher.seats.proto.PayOrderAtCounter;
 import dev.usher.seats.proto.PaymentAttempt;
+import dev.usher.seats.proto.PurchaseDue;
 import dev.usher.seats.proto.RecordDelivery;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
@@ -195,7 +196,7 @@ record OrderHandler(
 
   SeatResult pay(long index, long timeMs, String id, PayOrderAtCounter command) {
     if (command.getBySetOff()) {
-      return leaveToSetOff(index, timeMs, id);
+      return leaveToSetOff(index, timeMs, id, command.getDue());
     }
     var order =
         orders
@@ -246,11 +247,15 @@ record OrderHandler(
     }
     if (!isOtherAmount) {
       TillMoney.invoice(timeMs, draft, command.getInvoiceDays());
+      if (command.hasDue() && Invoices.has(draft)) {
+        Invoices.leaveOpen(timeMs, draft, command.getDue());
+      }
+      Invoices.noteOrderNumber(draft, command.getBuyerOrderNumber());
       var money = till.take(due.getTotalMinor(), command.getPaymentsList(), command.getShift());
       return SeatResults.done(
           commit.sell(index, timeMs, draft, money, by(command.getStaffUserId())));
     }
-    TillMoney.leaveOpen(timeMs, draft, 0);
+    Invoices.leaveOpen(timeMs, draft, command.getDue());
     var invoiced = commit.sell(index, timeMs, draft, List.of(), by(command.getStaffUserId()));
     var record = by(command.getStaffUserId()).setType(LedgerRecord.Type.TYPE_INVOICE_PAYMENT);
     var money =
@@ -260,7 +265,7 @@ record OrderHandler(
   }
 
   /** Sells an order that makes up for a cancelled night, and leaves its price to a set-off. */
-  private SeatResult leaveToSetOff(long index, long timeMs, String id) {
+  private SeatResult leaveToSetOff(long index, long timeMs, String id, PurchaseDue due) {
     var order = orders.find(id).orElse(null);
     if (order == null || !order.isOpen()) {
       return current(id);
@@ -273,7 +278,10 @@ record OrderHandler(
       return SeatResults.refused(refusal.get());
     }
     var draft = BookingTable.newRecord(index, timeMs, order.attempt().orElseThrow().getOrder());
-    TillMoney.invoice(timeMs, SetOffs.markSetsOff(draft), Invoices.DEFAULT_DAYS);
+    SetOffs.markSetsOff(draft);
+    if (draft.getTotalMinor() > 0) {
+      Invoices.leaveOpen(timeMs, draft, due);
+    }
     var commit = new OrderCommit(sale.attempts(), sale.rejections(), books());
     return SeatResults.done(commit.sell(index, timeMs, draft, List.of(), Bookkeeper.byBuyer()));
   }

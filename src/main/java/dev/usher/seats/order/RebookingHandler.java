@@ -14,7 +14,6 @@ import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatCore;
 import dev.usher.seats.core.SeatResults;
 import dev.usher.seats.counter.CounterModule;
-import dev.usher.seats.counter.TillMoney;
 import dev.usher.seats.hold.HoldModule;
 import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.outbox.MailRules;
@@ -38,6 +37,7 @@ import dev.usher.seats.proto.TicketLine;
 import dev.usher.seats.proto.UnblockSeats;
 import dev.usher.seats.refund.ExchangeLocks;
 import dev.usher.seats.refund.RefundModule;
+import dev.usher.upgrade.OlderDueDates;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -344,7 +344,8 @@ record RebookingHandler(
                     ? counter.till().takeAwaited(change.getPaymentsList(), change.getShift())
                     : counter.till().takeLate(change.getPaymentsList(), change.getShift(), sale));
     if (change.getPayLater() && CounterMoney.sum(payments.getMoneyList()) < draft.getTotalMinor()) {
-      TillMoney.leaveOpen(timeMs, draft, Invoices.open(old) > 0 ? Invoices.dueMs(old) : 0);
+      Invoices.leaveOpen(
+          timeMs, draft, change.hasDue() ? change.getDue() : OlderDueDates.ofRebooking(old));
     }
     return core.books().sell(index, timeMs, draft, payments.getMoneyList(), sale);
   }

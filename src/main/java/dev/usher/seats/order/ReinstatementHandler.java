@@ -2,6 +2,7 @@ package dev.usher.seats.order;
 
 import dev.usher.seats.booking.Additions;
 import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.core.PaymentRules;
 import dev.usher.seats.core.SeatCommandChecks;
@@ -10,7 +11,6 @@ import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.core.SeatResults;
 import dev.usher.seats.core.SetOffs;
 import dev.usher.seats.counter.LapseLinks;
-import dev.usher.seats.counter.TillMoney;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.EndHoldLock;
 import dev.usher.seats.proto.HoldLock;
@@ -154,7 +154,7 @@ record ReinstatementHandler(RebookingHandler dates) {
     var payments =
         dates.counter().till().takeLate(change.getPaymentsList(), change.getShift(), cause);
     if (CounterMoney.sum(payments) < draft.getTotalMinor()) {
-      TillMoney.leaveOpen(timeMs, draft, 0);
+      Invoices.leaveOpen(timeMs, draft, change.getDue());
     }
     return core().books().sell(index, timeMs, draft, payments, cause);
   }

@@ -15,6 +15,8 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.ReversalRecord;
+import java.time.Duration;
+import java.util.Collection;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -95,6 +97,15 @@ public final class Balance {
     return shareOf(reservation);
   }
 
+  /** Returns the balance of a purchase, whose open invoices are all due on one day. */
+  static Balance ofMembers(Collection<BookingRecord> members, long dueMs) {
+    var sum = sums(members.stream().map(Balance::shareOf)).getFirst();
+    if (sum.get(Line.INVOICED) > 0) {
+      sum.payByMs = dueMs;
+    }
+    return sum;
+  }
+
   /** Returns an order's share. An undecided order counts the vouchers that it holds as paid. */
   public static Balance shareOf(StoredOrder order) {
     if (!order.isUndecided()) {
@@ -112,7 +123,8 @@ public final class Balance {
   /**
    * Returns what one booking or order adds to the balance of its purchase. Value counts at the
    * member that was paid for it, so a part of an order usually adds nothing. A share is for sums
-   * over all members; what people are told about a booking comes from {@link Purchase#balance}.
+   * over all members, and has no due date of an invoice; what people are told about a booking comes
+   * from {@link Purchase#balance}.
    */
   public static Balance shareOf(BookingRecord member) {
     if (member.hasOrder() && BookingPayments.awaitsCapture(member)) {
@@ -151,7 +163,6 @@ public final class Balance {
     } else if (Invoices.open(member) > 0) {
       add(Line.INVOICED, Invoices.open(member));
       add(Line.BAD_DEBT, Invoices.badDebt(member));
-      payByMs = Invoices.dueMs(member);
     }
   }
 
@@ -227,9 +238,17 @@ public final class Balance {
     return get(Line.RESERVED) + get(Line.INVOICED);
   }
 
-  /** Returns the earliest deadline of a reservation or an open invoice. */
+  /**
+   * Returns the deadline of a reservation, or the due date of a purchase that has an open invoice.
+   * A sum of several purchases has the earliest.
+   */
   public OptionalLong payByMs() {
     return payByMs == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(payByMs);
+  }
+
+  /** Whether an invoice is open after its due date. The buyer has all of that day. */
+  public boolean isOverdue(long timeMs) {
+    return get(Line.INVOICED) > 0 && timeMs - Duration.ofDays(1).toMillis() > payByMs;
   }
 
   public long owed() {

@@ -15,7 +15,9 @@ import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.ExchangeRecord;
+import dev.usher.seats.proto.InvoiceRecord;
 import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.PurchaseDue;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.ticket.BookingNumber;
 import java.util.Collection;
@@ -56,7 +58,7 @@ public final class Purchase {
             ? afterHandBacks(exchanged)
             : exchanged;
     expected = setsOff() ? afterSetOffs(handedBack) : handedBack;
-    balance = Balance.sums(expected.values().stream().map(Balance::shareOf)).getFirst();
+    balance = Balance.ofMembers(expected.values(), dueMs());
   }
 
   /** Returns the purchase of a booking that is its only member, as a reservation always is. */
@@ -190,6 +192,38 @@ public final class Purchase {
 
   public Balance balance() {
     return balance;
+  }
+
+  /**
+   * Returns the day on which all that is unpaid is due, also once it is paid. It is the day that
+   * staff have entered last, or the latest that a debt has got since. It is 0 without any invoice.
+   */
+  public long dueMs() {
+    var terms = first().getCounter().getPurchase();
+    return stored.values().stream()
+        .map(member -> member.getCounter().getInvoice())
+        .filter(invoice -> invoice.getDueEdits() >= terms.getDueEdits())
+        .mapToLong(InvoiceRecord::getDueMillis)
+        .reduce(terms.getDueMillis(), Math::max);
+  }
+
+  /** Returns what a command that may leave a new debt needs to know of the due date. */
+  public PurchaseDue due() {
+    return PurchaseDue.newBuilder()
+        .setDueMillis(dueMs())
+        .setUnpaid(balance.get(Balance.Line.INVOICED) > 0)
+        .setDueEdits(first().getCounter().getPurchase().getDueEdits())
+        .build();
+  }
+
+  /** Whether any member has or had an invoice. */
+  public boolean isInvoiced() {
+    return stored.values().stream().anyMatch(Invoices::has);
+  }
+
+  /** Returns the buyer's own order number, which may be empty. */
+  public String buyerOrderNumber() {
+    return first().getCounter().getPurchase().getBuyerOrderNumber();
   }
 
   /** Returns the members as the log has them, each after its payer. */

@@ -1,11 +1,13 @@
 package dev.usher.seats.purchase;
 
+import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
+import dev.usher.seats.proto.PurchaseDue;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -72,6 +74,18 @@ public final class PurchaseReader {
     var purchases = new PurchaseReader(seats, timeout);
     members.forEach(purchases::want);
     return purchases.readOn(MAX_STEPS);
+  }
+
+  /**
+   * Reads the due date of a member's purchase for a command that may leave a new debt. It is empty
+   * if there is no such member, or while some nodes run an older version.
+   */
+  public static CompletionStage<Optional<PurchaseDue>> readDue(
+      BookingRef member, SeatGroups seats, Duration timeout) {
+    return ClusterFeature.PURCHASE_TERMS.isOn(seats.all())
+        ? readNamed(List.of(member), seats, timeout)
+            .thenApply(all -> all.find(member).map(Purchase::due))
+        : CompletableFuture.completedStage(Optional.empty());
   }
 
   /**

@@ -402,20 +402,34 @@ public final class CreditHandler {
               checkSeats(booking, command.getSeatIdsList())
                   .or(() -> checkPaid(booking))
                   .or(() -> SeatResults.ticketLocked(booking, seatIds))
+                  .or(
+                      () ->
+                          SeatCommandChecks.revision(
+                              nameOf(booking), command.getRevision(), booking.getRevision()))
                   .or(() -> checkAmount(booking, seatIds, command))
                   .or(() -> checkLimit(booking));
           if (refusal.isPresent()) {
             return SeatResults.refused(refusal.get());
           }
+          var shares = TicketLines.divide(command.getTotalMinor(), linesOf(booking, seatIds));
           var plan =
               plan(
                   timeMs,
                   booking,
-                  line -> seatIds.contains(line.getSeatId()) ? credited(line, command) : line,
+                  line ->
+                      command.getTotalMinor() > 0
+                          ? TicketLines.credited(line, shares.getOrDefault(line, 0L))
+                          : seatIds.contains(line.getSeatId()) ? credited(line, command) : line,
                   byStaff(command.getStaff()),
                   false);
           return then.apply(command.getExplains() ? explaining(plan) : plan);
         });
+  }
+
+  private static List<TicketLine> linesOf(BookingRecord booking, List<String> seatIds) {
+    return booking.getLinesList().stream()
+        .filter(line -> seatIds.contains(line.getSeatId()))
+        .toList();
   }
 
   private static TicketLine credited(TicketLine line, CreditTickets command) {
@@ -438,11 +452,16 @@ public final class CreditHandler {
   private static Optional<Refusal> checkAmount(
       BookingRecord booking, List<String> seatIds, CreditTickets command) {
     long each = command.getAmountMinor();
-    if (each < 0 || (each > 0 && !command.getCurrency().equals(booking.getCurrency()))) {
+    long total = command.getTotalMinor();
+    if (each < 0
+        || total < 0
+        || (each > 0 && !command.getCurrency().equals(booking.getCurrency()))) {
       return SeatCommandChecks.malformed("amount", "must be above 0, in " + booking.getCurrency());
     }
-    var lines =
-        booking.getLinesList().stream().filter(line -> seatIds.contains(line.getSeatId())).toList();
+    var lines = linesOf(booking, seatIds);
+    if (total > 0 && total > TicketLines.left(lines)) {
+      return Optional.of(exceedsPrice(nameOf(booking), TicketLines.left(lines), booking));
+    }
     if (lines.stream()
         .allMatch(
             line ->

@@ -3,6 +3,7 @@ package dev.usher.grpc.order;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 import static org.junit.jupiter.api.Assertions.assertAll;
 
 import com.google.common.base.Splitter;
@@ -10,20 +11,24 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import com.google.common.io.Resources;
 import com.google.protobuf.Message;
+import com.google.protobuf.Timestamp;
 import com.google.type.Money;
 import dev.usher.TestRandom;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingPdf;
 import dev.usher.api.booking.v1.ListBookingsResponse;
 import dev.usher.api.booking.v1.PurchaseBalance;
+import dev.usher.api.catalog.v1.Event;
 import dev.usher.api.chatbot.v1.SendMessageResponse;
 import dev.usher.api.chatbot.v1.SuggestedAction;
+import dev.usher.api.counter.v1.ListOpenInvoicesResponse;
 import dev.usher.api.customer.v1.CustomerFile;
 import dev.usher.api.order.v1.Bill;
 import dev.usher.api.report.v1.ExportReportResponse;
 import dev.usher.auth.Role;
 import dev.usher.chat.TestAssistant;
 import dev.usher.cli.TestCli;
+import dev.usher.cli.term.Times;
 import dev.usher.document.TestPdfs;
 import dev.usher.grpc.CallAuthorizer;
 import dev.usher.grpc.testing.ApiScene;
@@ -36,6 +41,11 @@ import dev.usher.text.MoneyDecimals;
 import io.grpc.Metadata;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -109,6 +119,7 @@ class PurchaseReadersTest {
       String shape,
       List<String> events,
       Map<String, Integer> sums,
+      String due,
       String standing,
       List<String> actions) {
     static Row parse(String line) {
@@ -117,17 +128,18 @@ class PurchaseReadersTest {
       sums.put("value", cells.get(2));
       sums.put("paid", cells.get(3));
       sums.put("paid back", cells.get(4));
-      split(cells.get(8), ',')
+      split(cells.get(9), ',')
           .forEach(other -> sums.put(other.replaceAll(" \\d+", ""), other.replaceAll("\\D", "")));
       sums.put("to pay", cells.get(5));
-      sums.put("owed", cells.get(6));
+      sums.put("owed", cells.get(7));
       sums.values().removeIf(String::isEmpty);
       return new Row(
           cells.get(0),
           split(cells.get(1), ','),
           Maps.transformValues(sums, Integer::valueOf),
-          cells.get(7),
-          spelledOut(split(cells.get(9), ' ')));
+          cells.get(6),
+          cells.get(8),
+          spelledOut(split(cells.get(10), ' ')));
     }
 
     int get(String line) {
@@ -204,6 +216,7 @@ class PurchaseReadersTest {
         readers::api,
         readers::actions,
         readers::lists,
+        readers::openInvoices,
         readers::customersFile,
         readers::export,
         readers::payLink,
@@ -251,12 +264,50 @@ class PurchaseReadersTest {
     private final PurchaseScene scene;
     private final ApiScene things;
     private final Booking booking;
+    private final Event event;
 
     Readers(Row row, PurchaseScene scene) {
       this.row = row;
       this.scene = scene;
       things = scene.things;
       booking = scene.booking("clerk");
+      event = things.call(Event.class, "clerk", "GetEvent", "name: '$event'");
+    }
+
+    private void checkDue(String reader, Timestamp shown) {
+      var expected =
+          row.due().equals("show")
+              ? Times.instant(event.getStartTime())
+              : Times.instant(booking.getCreateTime())
+                  .plus(Duration.ofDays(Long.parseLong(row.due())));
+      assertThat(Times.instant(shown)).as(reader).isCloseTo(expected, within(1, ChronoUnit.HOURS));
+      assertThat(shown).as(reader).isEqualTo(booking.getBalance().getPayByTime());
+    }
+
+    /** Returns the day that {@link #checkDue} has checked. */
+    private LocalDate dueDay() {
+      return LocalDate.ofInstant(
+          Times.instant(booking.getBalance().getPayByTime()), ZoneId.of(event.getTimeZone()));
+    }
+
+    void openInvoices() {
+      var first = things.get("$first");
+      var listed =
+          things
+              .call(
+                  ListOpenInvoicesResponse.class,
+                  "FINANCE",
+                  "ListOpenInvoices",
+                  "parent: 'events/-' page_size: 1000")
+              .getBookingsList()
+              .stream()
+              .filter(each -> each.getBooking().getBalance().getPurchase().equals(first))
+              .toList();
+      assertThat(listed.isEmpty()).isEqualTo(row.invoiced() == 0);
+      for (var each : listed) {
+        checkDue("open invoices", each.getBooking().getCounter().getInvoiceDueTime());
+        assertThat(each.getOverdue()).isEqualTo(row.due().startsWith("-"));
+      }
     }
 
     private PurchaseBalance.Builder onlyStanding() {
@@ -280,6 +331,9 @@ class PurchaseReadersTest {
       assertThat(sums).as(reader).isEqualTo(row.sums());
       assertThat(shown.getStanding()).as(reader).isEqualTo(onlyStanding().getStanding());
       assertThat(shown.hasPayByTime()).as(reader).isEqualTo(row.get("to pay") > 0);
+      if (shown.hasPayByTime()) {
+        checkDue(reader, shown.getPayByTime());
+      }
     }
 
     /** Checks every balance in a response, and returns how many there are. */
@@ -405,7 +459,13 @@ class PurchaseReadersTest {
       assertThat(text)
           .containsOnlyOnce("Please transfer")
           .containsOnlyOnce("reference")
-          .contains("Please transfer €" + row.invoiced() + ".00 by ", "Our account: IBAN 1");
+          .contains(
+              "Please transfer €"
+                  + row.invoiced()
+                  + ".00 by "
+                  + dueDay().format(DateTimeFormatter.ofPattern("d MMMM y", Locale.ENGLISH))
+                  + ".",
+              "Our account: IBAN 1");
       var reference = text.replaceFirst("(?s).*Give the reference ([^.]+).*", "$1");
       assertThat(check("FINANCE", "SearchBookings", "query: '" + reference + "'")).isPositive();
     }

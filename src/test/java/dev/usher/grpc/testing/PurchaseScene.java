@@ -8,6 +8,7 @@ import dev.usher.mail.outbox.TestOutbox;
 import dev.usher.mail.transport.Mail;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.proto.ReversalRecord;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
@@ -34,7 +35,10 @@ public final class PurchaseScene {
         .put("$token", userId)
         .put("$user", "users/" + userId)
         .put("$email", userId + "@example.org")
-        .put("$to", "customer { user: 'users/" + userId + "' }");
+        .put("$to", "customer { user: 'users/" + userId + "' }")
+        .put(
+            "$school",
+            "invoice { buyer_display_name: 'School' buyer_postal_address: 'Leeds' days: 90 }");
     things.get("$confirmed");
     things.put("$event", show(40));
   }
@@ -178,7 +182,16 @@ public final class PurchaseScene {
     var booking = booking("clerk");
     var oneSeat = "name: '$it' reason: 'Asked' seats: '" + booking.getSeats(0) + "'";
     var seen = "name: '$it' expected_balance" + eur(booking.getBalance().getToSettle().getUnits());
-    switch (event.replaceFirst("^\\d+ ", "")) {
+    switch (event.replaceFirst("^-?\\d+ ", "")) {
+      case "days" ->
+          act(
+              "FINANCE",
+              "UpdatePurchase",
+              "name: '$it' pay_by_time { seconds: %d }"
+                  .formatted(
+                      booking.getCreateTime().getSeconds()
+                          + Duration.ofDays(Long.parseLong(event.replace(" days", "")))
+                              .toSeconds()));
       case "settled" -> act("clerk", "Settle", seen + "$cash");
       case "transferred" -> act("FINANCE", "Settle", seen + "bank_transfer {}");
       case "voucher" -> act("clerk", "Settle", seen + "as_voucher: true");

@@ -6,13 +6,18 @@ import static dev.usher.house.people.SimulatedHouse.idOf;
 import static dev.usher.house.people.SimulatedHouse.seatNames;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.util.Durations;
+import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.CreditTicketsRequest;
 import dev.usher.api.booking.v1.GetBookingRequest;
+import dev.usher.api.counter.v1.ListOpenInvoicesRequest;
+import dev.usher.api.counter.v1.ListOpenInvoicesResponse;
 import dev.usher.api.order.v1.CreditOrderRequest;
 import dev.usher.api.order.v1.GetOrderRequest;
 import dev.usher.api.order.v1.Order;
 import dev.usher.api.order.v1.TakeCreditRequest;
+import dev.usher.api.order.v1.UpdatePurchaseRequest;
 import dev.usher.api.payment.v1.CancelPaymentRequest;
 import dev.usher.api.payment.v1.CapturePaymentRequest;
 import dev.usher.api.payment.v1.CreatePaymentMethodRequest;
@@ -173,6 +178,22 @@ final class Treasurers {
         }
         lostDisputes.add(dispute.getValue());
       }
+    }
+  }
+
+  /** Gives an open invoice a later day, and the order number that its buyer has sent. */
+  void extendAnInvoice() {
+    ListOpenInvoicesResponse open =
+        finance.call(ListOpenInvoicesRequest.newBuilder().setParent("events/-").setPageSize(1));
+    for (var invoice : open.getBookingsList()) {
+      var day =
+          Timestamps.add(
+              invoice.getBooking().getCounter().getInvoiceDueTime(), Durations.fromDays(1));
+      finance.call(
+          UpdatePurchaseRequest.newBuilder()
+              .setName(invoice.getBooking().getName())
+              .setPayByTime(day)
+              .setBuyerOrderNumber("4711"));
     }
   }
 

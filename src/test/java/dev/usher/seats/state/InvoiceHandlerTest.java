@@ -19,6 +19,7 @@ import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.counter.CounterItems;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
+import dev.usher.seats.purchase.Purchase;
 import dev.usher.seats.storage.ScratchFile;
 import java.time.Duration;
 import java.util.List;
@@ -46,7 +47,12 @@ class InvoiceHandlerTest {
     assertThat(sale.hasReceipt()).isTrue();
     assertThat(sale.getInvoiceDueMillis() - sale.getTimeMillis())
         .isEqualTo(Duration.ofDays(14).toMillis());
-    assertThat(Invoices.isOverdue(booking(), sale.getInvoiceDueMillis() + 1)).isFalse();
+    assertThat(
+            Purchase.alone(booking())
+                .orElseThrow()
+                .balance()
+                .isOverdue(sale.getInvoiceDueMillis() + 1))
+        .isFalse();
     assertOpenOwedAndKept(5000, 0, 0);
   }
 
@@ -134,7 +140,8 @@ class InvoiceHandlerTest {
     for (int i = 0; i < Invoices.MAX_PAYMENTS; i++) {
       group.done(bankTransfer("b1", "t" + i, 1));
     }
-    assertThat(Invoices.isOverdue(booking(), group.timeMs())).isTrue();
+    assertThat(Purchase.alone(booking()).orElseThrow().balance().isOverdue(group.timeMs()))
+        .isTrue();
 
     group.refused(ErrorReason.BANK_TRANSFER_REFUSED, bankTransfer("b1", "more", 1));
     group.done(bankTransfer("b1", "rest", 5000 - Invoices.MAX_PAYMENTS));

@@ -317,6 +317,7 @@ final class RandomCommands {
                       booking.getState() == State.STATE_RESERVED || Invoices.open(booking) > 0)
               .map(booking -> TestCounter.pay(booking.getBookingId(), requestId(), shift()));
       case SETTLE_BOOKING -> settling.settle();
+      case EDIT_PURCHASE -> settling.edit();
       case ACCEPT_SET_OFF -> settling.setOffStep();
       case RECORD_PAYOUT ->
           choose

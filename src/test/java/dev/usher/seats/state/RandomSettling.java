@@ -2,11 +2,13 @@ package dev.usher.seats.state;
 
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.proto.AcceptSetOff;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.EditPurchase;
 import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.SeatCommand;
@@ -47,6 +49,20 @@ record RandomSettling(SeatGroupView view, Random random, RandomChoices choose) {
               .forEach(each -> each.setAmountMinor(choose.amount(each.getAmountMinor())));
           return SeatCommand.newBuilder().setSettleBooking(settle);
         });
+  }
+
+  Optional<SeatCommand.Builder> edit() {
+    return choose
+        .fitting(all(), Invoices::has)
+        .map(
+            member ->
+                SeatCommand.newBuilder()
+                    .setEditPurchase(
+                        EditPurchase.newBuilder()
+                            .setBooking(BookingRefs.of(member))
+                            .setDueMillis(random.nextBoolean() ? view.timeMs() : 0)
+                            .setBuyerOrderNumber("PO-" + random.nextInt(3))
+                            .setHasCustomer(random.nextBoolean())));
   }
 
   private SettleBooking.Builder byClerk(SettleBooking.Builder settle) {

@@ -1,0 +1,156 @@
+package dev.usher.grpc.bill;
+
+import static dev.usher.environment.Waiting.await;
+
+import com.google.protobuf.util.Timestamps;
+import dev.usher.api.booking.v1.PurchaseBalance;
+import dev.usher.api.order.v1.UpdatePurchaseRequest;
+import dev.usher.auth.Role;
+import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.grpc.CallContext;
+import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.balance.BalanceMessages;
+import dev.usher.grpc.counter.NewInvoice;
+import dev.usher.grpc.counter.TillPayment;
+import dev.usher.raft.Bytes;
+import dev.usher.replica.ClusterFeature;
+import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.BookingRefs;
+import dev.usher.seats.booking.Invoices;
+import dev.usher.seats.core.BookingTable;
+import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
+import dev.usher.seats.proto.EditPurchase;
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.purchase.Purchase;
+import dev.usher.seats.purchase.PurchaseReader;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Edits the due date and the order number of a purchase, and names its customer. */
+record PurchaseUpdate(InstantSource clock, Predicate<User> isUnproved) {
+  /** How many of a user's bookings in each group show whether that user was erased. */
+  private static final int BOOKINGS_READ = 200;
+
+  PurchaseBalance run(UpdatePurchaseRequest in, CallContext call) {
+    ApiErrors.requireSupported(ClusterFeature.PURCHASE_TERMS.isOn(call.seats().all()));
+    var ids = ResourceNames.parseBookingOrOrder(in.getName(), "name", call.fields());
+    var edit = parseTerms(in, call);
+    var customerId =
+        in.getCustomer().isEmpty()
+            ? ""
+            : ResourceNames.parse(in.getCustomer(), "users", "customer", call.fields());
+    call.checkWithRequestId();
+    var named = BookingRefs.of(ids.eventId(), ids.id());
+    var purchase = read(named, call);
+    boolean hasTerms = in.hasPayByTime() || in.hasBuyerOrderNumber();
+    if (hasTerms && !purchase.isInvoiced()) {
+      call.fields()
+          .add("name", "must be a purchase with an invoice, to get a due date or an order number");
+    }
+    call.check();
+    if (!customerId.isEmpty()) {
+      nameCustomer(purchase, customerId, call);
+    }
+    if (hasTerms) {
+      edit.setBooking(BookingRefs.of(purchase.first()));
+      call.propose(SeatCommand.newBuilder().setEditPurchase(edit).build());
+    }
+    return ApiErrors.readBack(() -> BalanceMessages.of(read(named, call)).build());
+  }
+
+  private EditPurchase.Builder parseTerms(UpdatePurchaseRequest in, CallContext call) {
+    var edit = EditPurchase.newBuilder();
+    if (in.hasPayByTime()) {
+      var time = in.getPayByTime();
+      if (Timestamps.isValid(time)
+          && Duration.ofMillis(Timestamps.toMillis(time) - clock.millis()).abs().toDays()
+              <= Invoices.MAX_DAYS) {
+        edit.setDueMillis(Timestamps.toMillis(time));
+      } else {
+        call.fields().add("pay_by_time", "must be at most " + Invoices.MAX_DAYS + " days from now");
+      }
+    }
+    if (in.hasBuyerOrderNumber()) {
+      edit.setBuyerOrderNumber(
+          NewInvoice.parseOrderNumber("buyer_order_number", in.getBuyerOrderNumber(), call));
+    }
+    return edit;
+  }
+
+  private static Purchase read(BookingRef member, CallContext call) {
+    return await(PurchaseReader.readNamed(List.of(member), call.seats(), call.timeout()))
+        .find(member)
+        .filter(purchase -> BookingTable.isSold(purchase.first()))
+        .orElseThrow(() -> ApiErrors.notFound(BookingRefs.name(member)));
+  }
+
+  /**
+   * All members of a sale to nobody have one user id, which no user has. A guest gets that id, and
+   * is merged into the customer. So one entry decides the payer of all members, and the entries
+   * after it only tell each member that its user exists. A repeated call makes those that are left.
+   */
+  private void nameCustomer(Purchase purchase, String customerId, CallContext call) {
+    TillPayment.requireRole(Role.BOX_OFFICE, call);
+    var customer =
+        call.readDirectory(view -> view.customerOf(customerId))
+            .orElseThrow(() -> ApiErrors.notFound(ResourceNames.user(customerId)));
+    if (!customer.isCustomer() || (!customer.guest() && isUnproved.test(customer))) {
+      call.fields().add("customer", "must be a customer that SaveCustomer has returned");
+    }
+    var buyerId = purchase.first().getUserId();
+    var buyer = call.readDirectory(view -> view.customerOf(buyerId));
+    if (!buyer.map(User::userId).equals(Optional.of(customer.userId()))) {
+      if (!purchase.first().getCounter().getNoCustomer()
+          || (buyer.isEmpty() ? wasErased(buyerId, call) : buyer.get().isCustomer())) {
+        call.fields().add("customer", "is only for a purchase that was sold to nobody");
+      }
+      call.check();
+      if (buyer.isEmpty()) {
+        createGuest(buyerId, customer, call);
+      }
+      // This merge is no guess, so the guest shares the address of the customer.
+      var merge = DirectoryCommand.newBuilder();
+      merge.getMergeCustomerBuilder().setUserId(customer.userId()).setDoubleId(buyerId);
+      call.propose("", Bytes.EMPTY, merge.build());
+    }
+    // The first member is last, so that it says "nobody" as long as any other does.
+    for (var member : purchase.members().reversed()) {
+      if (member.getCounter().getNoCustomer()) {
+        var edit =
+            EditPurchase.newBuilder().setBooking(BookingRefs.of(member)).setHasCustomer(true);
+        call.propose("", SeatCommand.newBuilder().setEditPurchase(edit).build());
+      }
+    }
+  }
+
+  /**
+   * The late sale of an erased buyer's reservation is one to nobody too. A user with that id would
+   * tie the erased buyer's other purchases to a name again.
+   */
+  private static boolean wasErased(String userId, CallContext call) {
+    return call
+        .readAll(
+            view -> view.bookingsOf(UserBookingsQuery.newest(userId, BOOKINGS_READ)),
+            Comparator.comparing(BookingRecord::getBookingId))
+        .stream()
+        .anyMatch(booking -> !booking.getCounter().getNoCustomer());
+  }
+
+  private static void createGuest(String userId, User customer, CallContext call) {
+    var contact = call.readDirectory(view -> view.recordOf(customer));
+    var command = DirectoryCommand.newBuilder();
+    command
+        .getCreateRecipientBuilder()
+        .setUserId(userId)
+        .setDisplayName(contact.name().isEmpty() ? contact.email() : contact.name())
+        .setLanguage(contact.language());
+    call.propose("", Bytes.EMPTY, command.build());
+  }
+}

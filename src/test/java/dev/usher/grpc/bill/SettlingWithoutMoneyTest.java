@@ -1,0 +1,152 @@
+package dev.usher.grpc.bill;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.usher.grpc.testing.AtTheTill;
+import dev.usher.grpc.testing.Interruption;
+import dev.usher.mail.outbox.TestOutbox;
+import java.util.List;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * A rest is forgiven, or paid by what other purchases owe. A balance is written as value, paid,
+ * paid back, to pay and owed, in euros.
+ */
+class SettlingWithoutMoneyTest extends AtTheTill {
+  private static final String FORGIVE = " forgive_reason: 'Discount for early payment' ";
+
+  private final TestOutbox outbox = new TestOutbox(edge);
+
+  private List<String> mails() {
+    outbox.send();
+    var address = things.fill("$email");
+    return edge.inbox.to(address).stream().map(any -> edge.inbox.take(address).text()).toList();
+  }
+
+  @Test
+  void aForgivenRestIsOneCreditWithOneMail() {
+    var name = sell(10, 70, "$school");
+    mails();
+    var request = request(name, 700, TRANSFER + FORGIVE + "received" + eur(686));
+
+    things.call("FINANCE", "Settle", request);
+    things.call("FINANCE", "Settle", request);
+
+    assertThat(balance(name)).isEqualTo("686 686 0 0 0");
+    assertThat(booking(name).getLinesList())
+        .allMatch(
+            line ->
+                line.getCredited().getUnits() == 1 && line.getCredited().getNanos() == 400_000_000);
+    assertThat(accounts()).containsExactly("transfers 686");
+    assertThat(mails())
+        .singleElement()
+        .asString()
+        .contains("Paid €686.00")
+        .doesNotContain("Please transfer");
+  }
+
+  @Test
+  @Tag("slow")
+  void aCallThatBreaksOffForgivesOnceWhenItIsRepeated() {
+    Interruption.atEachStep(
+        at -> {
+          var name = sell(2, 70, "$school");
+          var request = request(name, 140, TRANSFER + FORGIVE + "received" + eur(138));
+
+          at.breakOffAndRepeat(groups, () -> things.reason("FINANCE", "Settle", request));
+
+          assertThat(balance(name)).isEqualTo("138 138 0 0 0");
+        });
+  }
+
+  @Test
+  @Tag("slow")
+  void ofTwoColleaguesOnlyOneForgivesTheRest() {
+    Interruption.atEachStep(
+        at -> {
+          var name = sell(2, 70, "$school");
+          settle(name, 140, TRANSFER + " received" + eur(138));
+          Supplier<String> forgive =
+              () -> things.reason("FINANCE", "Settle", request(name, 2, FORGIVE));
+
+          var unused = at.race(groups, forgive, forgive);
+
+          assertThat(balance(name)).isEqualTo("138 138 0 0 0");
+        });
+  }
+
+  @Test
+  void theRestOfAnOrderIsForgivenAfterItsPayment() {
+    var date = subscribe("$school");
+    settle(date, 60, TRANSFER + " received" + eur(59));
+    var request = request(date, 1, FORGIVE);
+
+    things.call("FINANCE", "Settle", request);
+    things.call("FINANCE", "Settle", request);
+
+    assertThat(balance(date)).isEqualTo("59 59 0 0 0");
+    assertThat(accounts()).containsExactly("transfers 59");
+  }
+
+  @Test
+  void aRestThatCannotBeForgivenLeavesThePaymentUnrecorded() {
+    var first = sell(1, 40, "$school");
+    var second = sell(1, 10, "$school");
+    var both = FORGIVE + "other_names: '" + second + "' received";
+
+    assertThat(things.reason("FINANCE", "Settle", request(first, 50, TRANSFER + both + eur(35))))
+        .isEqualTo("CREDIT_EXCEEDS_PRICE");
+    assertThat(things.reason("clerk", "Settle", request(first, 50, "$cash" + both + eur(49))))
+        .isEqualTo("ROLE_REQUIRED");
+    assertThat(
+            things.reason(
+                "FINANCE",
+                "Settle",
+                request(reserve(1, 40), 40, TRANSFER + FORGIVE + "received" + eur(39))))
+        .isEqualTo("FIELD_INVALID");
+    assertThat(balance(first)).isEqualTo("40 0 0 40 0");
+
+    settle(first, 50, TRANSFER + both + eur(49));
+    assertThat(balance(second)).isEqualTo("9 0 0 0 0");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"256, 196, 256 196 0 0 0, 0", "256, 190, 256 190 0 6 0, 0", "50, 0, 50 0 0 0 0, 10"})
+  void whatIsOwedElsewherePaysAReservationBeforeItsMail(
+      int price, int received, String after, int stillOwed) {
+    var owing = sell(1, 60, "$cash");
+    giveBack(owing, 1);
+    var reservation = reserve(1, price);
+    mails();
+    var request =
+        once(
+            "items { reservations: '%s' } %s set_off_purchases: '%s' received %s"
+                .formatted(reservation, TRANSFER, owing, eur(received)));
+
+    things.call("FINANCE", "SellOrder", request);
+    things.call("FINANCE", "SellOrder", request);
+
+    assertThat(balance(reservation)).isEqualTo(after);
+    assertThat(booking(owing).getBalance().getOwed().getUnits()).isEqualTo(stillOwed);
+    assertThat(mails())
+        .singleElement()
+        .matches(text -> text.contains("Please transfer") == (received == 190));
+  }
+
+  @Test
+  void anotherCustomersMoneyPaysNothing() {
+    var owing =
+        things.field(
+            "clerk", "SellTickets name", once("parent: '" + show(60) + "' $cash" + best(1)));
+    giveBack(owing, 1);
+    var request =
+        "items { reservations: '%s' } $cash set_off_purchases: '%s' received %s"
+            .formatted(reserve(1, 50), owing, eur(0));
+
+    assertThat(things.reason("clerk", "SellOrder", once(request))).isEqualTo("FIELD_INVALID");
+  }
+}
