@@ -23,7 +23,7 @@ const leftOf = ({ balance, reserved }) => difference(balance, reserved);
  * @param {{ user?: string, currency?: string, chosen: VoucherJson[], onChoose: (voucher: VoucherJson) => void }} props
  */
 export function OwnVouchers({ user, currency, chosen, onChoose }) {
-  const file = useLoaded(async () => (user ? api(CUSTOMERS, 'GetCustomer', { name: user }) : {}), [user]);
+  const file = useLoaded(async () => (user ? api(CUSTOMERS, 'GetCustomer', { name: user }) : undefined), [user]);
   const use = useAction(async (/** @type {VoucherJson} */ { name }) =>
     onChoose(await api(VOUCHERS, 'ShowVoucherCode', { name })),
   );

@@ -121,7 +121,7 @@ function Settling({ bill: name, about, way: firstWay, loaded: bill, state, onDon
   const quote = quoted.value;
   const first = bill.lines[0]?.name;
   const preview = useLoaded(
-    async () => (first ? api(COUNTER_ORDERS, 'Settle', { name: first, validateOnly: true }) : {}),
+    async () => (first ? api(COUNTER_ORDERS, 'Settle', { name: first, validateOnly: true }) : undefined),
     [first],
   );
   const { owedElsewhere, owingPurchases } = preview.value ?? {};

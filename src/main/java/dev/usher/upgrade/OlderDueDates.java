@@ -1,6 +1,5 @@
 package dev.usher.upgrade;
 
-import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ExchangeOffer;
 import dev.usher.seats.proto.PurchaseDue;
@@ -17,8 +16,8 @@ public final class OlderDueDates {
     return kept(offer.getInvoiceDueMillis());
   }
 
-  public static PurchaseDue ofRebooking(BookingRecord old) {
-    return kept(Invoices.open(old) > 0 ? Invoices.dueMs(old) : 0);
+  public static PurchaseDue ofRebooking(BookingRecord old, long openMinor) {
+    return kept(openMinor > 0 ? old.getCounter().getInvoice().getDueMillis() : 0);
   }
 
   private static PurchaseDue kept(long dueMs) {

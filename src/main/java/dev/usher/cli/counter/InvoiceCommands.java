@@ -123,7 +123,7 @@ public final class InvoiceCommands {
       footer = {
         "",
         "Example:",
-        "  usher invoice update BOOKING --due 2030-05-02 --order-number 4711"
+        "  usher invoice update BOOKING --due 2040-05-02 --order-number 4711"
       })
   static final class UpdateInvoice extends ApiCommand {
     @Mixin final BookingNameParameter booking = new BookingNameParameter();

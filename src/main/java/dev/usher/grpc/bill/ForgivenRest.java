@@ -9,23 +9,16 @@ import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.counter.TillPayment;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatLimits;
-import dev.usher.seats.booking.BookingPayments;
-import dev.usher.seats.booking.BookingStatus;
-import dev.usher.seats.booking.Invoices;
-import dev.usher.seats.booking.Orders;
-import dev.usher.seats.booking.Reservations;
-import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.CreditTickets;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.StaffAction;
+import dev.usher.seats.purchase.SetOffPlan;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * The rest that a call of Settle forgives. It is an ordinary credit on the tickets of one booking,
- * so it has one credit note and one mail. A payment pays the debtors in their order, so the rest is
- * open at the last one.
+ * so it has one credit note and one mail.
  */
 record ForgivenRest(long minor, String reason) {
   private static final String FIELD = "forgive_reason";
@@ -74,7 +67,7 @@ record ForgivenRest(long minor, String reason) {
 
   private SeatCommand commandFor(List<BookingRecord> members, CallContext call) {
     var booking =
-        bookingFor(members)
+        SetOffPlan.forCredit(members, minor)
             .orElseThrow(
                 () ->
                     ApiErrors.of(
@@ -89,25 +82,5 @@ record ForgivenRest(long minor, String reason) {
             .setRevision(booking.getRevision())
             .setTotalMinor(minor);
     return SeatCommand.newBuilder().setCreditTickets(credit).build();
-  }
-
-  /** Returns the last debtor, or if that is an order one of its parts that only it has paid. */
-  private Optional<BookingRecord> bookingFor(List<BookingRecord> members) {
-    return members.reversed().stream()
-        .filter(member -> Invoices.open(member) > 0)
-        .findFirst()
-        .filter(debtor -> Invoices.open(debtor) >= minor)
-        .flatMap(
-            debtor ->
-                members.stream()
-                    .filter(
-                        each ->
-                            debtor.hasOrder()
-                                ? Orders.isPartOf(each, debtor.getBookingId())
-                                    && BookingPayments.of(each).size() == 1
-                                : each.equals(debtor))
-                    .filter(BookingStatus::hasSeats)
-                    .filter(each -> TicketLines.left(Reservations.lines(each)) >= minor)
-                    .findFirst());
   }
 }

@@ -19,7 +19,6 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Invoices;
-import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.EditPurchase;
@@ -31,12 +30,16 @@ import java.time.InstantSource;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 
 /** Edits the due date and the order number of a purchase, and names its customer. */
 record PurchaseUpdate(InstantSource clock, Predicate<User> isUnproved) {
   /** How many of a user's bookings in each group show whether that user was erased. */
   private static final int BOOKINGS_READ = 200;
+
+  private static final Set<BookingRecord.State> REFUSED =
+      Set.of(BookingRecord.State.STATE_FENCED, BookingRecord.State.STATE_REJECTED);
 
   PurchaseBalance run(UpdatePurchaseRequest in, CallContext call) {
     ApiErrors.requireSupported(ClusterFeature.PURCHASE_TERMS.isOn(call.seats().all()));
@@ -87,7 +90,7 @@ record PurchaseUpdate(InstantSource clock, Predicate<User> isUnproved) {
   private static Purchase read(BookingRef member, CallContext call) {
     return await(PurchaseReader.readNamed(List.of(member), call.seats(), call.timeout()))
         .find(member)
-        .filter(purchase -> BookingTable.isSold(purchase.first()))
+        .filter(purchase -> !REFUSED.contains(purchase.first().getState()))
         .orElseThrow(() -> ApiErrors.notFound(BookingRefs.name(member)));
   }
 

@@ -30,9 +30,11 @@ import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.CounterView;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.counter.CounterItems;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.PayBooking;
 import dev.usher.seats.proto.RecordPayout;
@@ -227,18 +229,22 @@ record OpenBookingRpcHandler(CounterLog log, Clock clock) {
                     .map(
                         each ->
                             withCustomer(each, subscriptions, view)
-                                .setOverdue(overdue.contains(each))
+                                .setOverdue(overdue.contains(BookingRefs.of(each)))
                                 .build())
                     .toList(),
                 page.nextToken()));
   }
 
-  /** Returns those with an open invoice whose purchase is overdue. */
-  private Set<BookingRecord> overdue(List<BookingRecord> bookings, CallContext call) {
-    var debtors = bookings.stream().filter(each -> Invoices.open(each) > 0).toList();
-    var purchases = await(PurchaseReader.read(debtors, call.seats(), call.timeout()));
-    return debtors.stream()
-        .filter(each -> purchases.of(each).balance().isOverdue(clock.millis()))
+  /** Names the debtors of those of these bookings' purchases that are overdue. */
+  private Set<BookingRef> overdue(List<BookingRecord> bookings, CallContext call) {
+    var invoiced = bookings.stream().filter(Invoices::has).toList();
+    var purchases = await(PurchaseReader.read(invoiced, call.seats(), call.timeout()));
+    return invoiced.stream()
+        .map(purchases::of)
+        .distinct()
+        .filter(purchase -> purchase.balance().isOverdue(clock.millis()))
+        .flatMap(purchase -> purchase.debtors().stream())
+        .map(BookingRefs::of)
         .collect(Collectors.toSet());
   }
 

@@ -345,7 +345,9 @@ record RebookingHandler(
                     : counter.till().takeLate(change.getPaymentsList(), change.getShift(), sale));
     if (change.getPayLater() && CounterMoney.sum(payments.getMoneyList()) < draft.getTotalMinor()) {
       Invoices.leaveOpen(
-          timeMs, draft, change.hasDue() ? change.getDue() : OlderDueDates.ofRebooking(old));
+          timeMs,
+          draft,
+          change.hasDue() ? change.getDue() : OlderDueDates.ofRebooking(old, Invoices.open(old)));
     }
     return core.books().sell(index, timeMs, draft, payments.getMoneyList(), sale);
   }

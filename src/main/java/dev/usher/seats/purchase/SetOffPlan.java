@@ -1,8 +1,13 @@
 package dev.usher.seats.purchase;
 
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingRefs;
+import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Invoices;
+import dev.usher.seats.booking.Orders;
+import dev.usher.seats.booking.Reservations;
+import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.SettleBooking;
@@ -12,6 +17,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /** Divides money among the members that have an open invoice, in the order of the members. */
 public final class SetOffPlan {
@@ -49,6 +55,29 @@ public final class SetOffPlan {
     return commandFor(taker)
         .setReceivedMinor(minor)
         .addAllSetOffs(plan.divide(minor - Invoices.open(taker)));
+  }
+
+  /**
+   * Returns the booking whose credit clears the rest that a payment leaves. That is the last
+   * debtor, or if that is an order one of its parts that only it has paid.
+   */
+  public static Optional<BookingRecord> forCredit(List<BookingRecord> members, long minor) {
+    return members.reversed().stream()
+        .filter(member -> Invoices.open(member) > 0)
+        .findFirst()
+        .filter(debtor -> Invoices.open(debtor) >= minor)
+        .flatMap(
+            debtor ->
+                members.stream()
+                    .filter(
+                        each ->
+                            debtor.hasOrder()
+                                ? Orders.isPartOf(each, debtor.getBookingId())
+                                    && BookingPayments.of(each).size() == 1
+                                : each.equals(debtor))
+                    .filter(BookingStatus::hasSeats)
+                    .filter(each -> TicketLines.left(Reservations.lines(each)) >= minor)
+                    .findFirst());
   }
 
   /** Returns the members that owe something which staff can pay. The first one pays for all. */
