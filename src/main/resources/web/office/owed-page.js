@@ -55,9 +55,18 @@ const rowsOf = (items) =>
   byPurchase(items, memberOf).map((all) => ({
     ...all[0],
     amount: all[0].balance?.owed ?? all[0].amount,
+    refundedEvents: [
+      ...new Map(all.flatMap(({ refundedEvents = [] }) => refundedEvents).map((each) => [each.name, each])).values(),
+    ],
     kinds: [...new Set(all.map(({ kind = '' }) => kind))],
     failureReasons: [...new Set(all.flatMap(({ failureReasons = [] }) => failureReasons))],
   }));
+
+/** Names the events that money is owed for. An order may also owe for none, as for a gift. @param {{ events: NonNullable<OwedItemJson['event']>[] }} props */
+const Cause = ({ events }) =>
+  events.length === 0
+    ? t.ofOrder
+    : html`<${EventName} event=${events[0]} />${events.length > 1 && html`<small>${t.moreEvents(events.length - 1)}</small>`}`;
 
 export const OwedPage = () => html`<${UnlessUnanswered}><${Owed} /><//>`;
 
@@ -71,7 +80,8 @@ function Owed() {
     {
       title: b.event,
       isMinor: true,
-      cell: (item) => (item.event?.name ? html`<${EventName} event=${item.event} />` : t.ofOrders),
+      cell: ({ event, refundedEvents = [] }) =>
+        html`<${Cause} events=${refundedEvents.length > 0 ? refundedEvents : event?.name ? [event] : []} />`,
     },
     {
       title: t.why,

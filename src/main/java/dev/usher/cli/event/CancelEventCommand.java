@@ -1,9 +1,11 @@
 package dev.usher.cli.event;
 
+import com.google.type.Money;
 import dev.usher.api.catalog.v1.CancelEventRequest;
 import dev.usher.api.catalog.v1.CancelEventResponse;
 import dev.usher.api.catalog.v1.CatalogServiceGrpc;
 import dev.usher.api.catalog.v1.GetEventRequest;
+import dev.usher.api.catalog.v1.RefundDestinations;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CatalogLookup;
@@ -11,6 +13,7 @@ import dev.usher.cli.command.CliException;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ProgressDisplay;
 import java.time.Duration;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -53,12 +56,18 @@ final class CancelEventCommand extends ApiCommand {
   protected int run(UsherClient client) {
     var name = CatalogLookup.event(client, event);
     var request = CancelEventRequest.newBuilder().setName(name).setReason(reason).build();
-    var preview = call(client, request.toBuilder().setValidateOnly(true));
+    var preview = call(client, request.toBuilder().setValidateOnly(true).setWithDestinations(true));
+    // The destinations cover only the bookings that are still to be credited.
+    var ways =
+        Optional.of(preview)
+            .filter(all -> all.hasDestinations() && !all.getEvent().hasCancellation())
+            .map(CancelEventResponse::getDestinations);
     if (dryRun) {
-      return print(preview, () -> sums(preview) + "\nNothing was changed.");
+      var printed = preview.toBuilder().clearDestinations().build();
+      return print(printed, () -> sums(preview, ways) + "\nNothing was changed.");
     }
     if (!preview.getEvent().hasCancellation()) {
-      cli.terminal().err().println(sums(preview));
+      cli.terminal().err().println(sums(preview, ways));
       confirm(name);
       call(client, request.toBuilder().setEtag(preview.getEvent().getEtag()));
     }
@@ -69,7 +78,7 @@ final class CancelEventCommand extends ApiCommand {
         result,
         () ->
             "%s is cancelled.\n%s\n→ Refunds are sent in the background. Those that are left: usher settlement list"
-                .formatted(name, sums(result)));
+                .formatted(name, sums(result, ways.filter(any -> hasSameSums(preview, result)))));
   }
 
   private static CancelEventResponse call(UsherClient client, CancelEventRequest.Builder request) {
@@ -102,14 +111,27 @@ final class CancelEventCommand extends ApiCommand {
     }
   }
 
-  private static String sums(CancelEventResponse sums) {
+  private static boolean hasSameSums(CancelEventResponse one, CancelEventResponse other) {
+    return one.getRefund().equals(other.getRefund()) && one.getPayout().equals(other.getPayout());
+  }
+
+  private static String line(String label, Money amount) {
+    return Amounts.minor(amount) == 0 ? "" : "\n" + label + ": " + Amounts.text(amount);
+  }
+
+  private static String sums(CancelEventResponse sums, Optional<RefundDestinations> ways) {
     var text =
-        "Bookings: %s\nTickets: %s\nRefunds of online payments: %s"
-            .formatted(
-                sums.getBookingCount(), sums.getTicketCount(), Amounts.text(sums.getRefund()));
-    if (Amounts.minor(sums.getPayout()) > 0) {
-      text += "\nOwed at the counter: " + Amounts.text(sums.getPayout());
-    }
+        "Bookings: %s\nTickets: %s".formatted(sums.getBookingCount(), sums.getTicketCount())
+            + ways.map(
+                    to ->
+                        line("Refunds of online payments", to.getCards())
+                            + line("Refunds to vouchers", to.getVouchers())
+                            + line("Owed at the counter", to.getCounter())
+                            + line("Owed for payments too old for the provider", to.getOutside()))
+                .orElseGet(
+                    () ->
+                        line("Refunds of online payments, orders and exchanges", sums.getRefund())
+                            + line("Owed at the counter", sums.getPayout()));
     return Amounts.minor(sums.getVoided()) == 0
         ? text
         : text + "\nVoided before capture: " + Amounts.text(sums.getVoided());

@@ -19,12 +19,15 @@ import dev.usher.grpc.ledger.EventBookingScan;
 import dev.usher.replica.Replica;
 import dev.usher.seats.CounterView;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.booking.BookingRefs;
+import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.FailedRefunds;
 import dev.usher.seats.counter.CounterItems;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.purchase.Balance;
+import dev.usher.seats.purchase.Purchase;
 import dev.usher.seats.purchase.PurchaseReader;
 import dev.usher.ticket.BookingName;
 import dev.usher.ticket.BookingNumber;
@@ -34,6 +37,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -163,6 +167,12 @@ final class OwedReports {
 
   private void addItems(OwedReport.Builder report, List<Item> items, CallContext call) {
     Map<String, RecordedEvent> events = new HashMap<>();
+    Function<String, RecordedEvent> eventOf =
+        eventId ->
+            events.computeIfAbsent(
+                eventId,
+                id ->
+                    readAgain(sources.seats().groupOf(id), view -> sources.event(view, id), call));
     var people = sources.people(items.stream().map(item -> buyerOf(item.booking())).toList(), call);
     var purchases =
         await(
@@ -175,12 +185,8 @@ final class OwedReports {
           .addItemsBuilder()
           .setBooking(name(booking))
           .setBookingNumber(BookingNumber.of(booking.getEventId(), booking.getBookingId()))
-          .setEvent(
-              events.computeIfAbsent(
-                  booking.getEventId(),
-                  id ->
-                      readAgain(
-                          sources.seats().groupOf(id), view -> sources.event(view, id), call)))
+          .setEvent(eventOf.apply(booking.getEventId()))
+          .addAllRefundedEvents(refundedEvents(booking, purchase).map(eventOf).toList())
           .setBuyer(people.of(booking, buyerOf(booking)))
           .setKind(item.kind())
           .setBalance(BalanceMessages.of(purchase.balance()).setPurchase(purchase.name()))
@@ -190,6 +196,29 @@ final class OwedReports {
                   ? FailedRefunds.reasons(booking)
                   : List.of());
     }
+  }
+
+  /** Returns the ids of the events whose tickets have handed an open refund to this payer. */
+  private static Stream<String> refundedEvents(BookingRecord payer, Purchase purchase) {
+    var own = BookingRefs.of(payer);
+    return purchase.members().stream()
+        .filter(member -> !member.hasOrder() && !BookingRefs.of(member).equals(own))
+        .filter(
+            member ->
+                hasHandedBackUntraced(member, payer)
+                    || purchase.refundsOf(member).all().stream()
+                        .anyMatch(
+                            share -> share.isDue() && BookingRefs.of(share.payer()).equals(own)))
+        .map(BookingRecord::getEventId)
+        .distinct();
+  }
+
+  /** An exchange without {@code pay_later} does not record which refund a hand-back has become. */
+  private static boolean hasHandedBackUntraced(BookingRecord member, BookingRecord payer) {
+    return !payer.hasOrder()
+        && Exchanges.find(payer, BookingRefs.of(member))
+            .filter(exchange -> !exchange.getTraced() && exchange.getHandedBackMinor() > 0)
+            .isPresent();
   }
 
   private static String name(BookingRecord booking) {
