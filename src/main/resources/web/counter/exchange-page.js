@@ -2,6 +2,7 @@
 
 import { exactMoney } from '../office/amounts.js';
 import { BalanceBar } from '../office/balance-parts.js';
+import { BuyersReasonField } from '../office/booking-dialogs.js';
 import { listEvents } from '../office/catalog.js';
 import { loadHall } from '../office/hall-places.js';
 import { t as subscriptionWords } from '../office/subscription-words.js';
@@ -25,8 +26,9 @@ import { ChoiceMap } from './choice-map.js';
 import { onOffer } from './events-page.js';
 import { UnlessUnanswered } from './frame.js';
 import { refundRows, useSurcharge, useWayFocus } from './money-form.js';
-import { nameOfSeat, ReasonField } from './parts.js';
+import { nameOfSeat } from './parts.js';
 import { oneMore, restOfParty } from './party.js';
+import { payoutOutcome, usePayout } from './payout-form.js';
 import { PrintButton } from './print.js';
 import { useCounterSale, useSeatChoice } from './seat-choice.js';
 import { COUNTER, counterPath, EXCHANGE, hasUnanswered, send } from './till.js';
@@ -42,7 +44,7 @@ import { t } from './words.js';
 
 /**
  * @typedef {{ name?: string, seats: string[], newEvent: string, keepTerms?: boolean, freeChange?: boolean, makeUp?: boolean, payLater?: boolean, add?: boolean }} Order
- * @typedef {{ sold: BookingJson, sums: ExchangeSumsJson, waives: boolean, change?: Money }} Result
+ * @typedef {{ sold: BookingJson, sums: ExchangeSumsJson, waives: boolean, change?: Money, paid?: string }} Result
  */
 
 const x = ownWords({
@@ -246,7 +248,7 @@ function NewSeats({ sale, ...props }) {
   const preview = useLoaded(
     async () => ({
       key,
-      sums: request && (await api(EXCHANGE, 'ExchangeTickets', { ...request, validateOnly: true })).sums,
+      ...(request && (await api(EXCHANGE, 'ExchangeTickets', { ...request, validateOnly: true }))),
     }),
     [key],
   );
@@ -259,7 +261,7 @@ function NewSeats({ sale, ...props }) {
       <${Problem} error=${preview.error} retry=${preview.reload} texts=${problems()} />
       <div role="status">${sums && !add && html`<${Facts} kind="sums" rows=${rowsOf(sums, Boolean(sums.freeChange))} />`}</div>
       ${sums && props.isExchangeOnly && html`<${RefundWarning} sums=${sums} />`}
-      <button class="primary" name="exchange" disabled=${!sums} onClick=${() => setConfirming({ sums, choice: choice.request })}>${add ? `${x.add}…` : x.begin}</button>
+      <button class="primary" name="exchange" disabled=${!sums} onClick=${() => setConfirming({ sums, payable: preview.value?.payable, choice: choice.request })}>${add ? `${x.add}…` : x.begin}</button>
     <//>
     ${sale.plan.numbered > 0 && html`<div class="stack new-seats"><${ChoiceMap} sale=${sale} choice=${choice} /></div>`}
     ${confirming && html`<${ExchangeDialog} ...${props} ...${confirming} event=${sale.event} onClose=${() => setConfirming(undefined)} />`}`;
@@ -289,9 +291,9 @@ function rowsOf(sums, waives, add) {
 /**
  * Holds the seats while it is open, since a card may be charged at the terminal meanwhile.
  *
- * @param {Props & { event: EventJson, sums: ExchangeSumsJson, choice: SeatChoiceJson, onClose: () => void }} props
+ * @param {Props & { event: EventJson, sums: ExchangeSumsJson, payable?: Money, choice: SeatChoiceJson, onClose: () => void }} props
  */
-function ExchangeDialog({ order, old, event, isExchangeOnly, isOpen, sums, choice, onDone, onClose }) {
+function ExchangeDialog({ order, old, event, isExchangeOnly, isOpen, sums, payable, choice, onDone, onClose }) {
   const holding = useMemo(
     () => api(COUNTER, 'HoldSeats', { parent: order.newEvent, choice, requestId: newRequestId() }),
     [],
@@ -304,6 +306,10 @@ function ExchangeDialog({ order, old, event, isExchangeOnly, isOpen, sums, choic
     usual: sums.freeChange ? 'waive' : isOpen && 'later',
     covered: sums,
   });
+  const payingOut = usePayout(
+    sums.freeChange ? undefined : payable,
+    old.counter?.payments?.map(({ method }) => method) ?? [],
+  );
   const box = useWayFocus(paying.entry);
   const waives = paying.entry.way === 'waive';
   const exchange = async () => {
@@ -314,12 +320,14 @@ function ExchangeDialog({ order, old, event, isExchangeOnly, isOpen, sums, choic
       ...terms,
       hold: held.value?.name,
       expectedDifference: sums.difference,
+      payout: payingOut.payout,
     });
     onDone({
       sold,
       sums,
       waives,
       change: paying.change,
+      paid: payingOut.payout && payoutOutcome(sold.paidOut),
     });
   };
   const close = () => {
@@ -329,23 +337,26 @@ function ExchangeDialog({ order, old, event, isExchangeOnly, isOpen, sums, choic
   };
   const [verb, text] = order.add ? [x.add, x.addedText] : [x.confirm, x.held];
   return html`
-    <${Confirm} title=${verb} label=${verb} text=${held.value && text} sums=${rowsOf(sums, waives, order.add)} action=${exchange} onClose=${close}
-      head=${html`<${Performance} event=${event} isSale />`} texts=${problems()} disabled=${!held.value || paying.isWrong}>
+    <${Confirm} title=${verb} label=${payingOut.label(verb)} text=${held.value && text} sums=${rowsOf(sums, waives, order.add)} action=${exchange} onClose=${close}
+      head=${html`<${Performance} event=${event} isSale />`} texts=${problems()} disabled=${!held.value || paying.isWrong || payingOut.isWrong}>
       ${isExchangeOnly && html`<${RefundWarning} sums=${sums} />`}
       <${Problem} error=${held.error} texts=${problems()} />
       <div class="stack way-fields" ref=${box}>
         ${paying.fields}
-        ${waives && html`<${ReasonField} name="reason" value=${reason} onChange=${setReason} />`}
+        ${payingOut.fields}
+        ${waives && html`<${BuyersReasonField} name="reason" value=${reason} onChange=${setReason} />`}
       </div>
     <//>
-    ${paying.opening}`;
+    ${paying.opening}
+    ${payingOut.opening}`;
 }
 
 /** @param {Result & { add: boolean, others: BookingJson[] }} props */
-const Exchanged = ({ sold, sums, waives, change, add, others }) => html`
+const Exchanged = ({ sold, sums, waives, change, paid, add, others }) => html`
   <div class="counter-booking exchanged" role="status">
     <${Card} title=${(add ? x.added : x.done)(sold.number)} text=${add ? x.addedText : x.doneText}>
       <${Facts} kind="sums" rows=${[...rowsOf(sums, waives, add), change && [t.change, exactMoney(change)]]} />
+      ${paid && html`<p><b>${paid}</b></p>`}
       <${BalanceBar} balance=${sold.balance} shown=${[sold.name]} />
       ${!add && html`<${LeftBehind} others=${others} moved=${sold} />`}
       <div class="cluster">

@@ -60,13 +60,23 @@ export const loadPdfOfAll = (bookings, content, paper, coverPages) =>
     { attemptMs: 60_000, timeoutMs: 60_000 },
   );
 
+/** Prints the invoice of a purchase as it stands today, in the buyer's language. @param {string} name of a booking or an order */
+export async function printInvoice(name = '') {
+  await printPdf(
+    await (name.startsWith('orders/')
+      ? api('order.OrderService', 'GetOrderPdf', { name, asInMail: true }, { attemptMs: 25_000 })
+      : loadPdfOfAll([name], 'CONTENT_INVOICE')),
+  );
+}
+
 /** @param {{ booking?: BookingJson, all?: string[], hasKey?: boolean }} props of a reservation it prints the bill; `all` are bookings whose tickets it prints instead */
 export function PrintButton({ booking: { name, state } = {}, all, hasKey = true }) {
   const paper = useStore(chosenPaper);
   const { run, isBusy, error } = useAction(async () => {
-    const content = state === 'STATE_RESERVED' ? 'CONTENT_RESERVATION' : undefined;
+    const isReserved = state === 'STATE_RESERVED';
+    const content = isReserved ? 'CONTENT_RESERVATION' : 'CONTENT_WITHOUT_INVOICE';
     const on = paper || undefined;
-    await printPdf(await (all || content ? loadPdfOfAll(all ?? [name], content, on) : loadPdf(name, on)));
+    await printPdf(await (all || isReserved ? loadPdfOfAll(all ?? [name], content, on) : loadPdf(name, on, content)));
   });
   /** @param {typeof paper} next */
   const choose = (next) => {
@@ -89,8 +99,11 @@ export function PrintLink({ name, label }) {
   const isVoucher = name.startsWith('vouchers/');
   const { run, isBusy, error } = useAction(async () => {
     const request = { name, paper: chosenPaper.value || undefined, language: language.value };
+    const limits = { attemptMs: 25_000 };
     await printPdf(
-      await api('order.OrderService', isVoucher ? 'GetVoucherPdf' : 'GetOrderPdf', request, { attemptMs: 25_000 }),
+      await (isVoucher
+        ? api('order.OrderService', 'GetVoucherPdf', request, limits)
+        : api('order.OrderService', 'GetOrderPdf', { ...request, asInMail: true }, limits)),
     );
   });
   return html`

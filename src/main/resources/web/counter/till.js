@@ -15,8 +15,8 @@ import { api, staff } from '../staff/api.js';
 /** @import { CallError } from '../shared/rpc.js' */
 /** @import { Money } from '../shared/words.js' */
 
-/** @typedef {{ method: 'SellTickets' | 'ReserveTickets' | 'UpdateReservation' | 'PayBooking' | 'Settle' | 'CorrectKind' | 'ExchangeTickets' | 'SellOrder' | 'PayOrder' | 'ReserveOrder' | 'UpdateBill' | 'ChangeSubscription' | 'DeclineSubscription', request: { requestId: string, name?: string, items?: OrderItemsJson, customer?: object } }} MoneyCall */
-/** @typedef {BookingJson & { names?: string[] }} Sent of an order only the name, of a subscription that of its page; `names` are those of new reservations */
+/** @typedef {{ method: 'SellTickets' | 'ReserveTickets' | 'UpdateReservation' | 'PayBooking' | 'Settle' | 'CorrectKind' | 'ExchangeTickets' | 'ReturnTickets' | 'SellOrder' | 'PayOrder' | 'ReserveOrder' | 'UpdateBill' | 'ChangeSubscription' | 'DeclineSubscription', request: { requestId: string, name?: string, items?: OrderItemsJson, customer?: object } }} MoneyCall */
+/** @typedef {BookingJson & { names?: string[], paidOut?: Money, creditNote?: string }} Sent of an order only the name, of a subscription that of its page; `names` are those of new reservations */
 /** @typedef {{ quote: OrderJson, dates: EventJson[], seats: string[]}} Subscription */
 /** @typedef {{ hold?: HoldJson, event?: EventJson, subscription?: Subscription, gift?: Money, donation?: Money, voucher?: VoucherJson, lost?: LostPaymentJson }} Item a hold with its event, or one of the others */
 
@@ -167,7 +167,14 @@ export function send(method, request) {
 
 /** @type {(call: MoneyCall) => Promise<Sent>} */
 async function make({ method, request }) {
-  if (method === 'ExchangeTickets') return (await api(EXCHANGE, method, request)).newBooking ?? {};
+  if (method === 'ExchangeTickets') {
+    const { newBooking, paidOut } = await api(EXCHANGE, method, request);
+    return { ...newBooking, paidOut };
+  }
+  if (method === 'ReturnTickets') {
+    const { credit, paidOut } = await api('booking.BookingService', method, request);
+    return { name: request.name, creditNote: credit?.creditNote, paidOut };
+  }
   if (method === 'ChangeSubscription' || method === 'DeclineSubscription') {
     await api('order.SeriesService', method, request);
     return { name: `${request.name}/subscription` };

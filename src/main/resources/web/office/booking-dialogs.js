@@ -1,5 +1,8 @@
 /** What staff can do to a booking. A second click, or a second try after a lost answer, changes nothing twice. */
 
+import { payoutOutcome, usePayout } from '../counter/payout-form.js';
+import { send as sendMoney } from '../counter/till.js';
+import { t as counterWords } from '../counter/words.js';
 import { balanceWords } from '../shared/balance.js';
 import { Note, Waiting } from '../shared/parts.js';
 import { html, useRef } from '../shared/preact.js';
@@ -55,6 +58,9 @@ export function TicketChoice({ booking, seats, value, onChange, hint, mayBeEmpty
 export const ReasonField = (props) =>
   html`<${TextField} label=${b.reason} hint=${b.reasonHint} required maxlength="500" ...${props} />`;
 
+/** A reason that the buyer's mail or page shows. @param {{ value: string }} props */
+export const BuyersReasonField = (props) => html`<${ReasonField} hint=${b.buyersReasonHint} ...${props} />`;
+
 /** @param {RefundJson} share */
 function destinationOf({ state, method, wayToPay, spentVoucher, offInvoice, withheld }) {
   if (offInvoice || method === 'set_off') return b.shares.offInvoice;
@@ -71,10 +77,10 @@ function destinationOf({ state, method, wayToPay, spentVoucher, offInvoice, with
  * Shows what the node says that `request` would do, and sends it only while that is in sight.
  *
  * @template {{ seats: string[], asCredit?: boolean }} Request
- * @param {Pick<DialogProps, 'event' | 'onDone' | 'onClose'> & { title: string, text: string, request: Request, reason: string,
- *   send: (request: Request) => Promise<{ credit?: CreditJson }>, children: Content, creditField?: Content }} props
+ * @param {Pick<DialogProps, 'booking' | 'event' | 'onDone' | 'onClose'> & { title: string, text: string, request: Request, reason: string,
+ *   send: (request: Request) => Promise<{ credit?: CreditJson, payable?: Money }>, children: Content, creditField?: Content }} props
  */
-function MoneyDialog({ event, title, text, request, reason, send, onDone, onClose, children, creditField }) {
+function MoneyDialog({ booking, event, title, text, request, reason, send, onDone, onClose, children, creditField }) {
   const once = useRequestId();
   const isEmpty = request.seats.length === 0;
   const preview = useLoaded(
@@ -85,7 +91,17 @@ function MoneyDialog({ event, title, text, request, reason, send, onDone, onClos
   // The field stays while the next preview loads.
   const offersCredit = useRef(false);
   if (credit) offersCredit.current = Boolean(credit.creditPossible);
-  const action = async () => onDone(b.done((await once({ ...request, reason }, send)).credit?.creditNote ?? ''));
+  // Only the preview of a return has something payable.
+  const paying = usePayout(preview.value?.payable, credit?.shares?.map(({ method }) => method) ?? []);
+  const action = async () => {
+    const { payout } = paying;
+    if (!payout) return onDone(b.done((await once({ ...request, reason }, send)).credit?.creditNote ?? ''));
+    const done = await sendMoney('ReturnTickets', { name: booking.name, ...request, reason, payout }).catch((error) => {
+      if (error.reason === 'PRICE_CHANGED') preview.reload();
+      throw error;
+    });
+    onDone(`${b.done(done.creditNote ?? '')} ${payoutOutcome(done.paidOut)}`);
+  };
   /** @param {CreditJson} credit */
   const rowsOf = ({ amount, keptFee, refund, shares = [] }) => [
     [b.creditAmount, exactMoney(amount)],
@@ -98,7 +114,8 @@ function MoneyDialog({ event, title, text, request, reason, send, onDone, onClos
   ];
   return html`
     <${Dialog} isWide title=${title} onClose=${onClose}>
-      <${Form} isDanger label=${title} action=${action} disabled=${!credit} onCancel=${onClose} texts=${b.problems}>
+      <${Form} isDanger label=${paying.label(title)} action=${action} disabled=${!credit || paying.isWrong} onCancel=${onClose}
+        texts=${{ ...counterWords.problems, ...b.problems, PRICE_CHANGED: counterWords.stale }}>
         <${Performance} event=${event} />
         <p>${text}</p>
         ${children}
@@ -106,9 +123,11 @@ function MoneyDialog({ event, title, text, request, reason, send, onDone, onClos
         <div aria-live="polite">
           ${credit ? html`<${Facts} kind="sums" rows=${rowsOf(credit)} />` : !isEmpty && !preview.error && html`<${Waiting} lines=${2} />`}
         </div>
+        ${paying.fields}
         <${Problem} error=${preview.error} texts=${b.problems} labels=${{ amount: b.amountEach }} />
       <//>
-    <//>`;
+    <//>
+    ${paying.opening}`;
 }
 
 /** @param {DialogProps} props */
@@ -121,13 +140,13 @@ export function ReturnDialog({ booking, event, onDone, onClose }) {
   const creditField = html`<${CheckField} label=${o.asCredit} hint=${o.asCreditHint} ...${field('asCredit')} />`;
   const hasFees = booking.lines?.some(({ sold }) => !isFree(sold?.fee));
   return html`
-    <${MoneyDialog} title=${b.returnTitle} text=${b.returnText} ...${{ event, request, reason, send, onDone, onClose, creditField }}>
+    <${MoneyDialog} title=${b.returnTitle} text=${b.returnText} ...${{ booking, event, request, reason, send, onDone, onClose, creditField }}>
       ${booking.subscription && booking.state === 'STATE_RESERVED' && html`<${Note} title=${subscriptionWords.onlyThisDate}><a href="${subscriptionPath(booking.name)}#decline">${subscriptionWords.declineAll}</a><//>`}
       <${TicketChoice} booking=${booking} seats=${booking.seats} ...${field('seats')}
         hint=${(/** @type {string} */ seat) => ticketOf(booking, seat)?.redeemTime && b.letIn} />
       ${used > 0 && html`<${Note} title=${b.returnsUsed(used)} />`}
       ${hasFees && html`<${CheckField} label=${b.keepFee} ...${field('keepFee')} />`}
-      <${ReasonField} ...${field('reason')} />
+      <${BuyersReasonField} ...${field('reason')} />
     <//>`;
 }
 
@@ -149,12 +168,12 @@ export function CreditDialog({ booking, event, explainsRefund, onDone, onClose }
   /** @param {typeof request} wanted */
   const send = (wanted) => api(BOOKINGS, 'CreditTickets', { name: booking.name, ...wanted });
   return html`
-    <${MoneyDialog} title=${b.creditTitle} text=${explainsRefund ? o.explainsText : b.creditText} ...${{ event, request, reason, send, onDone, onClose }}>
+    <${MoneyDialog} title=${b.creditTitle} text=${explainsRefund ? o.explainsText : b.creditText} ...${{ booking, event, request, reason, send, onDone, onClose }}>
       <${TicketChoice} booking=${booking} seats=${seats} ...${field('seats')}
         hint=${(/** @type {string} */ seat) => left.has(seat) && exactMoney(left.get(seat))} />
       ${!values.feeOnly && html`<${AmountField} label=${b.amountEach} hint=${b.amountEachHint} currency=${booking.total?.currencyCode} ...${field('amount')} />`}
       ${hasFees && html`<${CheckField} label=${b.feeOnly} ...${field('feeOnly')} />`}
-      <${ReasonField} ...${field('reason')} />
+      <${BuyersReasonField} ...${field('reason')} />
     <//>`;
 }
 

@@ -2,7 +2,7 @@
 
 import { KindDialog } from '../counter/corrections.js';
 import { UnlessUnanswered } from '../counter/frame.js';
-import { loadPdf, loadPdfOfAll, PrintButton, printPdf } from '../counter/print.js';
+import { loadPdf, PrintButton, printInvoice } from '../counter/print.js';
 import { SettleDialog } from '../counter/settle.js';
 import { t as counterWords } from '../counter/words.js';
 import { useAction } from '../shared/action.js';
@@ -87,8 +87,8 @@ function Booking({ shown, reload }) {
     ? `/counter/${booking.name}/change`
     : (offers(booking, 'ACTION_EXCHANGE_PAY_LATER') || offers(booking, 'ACTION_MAKE_UP')) &&
       `/counter/${booking.name}/exchange`;
-  const pdf = useAction(async () => savePdf(await loadPdf(booking.name)));
-  const invoice = useAction(async () => printPdf(await loadPdfOfAll([booking.name], 'CONTENT_RECEIPTS')));
+  const pdf = useAction(async () => savePdf(await loadPdf(booking.name, undefined, 'CONTENT_WITHOUT_INVOICE')));
+  const invoice = useAction(() => printInvoice(booking.name));
   // The dialog also corrects a guest's address, which needs no valid ticket.
   const canSend = buyer.guest ? booking.tickets && hasRole('BOX_OFFICE') : buyer.email && can(booking, 'ACTION_RESEND');
   const more = [
@@ -99,7 +99,7 @@ function Booking({ shown, reload }) {
     can(booking, 'ACTION_REISSUE') && [b.reissue, open(ReissueDialog)],
     canSend && [b.resend, open(ResendDialog)],
     can(booking, 'ACTION_PRINT') && [b.pdf, pdf.run],
-    booking.counter?.invoiceDueTime && [invoiceWords.print, invoice.run],
+    (booking.balance?.invoiced || booking.counter?.invoiceDueTime) && [invoiceWords.print, invoice.run],
     booking.balance?.invoiced && [invoiceWords.terms, open(TermsDialog)],
     booking.receipts && [buyerWords.title, open(ReceiptBuyerDialog)],
     can(booking, 'ACTION_CREDIT') && [b.credit, open(CreditDialog)],

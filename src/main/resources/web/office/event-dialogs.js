@@ -60,7 +60,7 @@ export const t = ownWords({
     sent: (n = 0) => (n === 1 ? '1 email is on its way.' : `${n} emails are on their way.`),
     cancel: 'Cancel the event',
     cancelText: 'Every ticket stops being valid, and every booking is refunded with its fees. This cannot be undone.',
-    reasonHint: 'Everybody can read it, for good. Name no person.',
+    reasonHint: 'Buyers read it in the email, and everybody in the shop, for good. Name no person.',
     bookings: 'Bookings',
     tickets: 'Tickets',
     voided: 'Reserved online, to be released',
@@ -116,7 +116,7 @@ export const t = ownWords({
     cancel: 'Veranstaltung absagen',
     cancelText:
       'Alle Karten werden ungültig, und jede Buchung wird samt Gebühren erstattet. Das lässt sich nicht rückgängig machen.',
-    reasonHint: 'Für alle und auf Dauer lesbar. Nennen Sie keine Person.',
+    reasonHint: 'Er steht in der E-Mail an die Kundschaft und auf Dauer für alle im Shop. Nennen Sie keine Person.',
     bookings: 'Buchungen',
     tickets: 'Karten',
     voided: 'Vorgemerkt, wird freigegeben',

@@ -4,6 +4,9 @@ export const t = ownWords({
   en: {
     invoice: 'Invoice',
     print: 'Print the invoice',
+    printLetter: 'Print',
+    sendAgain: 'Send again',
+    sent: (email = '') => `The invoice is queued for ${email}.`,
     sell: 'Sell on invoice',
     sellText: 'The tickets are valid at once, also before the money arrives.',
     issued: 'Invoiced. The tickets are valid now.',
@@ -31,6 +34,9 @@ export const t = ownWords({
   de: {
     invoice: 'Rechnung',
     print: 'Rechnung drucken',
+    printLetter: 'Drucken',
+    sendAgain: 'Erneut senden',
+    sent: (email = '') => `Die Rechnung geht an ${email}.`,
     sell: 'Auf Rechnung verkaufen',
     sellText: 'Die Karten gelten sofort, auch bevor das Geld eingeht.',
     issued: 'Rechnung erstellt. Die Karten gelten jetzt.',

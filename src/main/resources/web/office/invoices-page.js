@@ -1,14 +1,17 @@
 /** The purchases of which something is left to pay, the earliest due first. */
 
 import { UnlessUnanswered } from '../counter/frame.js';
+import { printInvoice } from '../counter/print.js';
 import { useSettleColumn } from '../counter/settle.js';
 import { COUNTER } from '../counter/till.js';
+import { useAction } from '../shared/action.js';
 import { html, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
-import { api } from '../staff/api.js';
+import { api, useRequestId } from '../staff/api.js';
 import { TextField } from '../staff/fields.js';
 import { Badge, Figures, PageHeader } from '../staff/layout.js';
 import { matches } from '../staff/matches.js';
+import { notify, Problem } from '../staff/notice.js';
 import { Table } from '../staff/table.js';
 import { day, houseZone } from '../staff/words.js';
 import { exactMoney, moneyOrDash } from './amounts.js';
@@ -82,7 +85,10 @@ function Invoices() {
     },
     { title: t.due, isMinor: true, cell: (row) => day(dueOf(row), houseZone()) },
     { title: t.open, kind: 'number', cell: (row) => moneyOrDash(openOf(row)) },
-    settle.column,
+    {
+      ...settle.column,
+      cell: (row) => html`<${SendAgain} key=${row.booking?.name} row=${row} />${settle.column.cell(row)}`,
+    },
   ];
   return html`
     <${PageHeader} title=${t.title} text=${t.text} />
@@ -92,4 +98,19 @@ function Invoices() {
       more=${rows && rows.length > count && (() => setCount(count + ROWS_AT_ONCE))} empty=${all?.length ? b.nobodyMatches : t.none} />
     <${OpenOrders} />
     ${settle.dialog}`;
+}
+
+/** Mails the invoice, or prints it as a letter for a customer without an address. @param {{ row: Row }} props */
+function SendAgain({ row: { booking, customerEmail } }) {
+  const once = useRequestId();
+  const name = booking?.name;
+  const mail = useAction(async () => {
+    const { email } = await once({ name }, (request) => api('mail.MailService', 'SendInvoice', request));
+    notify(t.sent(email));
+  });
+  const print = useAction(() => printInvoice(name));
+  return html`
+    ${customerEmail && html`<button class="quiet" aria-busy=${mail.isBusy} onClick=${() => mail.run()}>${t.sendAgain}</button>`}
+    <button class="quiet" aria-busy=${print.isBusy} onClick=${() => print.run()}>${t.printLetter}</button>
+    <${Problem} error=${mail.error ?? print.error} />`;
 }

@@ -11,7 +11,7 @@ import { AmountField, useValues } from '../staff/fields.js';
 import { Card, Facts, Loaded } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
 import { exactMoney } from './amounts.js';
-import { CreditDialog, ReasonField } from './booking-dialogs.js';
+import { BuyersReasonField, CreditDialog } from './booking-dialogs.js';
 import { b } from './booking-words.js';
 import { loadHall } from './hall-places.js';
 import { ORDERS } from './order-parts.js';
@@ -58,7 +58,7 @@ export function LowerDialog({ order, gift, explainsRefund, onDone, onClose }) {
     <${Confirm} isDanger label=${title} ...${{ title, text, action, onClose }} texts=${o.problems} disabled=${nanos(rest) < 0}>
       <${AmountField} label=${o.takeOff} required currency=${left?.currencyCode} ...${field('amount')} />
       <div role="status"><${Facts} kind="sums" rows=${[[o.before, exactMoney(left)], [o.after, exactMoney(rest)]]} /></div>
-      <${ReasonField} ...${field('reason')} />
+      <${BuyersReasonField} ...${field('reason')} />
     <//>`;
 }
 
@@ -73,7 +73,7 @@ function ReturnedSinceDialog({ order: { name, unexplainedRefund }, onDone, onClo
   return html`
     <${Confirm} title=${o.returnedSince} text=${o.returnedSinceText} label=${o.answer} ...${{ action, onClose }} texts=${o.problems}
       sums=${[[b.paidBack, exactMoney(unexplainedRefund)]]}>
-      <${ReasonField} ...${field('reason')} />
+      <${BuyersReasonField} ...${field('reason')} />
     <//>`;
 }
 

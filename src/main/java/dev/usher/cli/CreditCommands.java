@@ -60,8 +60,8 @@ final class CreditCommands {
         names = "--reason",
         paramLabel = "TEXT",
         description =
-            "Return any buyer's tickets for this reason, also late or redeemed ones. Name no"
-                + " person. Requires the role box-office or finance.")
+            "Return any buyer's tickets for this reason, also late or redeemed ones. The buyer can"
+                + " read it. Name no person. Requires the role box-office or finance.")
     String reason = "";
 
     @Option(names = "--keep-fee", description = "With --reason: do not give the fees back.")
@@ -155,7 +155,7 @@ final class CreditCommands {
         names = "--reason",
         paramLabel = "TEXT",
         required = true,
-        description = "Reason, kept in the ledger for good. Name no person.")
+        description = "Reason, shown to the buyer and kept for good. Name no person.")
     String reason = "";
 
     @Option(names = "--dry-run", description = "Only show the refund.")

@@ -19,6 +19,7 @@ import dev.usher.api.catalog.v1.SeatingPlan;
 import dev.usher.api.mail.v1.MailServiceGrpc;
 import dev.usher.api.mail.v1.ResendTicketsRequest;
 import dev.usher.api.mail.v1.ResendTicketsResponse;
+import dev.usher.api.mail.v1.SendInvoiceRequest;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.BookingLookup;
@@ -235,6 +236,33 @@ final class TicketCommands {
               .setRequestId(newRequestId());
       var redirected = client.call(BookingServiceGrpc.getRedirectBookingMethod(), request.build());
       return ResendTicketsResponse.newBuilder().setEmail(redirected.getEmail()).build();
+    }
+  }
+
+  @Command(
+      name = "invoice",
+      header = "Mail the invoice of a purchase again.",
+      description = {
+        "",
+        "The mail says what is left to pay of the whole purchase, and whether that is overdue. Name"
+            + " any of its bookings or orders. Requires the role box-office or finance."
+      },
+      footer = {"", "Example:", "  usher mail invoice events/hamlet/bookings/b52…"})
+  static final class SendInvoice extends ApiCommand {
+    @Mixin final BookingNameParameter booking = new BookingNameParameter();
+
+    @Override
+    protected int run(UsherClient client) {
+      var queued =
+          client.call(
+              MailServiceGrpc.getSendInvoiceMethod(),
+              SendInvoiceRequest.newBuilder()
+                  .setName(booking.orOrder(client))
+                  .setRequestId(newRequestId())
+                  .build());
+      return print(
+          queued,
+          () -> "The invoice will be mailed to " + Characters.printable(queued.getEmail()) + ".");
     }
   }
 

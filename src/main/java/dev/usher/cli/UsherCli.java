@@ -377,7 +377,7 @@ public final class UsherCli {
             ClusterCommands.group(),
             SnapshotCommands.group(cli),
             BackupCommands.group(cli),
-            MailCommands.group(new TicketCommands.Resend()),
+            MailCommands.group(new TicketCommands.Resend(), new TicketCommands.SendInvoice()),
             ApiKeyCommands.group(),
             WebhookCommands.group(),
             AuditCommands.group(cli),

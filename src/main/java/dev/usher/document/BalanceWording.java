@@ -1,18 +1,20 @@
 package dev.usher.document;
 
 import dev.usher.document.OrderPapers.Sum;
-import dev.usher.seats.booking.Invoices;
+import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.purchase.Balance;
 import dev.usher.seats.purchase.Balance.Line;
 import dev.usher.seats.purchase.Purchase;
 import java.time.Instant;
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -22,16 +24,30 @@ import java.util.stream.Stream;
  * @param purchases in one currency; none for a reader who was only sent tickets
  * @param maySee matches the members whose money the reader may see. A reader who may not see a
  *     payer learns only whether something is left to pay
+ * @param nowMs the time of {@link #asOf}; 0 for the calls that print as earlier releases did
  */
 public record BalanceWording(
     Wording words,
     ZoneId zone,
     String bankAccount,
     List<Purchase> purchases,
-    Predicate<BookingRecord> maySee) {
-  /** Returns the wording that says nothing. */
-  public static BalanceWording none(Wording words) {
-    return new BalanceWording(words, ZoneOffset.UTC, "", List.of(), any -> false);
+    Predicate<BookingRecord> maySee,
+    long nowMs) {
+  public BalanceWording(
+      Wording words,
+      ZoneId zone,
+      String bankAccount,
+      List<Purchase> purchases,
+      Predicate<BookingRecord> maySee) {
+    this(words, zone, bankAccount, purchases, maySee, 0);
+  }
+
+  /**
+   * Returns the wording of mails. It says if the payment is overdue at this time, and promises a
+   * transfer to a buyer who has paid by transfer.
+   */
+  public BalanceWording asOf(Instant now) {
+    return new BalanceWording(words, zone, bankAccount, purchases, maySee, now.toEpochMilli());
   }
 
   /** Says what a reservation costs, and until when it is kept. */
@@ -40,6 +56,11 @@ public record BalanceWording(
     return balance.toPay() == 0
         ? words.say("reservation.free", payBy)
         : words.say("reservation.text", words.money(balance.toPay(), balance.currency()), payBy);
+  }
+
+  /** Says where the money for reserved seats goes. It is empty without a bank account. */
+  public static String ofTransfer(Wording words, String reference, String bankAccount) {
+    return bankAccount.isEmpty() ? "" : words.say("bill.transfer", reference, bankAccount);
   }
 
   /** Says how much of an open invoice is to pay, and by when. */
@@ -64,7 +85,7 @@ public record BalanceWording(
   /** Adds further purchases of the same reader. */
   public BalanceWording plus(BalanceWording other) {
     var all = Stream.concat(purchases.stream(), other.purchases.stream()).toList();
-    return new BalanceWording(words, zone, bankAccount, all, maySee.or(other.maySee));
+    return new BalanceWording(words, zone, bankAccount, all, maySee.or(other.maySee), nowMs);
   }
 
   private Balance balance() {
@@ -85,6 +106,10 @@ public record BalanceWording(
   /** Whether something is left to pay for tickets that are issued. */
   public boolean isUnpaid() {
     return !purchases.isEmpty() && balance().get(Line.INVOICED) > 0;
+  }
+
+  public boolean isOverdue() {
+    return isUnpaid() && balance().isOverdue(nowMs);
   }
 
   /** Whether at least this amount has really arrived, and nothing is left to pay. */
@@ -117,37 +142,77 @@ public record BalanceWording(
           .map(each -> words.say("invoice.settled", each.reference()))
           .collect(Collectors.joining(" "));
     }
-    return ofInvoice(words, balance(), zone)
+    return (isOverdue() ? overdue(balance()) : ofInvoice(words, balance(), zone))
         + "\n"
         + words.say(
             bankAccount.isEmpty() ? "invoice.no-account" : "invoice.to", reference(), bankAccount);
   }
 
-  /** Returns a {@link #request} for each purchase, as its own invoice has it. */
-  public String requestForEach() {
+  private String overdue(Balance balance) {
+    return words.say(
+        "invoice.overdue",
+        words.money(balance.get(Line.INVOICED), balance.currency()),
+        words.date(deadline(balance, zone)));
+  }
+
+  /**
+   * Says what is left to pay, or else what the box office has still to pay out. No other text of a
+   * mail or a letter names either sum.
+   */
+  public String outcome() {
+    return isUnpaid() ? request() : BookingPapers.join(" ", request(), payout());
+  }
+
+  /** Returns the {@link #outcome}, with a request for each purchase as its own invoice has it. */
+  public String outcomeOfEach() {
     return !showsSums() || !isUnpaid()
-        ? request()
+        ? outcome()
         : purchases.stream()
-            .map(
-                each ->
-                    new BalanceWording(words, zone, bankAccount, List.of(each), maySee).request())
+            .map(each -> new BalanceWording(words, zone, bankAccount, List.of(each), maySee, nowMs))
+            .map(BalanceWording::request)
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining("\n"));
   }
 
-  /** Returns the {@link #request}, followed by what the buyer has paid too much. */
-  public String requestOrSurplus() {
-    var request = request();
-    if (request.isEmpty() || isUnpaid()) {
-      return request;
+  private String payout() {
+    if (!showsSums()) {
+      return toCollect() + toTransfer() == 0 ? "" : words.say("refund.elsewhere");
     }
-    return BookingPapers.join(" ", request, payout());
+    return BookingPapers.join(
+        " ", sentence("refund.counter", toCollect()), sentence("refund.transfer", toTransfer()));
   }
 
-  /** Says what waits for the buyer at the counter. */
-  public String payout() {
-    long minor = showsSums() ? balance().get(Line.OWED_AT_COUNTER) : 0;
-    return minor == 0 ? "" : words.say("refund.counter", words.money(minor, balance().currency()));
+  private String sentence(String key, long minor) {
+    return minor == 0 ? "" : words.say(key, words.money(minor, balance().currency()));
+  }
+
+  private long toCollect() {
+    return owedByStaff(Predicate.not(this::getsTransfer));
+  }
+
+  private long toTransfer() {
+    return owedByStaff(this::getsTransfer);
+  }
+
+  private long owedByStaff(Predicate<Purchase> which) {
+    return purchases.stream()
+        .filter(which)
+        .mapToLong(each -> each.balance().get(Line.OWED_AT_COUNTER))
+        .sum();
+  }
+
+  private boolean getsTransfer(Purchase purchase) {
+    return nowMs != 0 && wasTransferred(purchase);
+  }
+
+  /** One transfer can pay several invoices, and all but the first get theirs as a set-off. */
+  private static boolean wasTransferred(Purchase purchase) {
+    ToLongFunction<Predicate<Method>> paid =
+        ways ->
+            purchase.members().stream().mapToLong(each -> BookingPayments.sum(each, ways)).sum();
+    return paid.applyAsLong(Method.METHOD_BANK_TRANSFER::equals) > 0
+        || (purchase.balance().get(Line.SET_OFF) > 0
+            && paid.applyAsLong(CounterMoney::isAtTill) == 0);
   }
 
   /**
@@ -170,7 +235,8 @@ public record BalanceWording(
             Map.entry("order.due", balance.toPay()),
             Map.entry("balance.owed.provider", balance.get(Line.OWED_THROUGH_PROVIDER)),
             Map.entry("balance.owed.voucher", balance.get(Line.OWED_TO_VOUCHER)),
-            Map.entry("balance.owed.counter", balance.get(Line.OWED_AT_COUNTER)),
+            Map.entry("balance.owed.counter", toCollect()),
+            Map.entry("balance.owed.transfer", toTransfer()),
             Map.entry("balance.owed.failed", balance.get(Line.OWED_AFTER_FAILURE)))
         .filter(line -> line.getValue() != 0 || line.getKey().equals("balance.value"))
         .map(

@@ -97,9 +97,7 @@ public record BillPapers(
 
   /** Empty without a bank account. */
   public String transfer() {
-    return bankAccount.isEmpty()
-        ? ""
-        : words.say("bill.transfer", parts.getFirst().number(), bankAccount);
+    return BalanceWording.ofTransfer(words, parts.getFirst().number(), bankAccount);
   }
 
   private boolean hasOneDeadline() {

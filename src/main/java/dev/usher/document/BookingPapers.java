@@ -190,8 +190,21 @@ public record BookingPapers(
 
   /** Whether the receipts follow the letter of an invoice. */
   public boolean needsInvoice(BalanceWording balance) {
-    return balance.showsSums()
-        && (balance.isUnpaid() || receipts.stream().anyMatch(ReceiptDocument::isInvoice));
+    return balance.showsSums() && (balance.isUnpaid() || isInvoiced());
+  }
+
+  /** Whether one of the receipts is an invoice. */
+  public boolean isInvoiced() {
+    return receipts.stream().anyMatch(ReceiptDocument::isInvoice);
+  }
+
+  /** For a file with tickets, which an invoice is no part of. */
+  public BookingPapers withoutInvoice() {
+    return isInvoiced() ? withoutReceipts() : this;
+  }
+
+  public BookingPapers withoutReceipts() {
+    return new BookingPapers(house, words, stored, zone, codes, List.of());
   }
 
   /** Until when the buyer can return tickets. */

@@ -101,6 +101,11 @@ public record OrderPapers(
     return new OrderPapers(house, words, zone, seen, order, parts);
   }
 
+  /** See {@link BalanceWording#asOf}. */
+  public OrderPapers asOf(Instant now) {
+    return new OrderPapers(house, words, zone, balance.asOf(now), order, parts);
+  }
+
   private static Optional<BookingPapers.Stored> find(
       SeatGroupView view, StoredOrder order, OrderPart part) {
     var ref = part.getBooking();

@@ -191,6 +191,10 @@ public enum ClusterFeature {
   PROVED_SECOND_FACTORS(ClusterVersion.V10),
   /** A reservation stores who has made it, and a limited key gets links that open one sale. */
   SALE_LINKS(ClusterVersion.V10),
+  /** A return or an exchange can pay out at once, and has one mail for all its steps. */
+  ONE_MAIL_PER_ACT(ClusterVersion.V10),
+  /** Staff can mail an invoice again. */
+  INVOICE_MAILS(ClusterVersion.V10),
   /** A subscriber can give notice for the next season. */
   NOTICES(ClusterVersion.V10),
   /** The subscriptions of a deleted series stay while another series renews it. */

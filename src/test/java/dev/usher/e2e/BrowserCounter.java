@@ -154,10 +154,10 @@ final class BrowserCounter {
     page.locator("[name=settle]").waitFor(new Locator.WaitForOptions().setState(DETACHED));
   }
 
-  void returnTickets(String reason) {
+  void returnTickets(String reason, String label) {
     button("Return").click();
     page.locator("dialog[open] [name=reason]").fill(reason);
-    page.locator("dialog[open] .primary").click();
+    button(label).click();
     page.locator(".page-header .badge").getByText("Cancelled").waitFor();
   }
 

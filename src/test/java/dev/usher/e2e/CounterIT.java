@@ -79,8 +79,7 @@ class CounterIT {
     counter.settle();
     counter.keys.type("/" + number + "\n");
     counter.awaitBooking(number);
-    counter.returnTickets("ill");
-    counter.settle();
+    counter.returnTickets("ill", "Return tickets and pay out €36.00");
 
     assertThat(counter.closeShift("167").replaceAll("\\s+", " "))
         .isEqualTo(
@@ -112,11 +111,10 @@ class CounterIT {
         .containsPattern("Surcharge\\s+€36.00\\s+Value\\s+€54.00\\s+Paid\\s+€54");
     counter.page.getByText("Show booking").click();
     counter.beginExchange("events/exchange", 1);
-    assertThat(counter.confirmExchange()).containsPattern("Owed to the buyer\\s+€36");
+    assertThat(counter.confirmExchange()).contains("Paid out: €36.00");
     findBarriers(counter.page);
     assertThat(TestPdfs.qrCodes(counter.print())).hasSize(1);
-    counter.page.getByText("Settle").click();
-    new BrowserOffice(counter.page).confirm("Pay out");
+    counter.page.getByText("Show booking").click();
     assertThat(counter.page.locator(".balance .figures"))
         .hasText("Value€18.00Paid€54.00Paid back€36.00");
 
@@ -196,6 +194,7 @@ class CounterIT {
     counter.button("Return").click();
     page.locator("dialog[open] a").first().click();
     page.locator("dialog[open] [name=reason]").fill("ill");
+    counter.button("Not now").click();
     page.locator("dialog[open] .primary").click();
     assertThat(page.locator(".balance")).containsText("Owed to the buyer€11.00");
     findBarriers(page);
@@ -437,7 +436,9 @@ class CounterIT {
             layout.operatorPassword());
     var page = office.page();
     office.link("Open invoices").click();
-    page.locator("tbody tr:has-text('Dromio') a").click();
+    var row = page.locator("tbody tr:has-text('Dromio')");
+    assertThat(row.locator("button")).hasText(new String[] {"Print", "Settle"});
+    row.locator("a").click();
     office.more("Write off the invoice");
     page.locator("[name=reason]").fill("moved away");
     office.confirm("Write off");
@@ -691,7 +692,7 @@ class CounterIT {
     finance.link("Open invoices").click();
     finance.page().getByText("Hügelschule 7b").waitFor();
     finance.assertAccessible();
-    finance.page().locator("tbody tr:has-text('Hügelschule 7b') button").click();
+    finance.page().locator("tbody tr:has-text('Hügelschule 7b') button:text-is('Settle')").click();
     finance.confirm("Take payment");
 
     var dialog = counter.page.locator("dialog.sheet");

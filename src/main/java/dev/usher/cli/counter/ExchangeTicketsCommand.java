@@ -88,7 +88,7 @@ public final class ExchangeTicketsCommand extends ApiCommand {
   @Option(
       names = "--reason",
       paramLabel = "TEXT",
-      description = "Reason, kept in the ledger for good. Name no person.",
+      description = "Reason, shown to the buyer and kept for good. Name no person.",
       order = 25)
   String reason = "";
 

@@ -28,14 +28,16 @@ public final class MailCommands {
 
   /**
    * @param resend the command that sends a booking's tickets again
+   * @param invoice the command that sends an invoice again
    */
-  public static CommandGroup group(ApiCommand resend) {
+  public static CommandGroup group(ApiCommand resend, ApiCommand invoice) {
     return CommandGroup.of(
         "mail",
-        "Show the status of mail, test the mail server, and send tickets again.",
+        "Show the status of mail, test the mail server, and send tickets or invoices again.",
         new Status(),
         new SendTest(),
         resend,
+        invoice,
         new ResendFailed(),
         new Release(),
         new Skip());

@@ -92,9 +92,7 @@ record BillPages(TextPages pages) {
     body.add(new Paragraph(invoice.orderNumbers(), plain, gap));
     body.add(
         new Paragraph(
-            invoice.balance().requestOrSurplus(),
-            new Style(size + 1, true, PdfSheet.INK),
-            2 * gap));
+            invoice.balance().outcome(), new Style(size + 1, true, PdfSheet.INK), 2 * gap));
     for (var entry : invoice.entries()) {
       body.add(new Paragraph(entry.title(), new Style(size, true, PdfSheet.INK), 1));
       body.add(new Paragraph(entry.text(), plain, gap));

@@ -136,12 +136,20 @@ public final class PdfPrinter {
 
   /** Prints an invoice with all its receipts; on A4 unless the paper is a roll. */
   public ByteString printInvoice(InvoicePapers invoice, Paper paper) {
+    return printInvoices(List.of(invoice), paper);
+  }
+
+  /** Prints at least one invoice, each as {@link #printInvoice} does. */
+  public ByteString printInvoices(List<InvoicePapers> all, Paper paper) {
+    var first = all.getFirst();
     return render(
-        new Cover(invoice.house(), invoice.words(), invoice.title()),
+        new Cover(first.house(), first.words(), first.title()),
         sheet -> {
-          new BillPages(new TextPages(sheet, paper == Paper.ROLL)).draw(invoice);
-          for (var each : invoice.ownBookings()) {
-            drawReceipts(sheet, each, each.receipts(), paper);
+          for (var invoice : all) {
+            new BillPages(new TextPages(sheet, paper == Paper.ROLL)).draw(invoice);
+            for (var each : invoice.ownBookings()) {
+              drawReceipts(sheet, each, each.receipts(), paper);
+            }
           }
         });
   }

@@ -65,13 +65,14 @@ public final class BookingGrpcService {
       BookingCoordinator coordinator,
       BuyerRules buyers,
       LinkMailer mails,
+      Payouts payouts,
       Environment environment) {
     var offers = new SeatOfferRpcHandler(buyers.parties());
     var blocks = new BlockRpcHandler();
     var promoCodes = new PromoCodeRpcHandler(buyers, environment);
     var holds = new HoldRpcHandler(buyers);
     var bookings = new BookingRpcHandler(coordinator, ticketCodes, buyers, environment);
-    var credits = new CreditRpcHandler(coordinator, environment);
+    var credits = new CreditRpcHandler(coordinator, payouts, environment);
     var addresses = new AddressRpcHandler(mails, buyers);
     var transfers = new TransferRpcHandler(mails, buyers);
     rpcs.unaryAsync(BookingServiceGrpc.getListSeatsMethod(), this::listSeats);

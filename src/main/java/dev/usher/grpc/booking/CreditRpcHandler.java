@@ -23,6 +23,7 @@ import dev.usher.grpc.ResourceNames.EventResource;
 import dev.usher.grpc.Violations;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.ledger.ReceiptNumbers;
 import dev.usher.seats.proto.BookingRecord;
@@ -40,9 +41,11 @@ import java.util.Map;
 /** Returns and credits tickets. */
 public final class CreditRpcHandler {
   private final BookingCoordinator bookings;
+  private final Payouts payouts;
   private final Environment environment;
 
-  CreditRpcHandler(BookingCoordinator bookings, Environment environment) {
+  CreditRpcHandler(BookingCoordinator bookings, Payouts payouts, Environment environment) {
+    this.payouts = payouts;
     this.bookings = bookings;
     this.environment = environment;
   }
@@ -65,6 +68,13 @@ public final class CreditRpcHandler {
     } else if (reason.isEmpty() && in.getKeepFee()) {
       call.fields().add("keep_fee", "is for box office and finance, and needs a reason");
     }
+    boolean paysOut = in.hasPayout() && !in.getValidateOnly();
+    if (paysOut) {
+      call.fields().required("request_id", in.getRequestId(), RequestIds.MAX_ID_LENGTH);
+      if (reason.isEmpty() || in.getAsCredit()) {
+        call.fields().add("payout", "needs a reason, and does not go with as_credit");
+      }
+    }
     call.check();
     if (!reason.isEmpty()) {
       if (!call.has(Role.BOX_OFFICE) && !call.has(Role.FINANCE)) {
@@ -75,8 +85,15 @@ public final class CreditRpcHandler {
       }
       command.setStaff(staff(call, reason));
     }
+    if (paysOut) {
+      return returnAndPayOut(in, name, command, call);
+    }
     var wanted = SeatCommand.newBuilder().setReturnTickets(command).build();
     var outcome = run(name, wanted, in.getValidateOnly(), call);
+    var response = ReturnTicketsResponse.newBuilder();
+    if (in.getValidateOnly() && command.hasStaff() && !in.getAsCredit()) {
+      payouts.payable(outcome.planned(), call).ifPresent(response::setPayable);
+    }
     if (in.getValidateOnly() && ClusterFeature.ORDERS.isOn(call.seats().all())) {
       var asCredit = SeatCommand.newBuilder().setReturnTickets(command.setAsCredit(true)).build();
       outcome
@@ -85,10 +102,28 @@ public final class CreditRpcHandler {
               shares(preview(name, asCredit, call), call).stream()
                   .anyMatch(share -> share.destination() == RefundTrail.Destination.CREDIT));
     }
-    return ReturnTicketsResponse.newBuilder()
-        .setBooking(booking(outcome))
-        .setCredit(outcome.credit())
-        .build();
+    return response.setBooking(booking(outcome)).setCredit(outcome.credit()).build();
+  }
+
+  private ReturnTicketsResponse returnAndPayOut(
+      ReturnTicketsRequest in,
+      EventResource name,
+      ReturnTickets.Builder command,
+      CallContext call) {
+    command.setPayoutId(payouts.idOf(in.getPayout(), in.getName(), call));
+    var wanted = SeatCommand.newBuilder().setReturnTickets(command).build();
+    long nowMs = environment.millis();
+    var planned = call.read(name.eventId(), view -> view.previewCredit(wanted, nowMs)).getDone();
+    // A repeated call has nothing left to return, and gets the outcome of the first from the log.
+    if (planned.getCredit().getSeatIdsCount() > 0) {
+      payouts.requirePossible(in.getPayout(), planned.getBooking(), call);
+    }
+    var outcome = run(name, wanted, false, call);
+    var response = ReturnTicketsResponse.newBuilder().setCredit(outcome.credit());
+    payouts.pay(in.getPayout(), in.getName(), call).ifPresent(response::setPaidOut);
+    var after =
+        ApiErrors.readBack(() -> call.readBooking(BookingRefs.of(name.eventId(), name.id())));
+    return response.setBooking(after.flatMap(BookingProtoMapper::booking).orElseThrow()).build();
   }
 
   CreditTicketsResponse creditTickets(CreditTicketsRequest in, CallContext call) {
@@ -139,7 +174,10 @@ public final class CreditRpcHandler {
     return StaffAction.newBuilder().setUserId(call.userId()).setReason(reason).build();
   }
 
-  private record Outcome(BookingRecord booking, Credit.Builder credit) {}
+  /**
+   * @param planned the booking after the change, also if that was only a preview
+   */
+  private record Outcome(BookingRecord booking, BookingRecord planned, Credit.Builder credit) {}
 
   private Outcome run(
       EventResource name, SeatCommand command, boolean validateOnly, CallContext call) {
@@ -152,13 +190,13 @@ public final class CreditRpcHandler {
               share ->
                   credit.addShares(BookingMessages.describe(share, planned.getBooking(), call)));
       var asItIs = call.readStale(name.eventId(), view -> view.booking(name.eventId(), name.id()));
-      return new Outcome(asItIs.orElseThrow(), credit);
+      return new Outcome(asItIs.orElseThrow(), planned.getBooking(), credit);
     }
     if (command.getReturnTickets().getAsCredit()) {
       requireRoomForCredit(call);
     }
     var done = call.propose(command);
-    return new Outcome(settle(done.getBooking(), call), credit(done));
+    return new Outcome(settle(done.getBooking(), call), done.getBooking(), credit(done));
   }
 
   private Done preview(EventResource name, SeatCommand command, CallContext call) {

@@ -15,6 +15,7 @@ import dev.usher.booking.exchange.ExchangeOrder;
 import dev.usher.booking.exchange.ExchangeSaga;
 import dev.usher.booking.order.FreeChange;
 import dev.usher.environment.Environment;
+import dev.usher.error.ErrorReason;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
@@ -25,6 +26,7 @@ import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.balance.BalanceMessages;
 import dev.usher.grpc.booking.HolderViews;
 import dev.usher.grpc.booking.MakeUps;
+import dev.usher.grpc.booking.Payouts;
 import dev.usher.grpc.booking.SeatRequests;
 import dev.usher.grpc.booking.TicketCodeService;
 import dev.usher.grpc.booking.TicketKinds;
@@ -55,16 +57,22 @@ import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.SellTickets;
 import dev.usher.seats.proto.TicketLine;
 import dev.usher.seats.purchase.Balance;
+import dev.usher.seats.purchase.Purchase;
 import dev.usher.ticket.BookingName;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Exchanges tickets, and moves them to other seats. */
 public record ExchangeRpcHandler(
-    BookingCoordinator bookings, TicketCodeService ticketCodes, Environment environment) {
+    BookingCoordinator bookings,
+    TicketCodeService ticketCodes,
+    Payouts payouts,
+    Environment environment) {
 
   public void register(RpcRegistry all) {
     var rpcs =
@@ -76,6 +84,14 @@ public record ExchangeRpcHandler(
 
   private ExchangeTicketsResponse exchange(ExchangeTicketsRequest in, CallContext call) {
     var lock = parseLock(in, call);
+    boolean paysOut = in.hasPayout() && !in.getValidateOnly();
+    if (paysOut) {
+      if (in.getAdd() || in.getMakeUp()) {
+        call.fields().add("payout", "does not go with add or make_up");
+      }
+      var id = payouts.idOf(in.getPayout(), BookingRefs.name(lock.getLock().getNewBooking()), call);
+      lock = lock.toBuilder().setLock(lock.getLock().toBuilder().setPayoutId(id)).build();
+    }
     var terms = parseTerms(in, lock.getLock().getNewBooking().getEventId(), call);
     var payment =
         Optional.of(in)
@@ -103,13 +119,61 @@ public record ExchangeRpcHandler(
     if (in.getValidateOnly()) {
       return preview(order, call);
     }
+    // A repeated call that finds its sale completes the first.
+    if (paysOut && call.readBooking(order.newBooking()).isEmpty()) {
+      var locked = previewLock(order, call);
+      var price = quote(order.sale(locked), call);
+      if (price.refundMinor() == 0) {
+        throw ApiErrors.of(
+            ErrorReason.NO_PAYOUT_DUE,
+            "The exchange refunds nothing, so it was not made; leave out the payout.",
+            Map.of("name", in.getName()));
+      }
+      payouts.requirePossible(in.getPayout(), afterExchange(locked, order, price), call);
+    }
     if (old.isPresent()) {
       var successor = new Successor(old.get(), call);
       successor.passOn(order.newBooking());
       var links = successor.links(old.get().getLinesList());
       order = new ExchangeOrder(lock, order.terms().toBuilder().addAllReplaced(links).build());
     }
-    return run(order, call);
+    var response = run(order, call);
+    return paysOut ? payOut(in, order, response, call) : response;
+  }
+
+  private ExchangeTicketsResponse payOut(
+      ExchangeTicketsRequest in,
+      ExchangeOrder order,
+      ExchangeTicketsResponse made,
+      CallContext call) {
+    Supplier<BookingRecord> old =
+        () -> ApiErrors.readBack(() -> call.readBooking(order.oldBooking())).orElseThrow();
+    // Nothing is owed until the old tickets are returned.
+    if (Exchanges.find(old.get(), order.newBooking()).orElseThrow().getLocked()) {
+      throw ApiErrors.outcomeUnknown();
+    }
+    var response = made.toBuilder();
+    payouts
+        .pay(in.getPayout(), BookingRefs.name(order.newBooking()), call)
+        .ifPresent(response::setPaidOut);
+    return response
+        .setOldBooking(HolderViews.of(old.get(), call.userId(), true).orElseThrow())
+        .build();
+  }
+
+  /** Returns the old booking as an exchange with a refund would leave it. */
+  private BookingRecord afterExchange(
+      BookingRecord locked, ExchangeOrder order, ExchangePrice price) {
+    return Purchase.afterExchange(
+        locked, order.newBooking(), price.totalMinor(), environment.millis());
+  }
+
+  private BookingRecord previewLock(ExchangeOrder order, CallContext call) {
+    return read(
+            order.oldBooking().getEventId(),
+            view -> view.exchanges().previewLock(order.lock(), view.timeMs()),
+            call)
+        .getBooking();
   }
 
   /**
@@ -274,12 +338,7 @@ public record ExchangeRpcHandler(
   }
 
   private ExchangeTicketsResponse preview(ExchangeOrder order, CallContext call) {
-    var locked =
-        read(
-            order.oldBooking().getEventId(),
-            view -> view.exchanges().previewLock(order.lock(), view.timeMs()),
-            call);
-    var old = locked.getBooking();
+    var old = previewLock(order, call);
     var command = order.sale(old);
     var eventId = order.newBooking().getEventId();
     var price = quote(command, call);
@@ -292,9 +351,11 @@ public record ExchangeRpcHandler(
         !order.lock().getLock().getMakeUp()
             && price.lines().size() == given.size()
             && freePairs(old, given, eventId, price.lines(), call).size() == given.size();
-    return ExchangeTicketsResponse.newBuilder()
-        .setSums(sums.toBuilder().setFreeChange(isFree))
-        .build();
+    var response = ExchangeTicketsResponse.newBuilder();
+    if (price.refundMinor() > 0) {
+      payouts.payable(afterExchange(old, order, price), call).ifPresent(response::setPayable);
+    }
+    return response.setSums(sums.toBuilder().setFreeChange(isFree)).build();
   }
 
   /** Adds how much of the payment a waiting refund of the purchase pays. */

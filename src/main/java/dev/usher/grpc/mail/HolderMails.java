@@ -1,11 +1,15 @@
 package dev.usher.grpc.mail;
 
+import static dev.usher.environment.Waiting.await;
+
 import com.google.common.collect.Lists;
 import com.google.protobuf.CodedOutputStream;
 import dev.usher.api.mail.v1.MessageHoldersRequest;
 import dev.usher.api.mail.v1.MessageHoldersResponse;
 import dev.usher.api.mail.v1.ResendTicketsRequest;
 import dev.usher.api.mail.v1.ResendTicketsResponse;
+import dev.usher.api.mail.v1.SendInvoiceRequest;
+import dev.usher.api.mail.v1.SendInvoiceResponse;
 import dev.usher.api.mail.v1.UnreachableBooking;
 import dev.usher.api.table.v1.ContactDetails;
 import dev.usher.auth.link.PurchaseAddress;
@@ -22,7 +26,9 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.PaymentStandings;
 import dev.usher.seats.booking.TicketHolders;
@@ -35,6 +41,7 @@ import dev.usher.seats.proto.MailNotice;
 import dev.usher.seats.proto.QueueMessage;
 import dev.usher.seats.proto.QueueTickets;
 import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.purchase.PurchaseReader;
 import dev.usher.text.Characters;
 import dev.usher.ticket.BookingName;
 import dev.usher.ticket.BookingNumber;
@@ -42,6 +49,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Queues the mails that staff ask for. */
 final class HolderMails {
@@ -72,19 +80,51 @@ final class HolderMails {
     var found = call.read(name.eventId(), view -> view.booking(name.eventId(), name.id()));
     var booking = found.orElseThrow(() -> ApiErrors.notFound(in.getName()));
     requireTickets(booking, in.getName());
-    var buyer =
-        call.readDirectory(view -> PurchaseAddress.contactOf(view, booking.getUserId(), booking));
-    var email =
-        buyer
-            .map(Contact::email)
-            .filter(JobMailer::isMailable)
+    var email = addressOf(booking, "tickets", call);
+    propose(group, command, call);
+    return ResendTicketsResponse.newBuilder().setEmail(email).build();
+  }
+
+  SendInvoiceResponse sendInvoice(SendInvoiceRequest in, CallContext call) {
+    var name = ResourceNames.parseBookingOrOrder(in.getName(), "name", call.fields());
+    call.checkWithRequestId();
+    ApiErrors.requireSupported(ClusterFeature.INVOICE_MAILS.isOn(call.seats().all()));
+    var named =
+        call.readBooking(BookingRefs.of(name.eventId(), name.id()))
+            .orElseThrow(() -> ApiErrors.notFound(in.getName()));
+    var purchase = await(PurchaseReader.read(named, call.seats(), call.timeout()));
+    var payer =
+        Stream.concat(
+                purchase.debtors().stream(), purchase.members().stream().filter(Invoices::has))
+            .findFirst()
             .orElseThrow(
                 () ->
                     ApiErrors.of(
-                        ErrorReason.EMAIL_REQUIRED,
-                        "The buyer is erased or has no address. Print the tickets instead."));
-    propose(group, command, call);
-    return ResendTicketsResponse.newBuilder().setEmail(email).build();
+                        ErrorReason.RESOURCE_NOT_FOUND,
+                        in.getName() + " has no invoice.",
+                        Map.of("name", in.getName())));
+    var email = addressOf(payer, "invoice", call);
+    var invoice =
+        QueueTickets.newBuilder()
+            .setEventId(payer.getEventId())
+            .setBookingId(payer.getBookingId())
+            .setInvoice(true);
+    propose(
+        call.seats().groupOf(payer.getEventId()),
+        MailCommand.newBuilder().setQueueTickets(invoice).build(),
+        call);
+    return SendInvoiceResponse.newBuilder().setEmail(email).build();
+  }
+
+  private static String addressOf(BookingRecord booking, String what, CallContext call) {
+    return call.readDirectory(view -> PurchaseAddress.contactOf(view, booking.getUserId(), booking))
+        .map(Contact::email)
+        .filter(JobMailer::isMailable)
+        .orElseThrow(
+            () ->
+                ApiErrors.of(
+                    ErrorReason.EMAIL_REQUIRED,
+                    "The buyer is erased or has no address. Print the " + what + " instead."));
   }
 
   private static void requireTickets(BookingRecord booking, String name) {

@@ -71,6 +71,7 @@ public final class MailGrpcService {
   public void register(RpcRegistry rpcs) {
     var whileOn = rpcs.requiring(call -> requireOn());
     whileOn.unary(MailServiceGrpc.getResendTicketsMethod(), holders::resend);
+    whileOn.unary(MailServiceGrpc.getSendInvoiceMethod(), holders::sendInvoice);
     whileOn.unary(MailServiceGrpc.getMessageHoldersMethod(), holders::message);
     whileOn.unary(MailServiceGrpc.getSendTestMailMethod(), this::test);
     rpcs.unary(MailServiceGrpc.getGetMailStatusMethod(), (in, call) -> status(call));

@@ -72,6 +72,13 @@ record BookingsPdfRpcHandler(
         .forEach(
             name -> ResourceNames.parseEventResource(name, "bookings", "bookings", call.fields()));
     call.check();
+    if (in.getContent() == Content.CONTENT_INVOICE) {
+      var all =
+          in.getBookingsList().stream()
+              .distinct()
+              .map(name -> pdfs.read(name, in.getLanguage(), call));
+      return pdfs.printInvoices(all.toList(), paper, call);
+    }
     return in.getContent() == Content.CONTENT_RESERVATION
         ? letters(in, paper, call)
         : bookings(in, paper, call);
@@ -79,11 +86,13 @@ record BookingsPdfRpcHandler(
 
   private BookingPdf bookings(GetBookingsPdfRequest in, Paper paper, CallContext call) {
     boolean withTickets = in.getContent() != Content.CONTENT_RECEIPTS;
+    boolean withInvoices = in.getContent() != Content.CONTENT_WITHOUT_INVOICE;
     var all =
         in.getBookingsList().stream()
             .distinct()
             .map(name -> pdfs.read(name, in.getLanguage(), call))
             .filter(each -> withTickets ? !each.tickets().isEmpty() : !each.receipts().isEmpty())
+            .map(each -> withInvoices ? each : each.withoutInvoice())
             .toList();
     int tickets = withTickets ? all.stream().mapToInt(each -> each.tickets().size()).sum() : 0;
     if (tickets > MAX_TICKETS) {
@@ -104,7 +113,8 @@ record BookingsPdfRpcHandler(
     }
     var posts = in.getCoverPages() ? byCustomer(all, call) : List.<AddressedTickets>of();
     var invoices =
-        new InvoiceReads(papers, clock, call).of(posts.isEmpty() ? all : List.of(), withTickets);
+        new InvoiceReads(papers, clock, call)
+            .of(posts.isEmpty() && withInvoices ? all : List.of(), withTickets);
     var file =
         pdfs.file(
             PdfPrinter.fileName(all.getFirst(), withTickets),

@@ -3,11 +3,13 @@ package dev.usher.grpc.print;
 import static dev.usher.environment.Waiting.await;
 
 import dev.usher.auth.Role;
+import dev.usher.directory.proto.ReceiptBuyer;
 import dev.usher.document.BalanceWording;
 import dev.usher.document.BookingPapers;
 import dev.usher.document.InvoicePapers;
 import dev.usher.document.Letterhead;
 import dev.usher.document.PapersReader;
+import dev.usher.document.receipt.ReceiptDocument;
 import dev.usher.document.receipt.ReceiptParties;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.balance.BalanceMessages;
@@ -18,6 +20,8 @@ import java.time.InstantSource;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.function.UnaryOperator;
 
 /** Reads the invoices that go with printed bookings and orders, as the caller may see them. */
 record InvoiceReads(PapersReader papers, InstantSource clock, CallContext call) {
@@ -26,7 +30,11 @@ record InvoiceReads(PapersReader papers, InstantSource clock, CallContext call) 
    */
   private record Payer(String name, String address, String currency) {
     static Payer of(BookingPapers papers) {
-      var buyer = papers.receipts().getFirst().buyer();
+      var buyer =
+          papers.receipts().stream()
+              .findFirst()
+              .map(ReceiptDocument::buyer)
+              .orElse(ReceiptBuyer.getDefaultInstance());
       return new Payer(
           buyer.getDisplayName().isEmpty() ? papers.booking().getUserId() : buyer.getDisplayName(),
           buyer.getPostalAddress(),
@@ -47,6 +55,23 @@ record InvoiceReads(PapersReader papers, InstantSource clock, CallContext call) 
                     Invoices.has(each.booking())
                         || (!withTickets && Purchase.isLinked(each.booking())))
             .toList();
+    return of(candidates, BookingPapers::needsInvoice, UnaryOperator.identity());
+  }
+
+  /** Returns the invoices of these bookings' purchases, which say if their payment is overdue. */
+  List<InvoicePapers> ofPurchases(List<BookingPapers> members) {
+    return of(
+        members.stream().filter(each -> !each.stored().isReceived()).toList(),
+        (any, balance) ->
+            balance.showsSums()
+                && balance.purchases().getFirst().members().stream().anyMatch(Invoices::has),
+        balance -> balance.asOf(clock.instant()));
+  }
+
+  private List<InvoicePapers> of(
+      List<BookingPapers> candidates,
+      BiPredicate<BookingPapers, BalanceWording> hasInvoice,
+      UnaryOperator<BalanceWording> dated) {
     if (candidates.isEmpty()) {
       return List.of();
     }
@@ -68,12 +93,12 @@ record InvoiceReads(PapersReader papers, InstantSource clock, CallContext call) 
               account,
               List.of(purchase),
               BalanceMessages.membersOpenTo(purchase, each.booking(), call));
-      if (each.needsInvoice(balance) && taken.add(purchase)) {
+      if (hasInvoice.test(each, balance) && taken.add(purchase)) {
         letters.merge(Payer.of(each), balance, BalanceWording::plus);
       }
     }
     return letters.values().stream()
-        .map(balance -> of(printed.getFirst().house(), balance))
+        .map(balance -> of(candidates.getFirst().house(), dated.apply(balance)))
         .toList();
   }
 

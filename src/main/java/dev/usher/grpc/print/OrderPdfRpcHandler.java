@@ -59,7 +59,8 @@ public record OrderPdfRpcHandler(
     var language =
         call.fields().limited("language", in.getLanguage(), PdfRpcHandler.MAX_LANGUAGE_LENGTH);
     var order = OrderReads.find(in.getName(), call);
-    var found = read(order, language, call);
+    var stored = read(order, language, call);
+    var found = in.getAsInMail() ? stored.asOf(clock.instant()) : stored;
     if (found.isInvoice()) {
       var invoice = new InvoiceReads(papers, clock, call).of(found.house(), found.balance());
       return pdfs.file(invoice.fileName(), printer -> printer.printInvoice(invoice, paper));

@@ -27,6 +27,7 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.RpcRegistry;
 import dev.usher.replica.ClusterFeature;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.TicketHolders;
@@ -69,9 +70,23 @@ public final class PdfRpcHandler {
       call.fields().add("content", "is not a known value of the enum Content");
     }
     var found = read(in.getName(), in.getLanguage(), call);
-    return in.getContent() == Content.CONTENT_RESERVATION
-        ? printReservation(found, paper, call)
-        : print(found, in, paper, call);
+    return switch (in.getContent()) {
+      case CONTENT_RESERVATION -> printReservation(found, paper, call);
+      case CONTENT_INVOICE -> printInvoices(List.of(found), paper, call);
+      case CONTENT_UNSPECIFIED, CONTENT_RECEIPTS, CONTENT_WITHOUT_INVOICE, UNRECOGNIZED ->
+          print(found, in, paper, call);
+    };
+  }
+
+  /** Prints one invoice for each payer of these bookings, as it stands today. */
+  BookingPdf printInvoices(List<BookingPapers> all, Paper paper, CallContext call) {
+    var invoices = new InvoiceReads(papers, clock, call).ofPurchases(all);
+    if (invoices.isEmpty()) {
+      var name = BookingRefs.nameOf(all.getFirst().booking());
+      throw ApiErrors.of(
+          ErrorReason.RESOURCE_NOT_FOUND, name + " has no invoice.", Map.of("name", name));
+    }
+    return file(invoices.getFirst().fileName(), on -> on.printInvoices(invoices, paper));
   }
 
   static Paper parsePaper(GetBookingPdfRequest.Paper paper, CallContext call) {
@@ -157,8 +172,11 @@ public final class PdfRpcHandler {
   }
 
   private BookingPdf print(
-      BookingPapers booking, GetBookingPdfRequest in, Paper paper, CallContext call) {
+      BookingPapers found, GetBookingPdfRequest in, Paper paper, CallContext call) {
     var name = in.getName();
+    boolean withInvoice =
+        in.getContent() != Content.CONTENT_WITHOUT_INVOICE || found.tickets().isEmpty();
+    var booking = withInvoice ? found : found.withoutInvoice();
     boolean onlyReceipts = in.getContent() == Content.CONTENT_RECEIPTS;
     if (onlyReceipts && booking.receipts().isEmpty()) {
       throw ApiErrors.of(
@@ -174,7 +192,9 @@ public final class PdfRpcHandler {
           Map.of("name", name));
     }
     boolean withTickets = !tickets.isEmpty();
-    var invoices = new InvoiceReads(papers, clock, call).of(List.of(booking), withTickets);
+    var invoices =
+        new InvoiceReads(papers, clock, call)
+            .of(withInvoice ? List.of(booking) : List.of(), withTickets);
     return file(
             PdfPrinter.fileName(booking, withTickets),
             on -> on.print(List.of(booking), withTickets, invoices, paper))

@@ -27,6 +27,7 @@ import dev.usher.grpc.account.LinkRevocation;
 import dev.usher.grpc.account.NewsletterGrpcService;
 import dev.usher.grpc.admission.Admission;
 import dev.usher.grpc.bill.BillRpcHandler;
+import dev.usher.grpc.bill.SettledPayouts;
 import dev.usher.grpc.booking.BookingGrpcService;
 import dev.usher.grpc.booking.BookingMessages;
 import dev.usher.grpc.booking.BuyerRules;
@@ -173,7 +174,6 @@ final class ServiceHandlers {
     new HouseGrpcService(
             clock.getZone(), uploads, new TranslationRpcHandler(deps.seats(), directory, clock))
         .register(rpcs);
-    registerBookings(rpcs, watchSettings);
 
     var vouchers = new VoucherLookup(signers, limits);
     var reads = new OrderReads(vouchers, environment);
@@ -181,6 +181,8 @@ final class ServiceHandlers {
         new CounterOrderRpcHandler(
             vouchers, links::isUnproved, new LostPayments(deps.payments().client()), environment);
     counterOrders.register(rpcs);
+    var payouts = new SettledPayouts(reads, counterOrders);
+    registerBookings(rpcs, watchSettings, payouts);
     new BillRpcHandler(reads, links::isUnproved).register(rpcs, counterOrders);
     new OwnVoucherRpcHandler(reads, access, environment).register(rpcs);
     new VoucherRpcHandler(vouchers, links, uploads, scans, clock).register(rpcs);
@@ -194,7 +196,7 @@ final class ServiceHandlers {
     CustomerListImport.register(rpcs, scans, uploads, signers, links::isUnproved);
     CounterGrpcService.register(
         rpcs, links, parties(), ticketCodes, clock, deps.bookings(), environment);
-    new ExchangeRpcHandler(deps.bookings(), ticketCodes, environment).register(rpcs);
+    new ExchangeRpcHandler(deps.bookings(), ticketCodes, payouts, environment).register(rpcs);
     new SubscriptionRpcHandler(deps.bookings(), environment).register(rpcs);
     new GateGrpcService(deps.seats(), ticketCodes, environment).register(rpcs);
     LedgerGrpcService.register(rpcs, deps.seats(), directory, scans, clock.getZone());
@@ -240,11 +242,11 @@ final class ServiceHandlers {
     return new Parties(access, SeriesRpcHandler::agreedParty);
   }
 
-  private void registerBookings(RpcRegistry rpcs, SeatWatch.WatchSettings watchSettings) {
-
+  private void registerBookings(
+      RpcRegistry rpcs, SeatWatch.WatchSettings watchSettings, SettledPayouts payouts) {
     var pdfs = new PdfRpcHandler(deps.mail().papers(), deps.mail().printer(), environment);
     new BookingGrpcService(ticketCodes, watchSettings, admission::isRush, limits.crowd())
-        .register(rpcs, deps.bookings(), buyerRules(), links, environment);
+        .register(rpcs, deps.bookings(), buyerRules(), links, payouts, environment);
     pdfs.register(rpcs);
     new OrderPdfRpcHandler(
             deps.mail().papers(), pdfs, new VoucherLookup(signers, limits), environment)

@@ -29,6 +29,7 @@ import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MailJob;
 import dev.usher.seats.proto.MailNotice;
 import dev.usher.seats.proto.TicketLine;
+import dev.usher.seats.purchase.Balance;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -50,15 +51,20 @@ public final class BookingLetters {
   private final Supplier<ByteString> picture;
   private final RefundParagraphs refunds;
   private final BalanceWording balance;
-  private final List<InvoicePapers> invoices;
+  private final Optional<InvoicePapers> invoice;
+  private final Optional<OldTickets> old;
 
   /**
    * What a mail knows about the money of its booking.
    *
-   * @param invoices the invoice that goes with the receipts, if there is one
+   * @param invoice it takes the place of the booking's receipts
+   * @param old the tickets that the counter has exchanged for the booking's
    */
   public record Accounts(
-      RefundParagraphs refunds, BalanceWording balance, List<InvoicePapers> invoices) {}
+      RefundParagraphs refunds,
+      BalanceWording balance,
+      Optional<InvoicePapers> invoice,
+      Optional<OldTickets> old) {}
 
   /** Where a subscriber can take another night for a cancelled one. */
   public enum MakeUp {
@@ -78,7 +84,8 @@ public final class BookingLetters {
       Accounts accounts) {
     this.refunds = accounts.refunds();
     this.balance = accounts.balance();
-    this.invoices = accounts.invoices();
+    this.invoice = accounts.invoice();
+    this.old = accounts.old();
     this.papers = papers;
     this.words = papers.words();
     this.link = link.pathAndFragment();
@@ -115,6 +122,7 @@ public final class BookingLetters {
       case KIND_REISSUE -> newCodes("reissue", "");
       case KIND_REMINDER,
           KIND_PAYMENT,
+          KIND_INVOICE,
           KIND_SUBSCRIPTION,
           KIND_CREDIT,
           KIND_OWED,
@@ -162,6 +170,7 @@ public final class BookingLetters {
     } else if (Additions.addedTo(papers.booking()).isPresent()) {
       letter.paragraph(words.say("added.text"));
     }
+    old.ifPresent(tickets -> tickets.addRefund(letter));
     long taken = BookingPayments.taken(papers.booking());
     long paid = (isInOrderMail() ? balance.hasPaid(taken) : balance.isJustPaid(taken)) ? taken : 0;
     withBalance(letter)
@@ -174,7 +183,13 @@ public final class BookingLetters {
                 new Fact(words.say("paid"), paid == 0 ? "" : papers.money(paid)),
                 number()))
         .note(papers.returnRule());
-    return withTickets(letter, printer.print(List.of(papers), true, invoices, Paper.A4));
+    if (invoice.isPresent() || papers.isInvoiced()) {
+      withReceipts(withTickets(letter.note(words.say("invoice.attached"))));
+    } else {
+      withTickets(letter, printer.print(List.of(papers), true, List.of(), Paper.A4));
+    }
+    old.ifPresent(tickets -> tickets.addTo(letter, printer));
+    return letter;
   }
 
   /** The mail of an order with one part begins as that part's, and has the balance further down. */
@@ -186,7 +201,7 @@ public final class BookingLetters {
     return isInOrderMail()
         ? letter
         : letter
-            .paragraph(balance.request())
+            .paragraph(balance.outcome())
             .paragraph(
                 balance.isJustPaid(BookingPayments.taken(papers.booking()))
                     ? ""
@@ -197,6 +212,10 @@ public final class BookingLetters {
     var lines = Reservations.lines(papers.booking());
     return begin("reservation")
         .paragraph(papers.reservationTerms())
+        .paragraph(
+            Balance.ofReserved(papers.booking()).toPay() == 0
+                ? ""
+                : BalanceWording.ofTransfer(words, papers.number(), balance.bankAccount()))
         .button(words.say("reservation.button"), link)
         .facts(
             List.of(
@@ -310,17 +329,22 @@ public final class BookingLetters {
                 status() == Status.STATUS_EXCHANGED
                     ? exchanged(booking.getExchangesList())
                     : words.say(hasSentAll() ? "tickets.sent" : "tickets.gone"));
+    old.ifPresent(tickets -> tickets.addRefund(letter));
     withBalance(letter).facts(List.of(when(), number())).button(words.say("booking.button"), link);
+    old.ifPresent(tickets -> tickets.addTo(letter, printer));
     return withReceipts(letter);
   }
 
   private Letter withReceipts(Letter letter) {
+    if (invoice.isPresent()) {
+      return InvoiceLetter.attach(letter, invoice.get(), printer);
+    }
     return papers.receipts().isEmpty()
         ? letter
         : letter.attach(
             PdfPrinter.fileName(papers, false),
             PDF,
-            printer.print(List.of(papers), false, invoices, Paper.A4));
+            printer.printReceipts(papers, papers.receipts()));
   }
 
   private Status status() {
@@ -381,17 +405,9 @@ public final class BookingLetters {
       papers.booking().getExchangesList().stream()
           .filter(
               each -> BookingRefs.name(each.getNewBooking()).equals(credit.getExchangeBooking()))
-          .forEach(
-              each ->
-                  letter.paragraph(
-                      join(
-                          " ",
-                          exchanged(List.of(each)),
-                          balance.showsSums() && balance.isUnpaid()
-                              ? words.say("exchanged.unpaid")
-                              : "")));
+          .forEach(each -> letter.paragraph(exchanged(List.of(each))));
     }
-    return withCredit(letter.quote(credit.getReason()), credit)
+    withCredit(letter.quote(credit.getReason()), credit)
         .facts(
             List.of(
                 when(),
@@ -399,6 +415,12 @@ public final class BookingLetters {
                 validTickets(words.say("refund.valid")),
                 number()))
         .button(words.say("booking.button"), link);
+    for (var voucher : refunds.credit()) {
+      OrderLetter.addVoucher(letter, voucher, printer)
+          .paragraph(words.say("voucher.use", papers.house().shopUrl()))
+          .note(words.say("order.private"));
+    }
+    return letter;
   }
 
   private Optional<Letter> moved(long previousStartMs) {
@@ -483,12 +505,11 @@ public final class BookingLetters {
         papers.receipts().stream()
             .filter(receipt -> receipt.record().getNumber() == credit.getNumber())
             .toList();
-    refunds.addTo(letter, words, credit).paragraph(notes.isEmpty() ? "" : words.say("refund.note"));
-    // After an exchange, the mail of the new tickets has the balance. A second one would read like
-    // a second debt.
-    if (credit.getExchangeBooking().isEmpty()) {
-      letter.paragraph(balance.request()).paragraph(balance.summary());
-    }
+    refunds
+        .addTo(letter, words, credit)
+        .paragraph(balance.outcome())
+        .paragraph(balance.summary())
+        .paragraph(notes.isEmpty() ? "" : words.say("refund.note"));
     return notes.isEmpty()
         ? letter
         : letter.attach(

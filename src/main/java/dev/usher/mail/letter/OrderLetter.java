@@ -3,10 +3,7 @@ package dev.usher.mail.letter;
 import static dev.usher.mail.letter.BookingLetters.PDF;
 
 import com.google.common.base.Splitter;
-import com.google.protobuf.ByteString;
-import dev.usher.auth.link.BookingLink;
 import dev.usher.document.BookingPapers;
-import dev.usher.document.CalendarFile;
 import dev.usher.document.InvoicePapers;
 import dev.usher.document.OrderPapers;
 import dev.usher.document.VoucherPaper;
@@ -18,15 +15,11 @@ import dev.usher.seats.proto.LedgerRecord;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Writes the one mail of a paid order, or the request to pay an open one. */
 public final class OrderLetter {
   /** No further part is attached once the files are this large. Each PDF has the logo and fonts. */
   private static final int MAX_ATTACHED_BYTES = 3 << 20;
-
-  /** The tickets that have paid for the order, and the record of their return. */
-  public record OldBooking(BookingPapers papers, LedgerRecord returned, RefundParagraphs refunds) {}
 
   /**
    * @param printable the parts that can be attached, with their codes, by booking id
@@ -38,7 +31,7 @@ public final class OrderLetter {
       List<VoucherPaper> gifts,
       List<VoucherPaper> spent,
       List<LedgerRecord> missing,
-      Optional<OldBooking> old,
+      Optional<OldTickets> old,
       String withdrawal,
       Optional<InvoicePapers> invoice) {}
 
@@ -75,11 +68,11 @@ public final class OrderLetter {
   }
 
   public Letter delivered(Goods goods) {
-    letter.paragraph(words.say("order.text")).paragraph(papers.balance().requestOrSurplus());
+    letter.paragraph(words.say("order.text")).paragraph(papers.balance().outcome());
     for (var part : papers.parts()) {
       describe(part);
       if (Orders.isPart(part.booking())) {
-        addTickets(part, goods.printable());
+        addTickets(part, goods);
       }
     }
     goods
@@ -103,8 +96,11 @@ public final class OrderLetter {
       addSums(words.say("order.payment"));
     }
     if (hasMore) {
-      letter.paragraph(papers.balance().requestOrSurplus());
-      attachConfirmation(goods.invoice()); // the receipt has only the tickets
+      letter.paragraph(papers.balance().outcome());
+      // The booking's letter has attached an invoice. Its receipt has only the tickets.
+      if (goods.invoice().isEmpty()) {
+        attachConfirmation();
+      }
     }
     addExtras(goods);
     if (goods.gifts().isEmpty()) {
@@ -125,7 +121,7 @@ public final class OrderLetter {
       letter.paragraph(
           words.say("order.voucher.rest", voucher.voucher().getNumber(), voucher.value()));
     }
-    goods.old().ifPresent(this::addOld);
+    goods.old().ifPresent(old -> old.addRefund(old.addTo(letter, printer)));
     goods.gifts().forEach(gift -> addVoucher(letter, gift, printer));
     if (!goods.gifts().isEmpty()) {
       letter
@@ -152,18 +148,20 @@ public final class OrderLetter {
         .quote(papers.loss(part));
   }
 
-  private void addTickets(BookingPapers part, Map<String, BookingPapers> printable) {
+  private void addTickets(BookingPapers part, Goods goods) {
     var link = refunds.links().apply(part.booking());
     if (link.isEmpty()) {
       letter.note(words.say("order.part.elsewhere"));
       return;
     }
     letter.button(words.say("find.button", part.number()), link.get());
-    var signed = printable.get(part.booking().getBookingId());
-    if (signed == null || letter.attachedBytes() >= MAX_ATTACHED_BYTES) {
+    var printable = goods.printable().get(part.booking().getBookingId());
+    if (printable == null || letter.attachedBytes() >= MAX_ATTACHED_BYTES) {
       letter.note(words.say("order.part.linked"));
       return;
     }
+    // An invoice has the receipts of all parts.
+    var signed = goods.invoice().isPresent() ? printable.withoutReceipts() : printable;
     boolean hasTickets = !signed.tickets().isEmpty();
     if (hasTickets || !signed.receipts().isEmpty()) {
       letter.attach(
@@ -173,55 +171,19 @@ public final class OrderLetter {
     }
     if (hasTickets) {
       letter.note(words.say("order.part.attached") + " " + signed.returnRule());
-      addCalendar(signed);
+      OldTickets.addCalendar(letter, signed);
     }
-  }
-
-  private void addOld(OldBooking old) {
-    var booking = old.papers();
-    var seats =
-        old.returned().getLinesList().stream()
-            .map(line -> booking.seatName(line.getSeatId()))
-            .collect(Collectors.joining("\n"));
-    letter
-        .subheading(words.say("exchanged.heading", booking.event().getDisplayName()))
-        .paragraph(words.dayAndTime(booking.start()))
-        .facts(List.of(new Letter.Fact(words.say("returned.seats"), seats)));
-    old.refunds().addTo(letter, words, old.returned());
-    if (refunds.links().apply(booking.booking()).isEmpty()) {
-      return;
-    }
-    addCalendar(booking);
-    for (var note : booking.receipts()) {
-      if (note.record().getNumber() == old.returned().getNumber()) {
-        letter.attach(
-            words.say("file.credit-note", note.number()) + ".pdf",
-            PDF,
-            printer.printReceipts(booking, List.of(note)));
-      }
-    }
-  }
-
-  private void addCalendar(BookingPapers part) {
-    var file =
-        CalendarFile.of(
-            part, BookingLink.path(part.booking().getEventId(), part.booking().getBookingId()));
-    letter.attach(
-        part.number() + "-" + file.name(),
-        file.mediaType(),
-        ByteString.copyFromUtf8(file.content()));
   }
 
   private Letter end(Optional<InvoicePapers> invoice) {
     addSums(papers.title());
-    attachConfirmation(invoice);
+    invoice.ifPresentOrElse(
+        found -> InvoiceLetter.attach(letter, found, printer), this::attachConfirmation);
     return addLink();
   }
 
-  private void attachConfirmation(Optional<InvoicePapers> invoice) {
-    invoice.ifPresentOrElse(
-        found -> letter.attach(found.fileName(), PDF, printer.printInvoice(found, Paper.A4)),
-        () -> letter.attach(papers.fileName(), PDF, printer.printOrder(papers, Paper.A4)));
+  private void attachConfirmation() {
+    letter.attach(papers.fileName(), PDF, printer.printOrder(papers, Paper.A4));
   }
 
   private void addSums(String heading) {

@@ -1,43 +1,36 @@
 package dev.usher.mail.letter;
 
 import dev.usher.document.BalanceWording;
-import dev.usher.document.BookingPapers;
 import dev.usher.document.Letterhead;
 import dev.usher.document.VoucherPaper;
 import dev.usher.document.Wording;
 import dev.usher.document.pdf.PdfPrinter;
 import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.CounterMoney;
-import dev.usher.seats.booking.FailedRefunds;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.RefundTrail;
-import dev.usher.seats.booking.RefundTrail.Share;
 import dev.usher.seats.outbox.MailRules;
 import dev.usher.seats.proto.LedgerRecord;
-import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.ticket.BookingNumber;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Writes the mails about money of a booking or order that name no tickets. */
 public record RefundLetters(
     Letterhead house, Wording words, RefundParagraphs refunds, BalanceWording balance) {
   /** Empty if nothing is owed any more. */
   public Optional<Letter> owed() {
-    var sums = new LinkedHashMap<List<?>, Share>();
-    for (var share : refunds.trail().all()) {
-      if (share.destination() == RefundTrail.Destination.OWED) {
-        sums.merge(
-            List.of(BookingRefs.of(share.payer()), FailedRefunds.isForLowBalance(share.refund())),
-            share,
-            Share::plus);
-      }
-    }
-    return sums.isEmpty()
+    var failed =
+        refunds.trail().all().stream()
+            .filter(share -> share.destination() == RefundTrail.Destination.OWED)
+            .toList();
+    return failed.isEmpty()
         ? Optional.empty()
-        : Optional.of(end(refunds.addTo(begin("owed"), words, List.copyOf(sums.values()))));
+        : Optional.of(end(withBalance(refunds.addTo(begin("owed"), words, failed))));
+  }
+
+  private Letter withBalance(Letter letter) {
+    return letter.paragraph(balance.outcomeOfEach()).paragraph(balance.summary());
   }
 
   /**
@@ -56,49 +49,24 @@ public record RefundLetters(
       letter.paragraph(words.say("explained.amount", money(record.getExplainedMinor())));
       refunds.addTo(letter, words, record);
     }
-    return end(letter.paragraph(balance.request()).paragraph(balance.summary()));
+    return end(withBalance(letter));
   }
 
   /** Confirms the money that these records move or take back, with the balance of today. */
   public Optional<Letter> settled(List<LedgerRecord> records) {
-    var moved = records.stream().flatMap(record -> record.getMoneyList().stream()).toList();
-    long minor = CounterMoney.sum(moved);
+    long minor = records.stream().mapToLong(each -> CounterMoney.sum(each.getMoneyList())).sum();
     if (minor == 0) {
       return Optional.empty();
     }
     var letter =
         isPayout(records)
-            ? headed("payout").paragraph(payouts(moved))
+            ? headed("payout").paragraph(refunds.paidOut(words, records))
             : begin(minor > 0 ? "payment" : "unpaid", Math.abs(minor));
-    return Optional.of(
-        end(
-            letter
-                .paragraph(
-                    BookingPapers.join(
-                        " ", balance.requestForEach(), balance.isUnpaid() ? "" : balance.payout()))
-                .paragraph(balance.summary())));
+    return Optional.of(end(withBalance(letter)));
   }
 
   public static boolean isPayout(List<LedgerRecord> records) {
     return records.stream().anyMatch(each -> each.getType() == LedgerRecord.Type.TYPE_REFUND_MADE);
-  }
-
-  /** Returns one sentence for each way by which money was paid out. */
-  private String payouts(List<MoneyMovement> moved) {
-    var sums = new LinkedHashMap<String, Long>();
-    for (var each : moved) {
-      var key =
-          switch (each.getMethod()) {
-            case METHOD_BANK_TRANSFER -> "payout.transfer";
-            case METHOD_CASH -> "payout.cash";
-            case METHOD_TERMINAL -> "payout.terminal";
-            default -> "payout.elsewhere";
-          };
-      sums.merge(key, -each.getAmountMinor(), Long::sum);
-    }
-    return sums.entrySet().stream()
-        .map(sum -> words.say(sum.getKey(), money(sum.getValue())))
-        .collect(Collectors.joining(" "));
   }
 
   private String kindOf(LedgerRecord record) {

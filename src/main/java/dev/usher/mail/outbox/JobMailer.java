@@ -167,6 +167,9 @@ public record JobMailer(
       return prepareForWish(group, job, recipient);
     }
     var orders = new OrderMailer(this, seats, job);
+    if (orders.isToldByAct(recipient)) {
+      return Optional::empty;
+    }
     if (OrderMailer.writes(job)) {
       var series = await(group.readStale(view -> view.ledger().lastReceipt().getSeries()));
       var writer = orders.prepare(recipient);

@@ -18,7 +18,9 @@ import dev.usher.document.WithdrawalText;
 import dev.usher.document.Wording;
 import dev.usher.document.receipt.ReceiptParties;
 import dev.usher.mail.letter.BookingLetters;
+import dev.usher.mail.letter.InvoiceLetter;
 import dev.usher.mail.letter.Letter;
+import dev.usher.mail.letter.OldTickets;
 import dev.usher.mail.letter.OpenOrderLetters;
 import dev.usher.mail.letter.OrderLetter;
 import dev.usher.mail.letter.RefundLetters;
@@ -53,6 +55,7 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -66,7 +69,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
   static final int MAX_PRINTED_TICKETS = 100;
 
   /** For a step that the request itself makes at once. The mails behind this one wait too. */
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  static final Duration PATIENCE = Duration.ofSeconds(30);
 
   /** Recovery refunds the bookings of a cancelled event one by one. */
   private static final Duration PATIENCE_OF_NOTICES = Duration.ofMinutes(15);
@@ -77,12 +80,14 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
         || job.getKind() == MailJob.Kind.KIND_CREDIT
         || job.getKind() == MailJob.Kind.KIND_OWED
         || job.getKind() == MailJob.Kind.KIND_PAYMENT
+        || job.getKind() == MailJob.Kind.KIND_INVOICE
         || job.getKind() == MailJob.Kind.KIND_SUBSCRIPTION;
   }
 
   /**
-   * Whether to wait until an order has taken over a refund or has locked its holds, an exchange has
-   * ended, or a payment has reached all its purchases. A mail that waits no longer may say less.
+   * Whether to wait until an order has taken over a refund or has locked its holds, an exchange or
+   * a return has made its last step, or a payment has reached all its purchases. A mail that waits
+   * no longer may say less.
    */
   boolean isEarly(long nowMs) {
     var sinceMs =
@@ -101,16 +106,52 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
 
   private OptionalLong refundUnderWaySinceMs() {
     return booking()
-        .filter(booking -> booking.getRefundsCount() > 0)
-        .map(booking -> purchaseOf(booking).refundsOf(booking).underWaySinceMs())
+        .filter(booking -> booking.getRefundsCount() > 0 || Purchase.isLinked(booking))
+        .map(booking -> underWaySinceMs(booking, all -> all.refundsOf(booking).underWaySinceMs()))
         .orElse(OptionalLong.empty());
   }
 
   private OptionalLong exchangeUnderWaySinceMs() {
     return booking()
         .filter(booking -> booking.getCounter().hasOrigin())
-        .map(booking -> purchaseOf(booking).exchangingSinceMs())
+        .map(booking -> underWaySinceMs(booking, Purchase::exchangingSinceMs))
         .orElse(OptionalLong.empty());
+  }
+
+  private OptionalLong underWaySinceMs(
+      BookingRecord booking, Function<Purchase, OptionalLong> money) {
+    var purchase = purchaseOf(booking);
+    var acts = new ActReader(this, purchase);
+    return LongStream.concat(
+            money.apply(purchase).stream(),
+            acts.begunBy(job, booking).stream()
+                .flatMapToLong(act -> acts.unfinishedSinceMs(act).stream()))
+        .max();
+  }
+
+  /** Whether the job is a later step of an act, and the mail of the first step tells it. */
+  boolean isToldByAct(Addressee to) {
+    boolean mayBeStep =
+        switch (job.getKind()) {
+          case KIND_REFUND, KIND_PAYMENT -> true;
+          case KIND_CREDIT -> !job.getAgain();
+          default -> false;
+        };
+    var step =
+        (mayBeStep ? recordsOfJob() : List.<LedgerRecord>of())
+            .stream()
+                .filter(
+                    record ->
+                        record.getType() == LedgerRecord.Type.TYPE_REFUND_MADE
+                            || !record.getExchangeBooking().isEmpty())
+                .findFirst();
+    return step.isPresent()
+        && booking()
+            .filter(
+                member ->
+                    new ActReader(this, purchaseOf(member))
+                        .tells(member, step.get(), membersOpenTo(to)))
+            .isPresent();
   }
 
   private OptionalLong setOffUnderWaySinceMs() {
@@ -182,7 +223,8 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     }
     var purchase = purchaseOf(order.record());
     var refunds = refunds(purchase, order.record(), current.get());
-    var papers = items.with(purchase, membersOpenTo(current.get()));
+    var papers =
+        items.with(purchase, membersOpenTo(current.get())).asOf(mailer.environment().instant());
     var goods = goods(papers, current.get());
     requireSameAddress(to);
     var sole =
@@ -198,7 +240,8 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
             seats.groupOf(sole.booking().getEventId()),
             sole,
             current.get(),
-            new BookingLetters.Accounts(refunds, papers.balance(), List.of()));
+            new BookingLetters.Accounts(
+                refunds, papers.balance(), goods.invoice(), Optional.empty()));
     return () ->
         Optional.of(new OrderLetter(papers, refunds, printer, booking.sold()).besides(goods));
   }
@@ -260,7 +303,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
             : Optional.empty());
   }
 
-  private Optional<OrderLetter.OldBooking> old(BookingRef ref, Addressee to) {
+  private Optional<OldTickets> old(BookingRef ref, Addressee to) {
     return read(
             ref.getEventId(), view -> PapersReader.find(view, ref.getEventId(), ref.getBookingId()))
         .flatMap(
@@ -272,7 +315,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
                     .findFirst()
                     .map(
                         record ->
-                            new OrderLetter.OldBooking(
+                            new OldTickets(
                                 mailer.complete(stored, to),
                                 record,
                                 refunds(purchaseOf(stored.booking()), stored.booking(), to))));
@@ -287,6 +330,9 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     var words = house.wordsFor(to.language());
     var zone = settings().zone(mailer.papers().clusterZone());
     var purchase = purchaseOf(booking);
+    if (job.getKind() == MailJob.Kind.KIND_INVOICE) {
+      return invoiceAgain(house, balance(words, zone, List.of(purchase), to));
+    }
     var records = recordsOfJob();
     var letters =
         new RefundLetters(
@@ -312,6 +358,17 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
             .flatMap(share -> voucher(share.refund().getVoucherId(), house, to));
     requireSameAddress(to);
     return () -> credit.map(voucher -> letters.credit(voucher, mailer.printer()));
+  }
+
+  private Supplier<Optional<Letter>> invoiceAgain(Letterhead house, BalanceWording balance) {
+    if (!balance.showsSums()) {
+      return () ->
+          Optional.of(balance)
+              .filter(BalanceWording::isUnpaid)
+              .map(unpaid -> InvoiceLetter.withoutSums(house, unpaid));
+    }
+    var invoice = invoice(house, balance);
+    return () -> Optional.of(InvoiceLetter.write(invoice, mailer.printer()));
   }
 
   /**
@@ -356,17 +413,54 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     if (papers.stored().isReceived() || !(hasReceipts || isCredit)) {
       return new BookingLetters.Accounts(
           new RefundParagraphs(RefundTrail.alone(booking), links(to)),
-          BalanceWording.none(papers.words()),
-          List.of());
+          balance(papers.words(), papers.zone(), List.of(), to),
+          Optional.empty(),
+          Optional.empty());
     }
     var purchase = purchaseOf(booking);
     var balance = balance(papers.words(), papers.zone(), List.of(purchase), to);
-    return new BookingLetters.Accounts(
-        refunds(purchase, booking, to),
-        balance,
+    var invoice =
         hasReceipts && papers.needsInvoice(balance)
-            ? List.of(invoice(papers.house(), balance))
-            : List.of());
+            ? Optional.of(invoice(papers.house(), balance))
+            : Optional.<InvoicePapers>empty();
+    var acts = new ActReader(this, purchase);
+    var act =
+        acts.begunBy(job, booking)
+            .filter(found -> membersOpenTo(to).test(found.old()))
+            .orElse(null);
+    if (act == null) {
+      return new BookingLetters.Accounts(
+          refunds(purchase, booking, to), balance, invoice, Optional.empty());
+    }
+    boolean isReturn = job.getKind() == MailJob.Kind.KIND_REFUND;
+    var credit =
+        acts.credit(act)
+            .filter(share -> isReturn && share.isMade() && membersOpenTo(to).test(share.payer()))
+            .flatMap(share -> voucher(share.refund().getVoucherId(), papers.house(), to).stream())
+            .toList();
+    if (!credit.isEmpty()) {
+      requireSameAddress(to);
+    }
+    var ofAct =
+        new RefundParagraphs(
+            purchase.expectedRefundsOf(act.old()),
+            links(to),
+            acts.payouts(act, membersOpenTo(to)),
+            credit);
+    return isReturn
+        ? new BookingLetters.Accounts(ofAct, balance, invoice, Optional.empty())
+        : new BookingLetters.Accounts(
+            refunds(purchase, booking, to),
+            balance,
+            invoice,
+            act.returned().flatMap(record -> oldTickets(act.old(), record, ofAct, to)));
+  }
+
+  private Optional<OldTickets> oldTickets(
+      BookingRecord old, LedgerRecord returned, RefundParagraphs refunds, Addressee to) {
+    return read(
+            old.getEventId(), view -> PapersReader.find(view, old.getEventId(), old.getBookingId()))
+        .map(stored -> new OldTickets(mailer.complete(stored, to), returned, refunds));
   }
 
   private RefundParagraphs refunds(Purchase purchase, BookingRecord member, Addressee to) {
@@ -375,7 +469,8 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
 
   BalanceWording balance(Wording words, ZoneId zone, List<Purchase> purchases, Addressee to) {
     return new BalanceWording(
-        words, zone, settings().current().getBankAccount(), purchases, membersOpenTo(to));
+            words, zone, settings().current().getBankAccount(), purchases, membersOpenTo(to))
+        .asOf(mailer.environment().instant());
   }
 
   /** This node's replicas are new enough, since recipient and purchases were read linearizably. */

@@ -12,10 +12,10 @@ import dev.usher.document.Wording;
 import dev.usher.document.pdf.PdfPrinter;
 import dev.usher.document.pdf.PdfPrinter.Paper;
 import dev.usher.mail.letter.BookingLetters;
+import dev.usher.mail.letter.InvoiceLetter;
 import dev.usher.mail.letter.Letter;
 import dev.usher.mail.letter.RefundParagraphs;
 import dev.usher.mail.outbox.JobMailer.Addressee;
-import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.booking.RefundTrail.Share;
@@ -28,7 +28,7 @@ import dev.usher.seats.proto.SeriesRecord;
 import dev.usher.seats.purchase.PurchaseReader;
 import dev.usher.ticket.BookingName;
 import java.time.Instant;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -169,10 +169,10 @@ record SubscriptionMailer(OrderMailer orders) {
     var balance =
         orders.balance(
             first.words(), first.zone(), dates.stream().map(purchases::of).distinct().toList(), to);
-    List<InvoicePapers> invoices =
+    Optional<InvoicePapers> invoice =
         balance.showsSums() && balance.isUnpaid()
-            ? List.of(orders.invoice(first.house(), balance))
-            : List.of();
+            ? Optional.of(orders.invoice(first.house(), balance))
+            : Optional.empty();
     // The decline's own mail has had the refunds and credit notes of dates that come back.
     var credited = parts.getFirst().getRebooking().getReinstates() ? List.<BookingPapers>of() : old;
     var refunded = refunded(credited, purchases);
@@ -187,25 +187,19 @@ record SubscriptionMailer(OrderMailer orders) {
                 next,
                 credited,
                 refunded,
-                new BookingLetters.Accounts(refunds, balance, invoices)));
+                new BookingLetters.Accounts(refunds, balance, invoice, Optional.empty())));
   }
 
-  /** The refunds of all dates, with one share for each place that the money goes to. */
-  private List<Share> refunded(List<BookingPapers> old, PurchaseReader purchases) {
-    var sums = new LinkedHashMap<List<?>, Share>();
+  /** Returns the refunds of all dates. */
+  private static List<Share> refunded(List<BookingPapers> old, PurchaseReader purchases) {
+    var shares = new ArrayList<Share>();
     for (var date : old) {
       var trail = purchases.of(date.booking()).expectedRefundsOf(date.booking());
       date.stored().records().stream()
           .filter(record -> record.getRebooked() && record.hasRefund())
-          .flatMap(record -> trail.of(record).stream())
-          .forEach(
-              share ->
-                  sums.merge(
-                      List.of(share.destination(), BookingPayments.way(share.payer())),
-                      share,
-                      Share::plus));
+          .forEach(record -> shares.addAll(trail.of(record)));
     }
-    return List.copyOf(sums.values());
+    return shares;
   }
 
   private Letter write(
@@ -225,21 +219,25 @@ record SubscriptionMailer(OrderMailer orders) {
             .heading(subject)
             .paragraph(words.say(key + ".text"));
     exceptions.forEach(letter::paragraph);
-    if (!refunded.isEmpty()) {
-      refunds.addTo(letter, words, refunded);
-    }
-    letter.paragraph(accounts.balance().request()).paragraph(accounts.balance().summary());
-    for (var invoice : accounts.invoices()) {
-      letter.attach(
-          invoice.fileName(), PDF, orders.mailer().printer().printInvoice(invoice, Paper.A4));
-    }
+    refunds
+        .addTo(letter, words, refunded)
+        .paragraph(accounts.balance().outcome())
+        .paragraph(accounts.balance().summary());
+    accounts
+        .invoice()
+        .ifPresent(invoice -> InvoiceLetter.attach(letter, invoice, orders.mailer().printer()));
     if (next.isEmpty()) {
       letter.paragraph(
           old.stream().map(SubscriptionMailer::withNumber).collect(Collectors.joining("\n")));
     } else {
       long minor = next.stream().mapToLong(date -> date.booking().getTotalMinor()).sum();
       letter.paragraph(words.say("subscription.changed.total", next.getFirst().money(minor)));
-      addTickets(letter, next, refunds);
+      addTickets(
+          letter,
+          accounts.invoice().isEmpty()
+              ? next
+              : next.stream().map(BookingPapers::withoutReceipts).toList(),
+          refunds);
     }
     if (credited.stream().anyMatch(date -> !date.receipts().isEmpty())) {
       letter

@@ -188,6 +188,7 @@ record ExchangeHandler(
         .setLocked(true)
         .setMakeUp(command.getMakeUp())
         .setTraced(command.getPayLater())
+        .setPayoutId(command.getPayoutId())
         .setStaffUserId(command.getStaffUserId())
         .setReason(command.getReason())
         .setOrderDigest(command.getOrderDigest());
@@ -267,7 +268,8 @@ record ExchangeHandler(
               ? Bookkeeper.byBuyer()
               : Bookkeeper.byStaff(LedgerRecord.newBuilder(), staff.build());
       Bookkeeper.addMoney(record, Method.METHOD_EXCHANGE, -carried, "")
-          .setExchangeBooking(BookingRefs.name(lock.getNewBooking()));
+          .setExchangeBooking(BookingRefs.name(lock.getNewBooking()))
+          .setPayoutId(lock.getPayoutId());
       ended =
           credits.returnExchanged(
               index, timeMs, changed.build(), lock.getSeatIdsList(), record, isOnline);

@@ -247,6 +247,9 @@ public final class MailTables implements MailView {
         ledger.ofBooking(booking.getEventId(), booking.getBookingId()).stream()
             .flatMap(record -> MailRules.job(record).stream())
             .filter(job -> job.getKind() == MailJob.Kind.KIND_CREDIT)
+            .map(
+                job ->
+                    job.toBuilder().setAgain(version.has(ClusterFeature.ONE_MAIL_PER_ACT)).build())
             .toList());
   }
 
@@ -274,11 +277,14 @@ public final class MailTables implements MailView {
     List.copyOf(waiting.all()).forEach(mail -> waiting.remove(keyOf(mail.getJob())));
   }
 
-  /** Takes the place of the tickets that wait for the booking, and of its failure. */
+  /**
+   * Takes the place of the same mail if that waits for the booking. Tickets also clear its
+   * failures.
+   */
   private Optional<Refusal> queue(long index, long timeMs, QueueTickets command) {
     var job =
         MailJob.newBuilder()
-            .setKind(MailJob.Kind.KIND_TICKETS)
+            .setKind(command.getInvoice() ? MailJob.Kind.KIND_INVOICE : MailJob.Kind.KIND_TICKETS)
             .setRevision(index)
             .setEventId(command.getEventId())
             .setBookingId(command.getBookingId())
@@ -291,7 +297,9 @@ public final class MailTables implements MailView {
     if (waiting.size() >= MAX_WAITING) {
       return refusal(ErrorReason.OVERLOADED, "Too many mails wait; see usher mail status.");
     }
-    failures.removeAll(bookingOf(job));
+    if (!command.getInvoice()) {
+      failures.removeAll(bookingOf(job));
+    }
     putDue(timeMs, job);
     return Optional.empty();
   }

@@ -112,18 +112,28 @@ public final class Purchase {
       Map<BookingRef, BookingRecord> members) {
     var after = new LinkedHashMap<>(members);
     for (var sold : unfinishedExchanges(members.values())) {
-      var old = Objects.requireNonNull(after.get(Exchanges.payer(sold))).toBuilder();
-      var exchange = Exchanges.find(old, BookingRefs.of(sold)).orElseThrow();
-      old.getExchangesBuilder(old.getExchangesList().indexOf(exchange))
-          .clearLocked()
-          .setCarriedMinor(Exchanges.carriedIn(sold));
-      for (var line : Exchanges.lines(old, exchange)) {
-        old.setLines(old.getLinesList().indexOf(line), TicketLines.returned(line, false));
-      }
-      RefundRules.balance(old, sold.getCreateTimeMillis(), 0);
-      after.put(BookingRefs.of(old), old.build());
+      var old = Objects.requireNonNull(after.get(Exchanges.payer(sold)));
+      after.put(
+          BookingRefs.of(old),
+          afterExchange(
+              old, BookingRefs.of(sold), Exchanges.carriedIn(sold), sold.getCreateTimeMillis()));
     }
     return after;
+  }
+
+  /** Returns a booking as it will be once its locked tickets have paid for a new one. */
+  public static BookingRecord afterExchange(
+      BookingRecord locked, BookingRef sold, long carriedMinor, long timeMs) {
+    var old = locked.toBuilder();
+    var exchange = Exchanges.find(old, sold).orElseThrow();
+    old.getExchangesBuilder(old.getExchangesList().indexOf(exchange))
+        .clearLocked()
+        .setCarriedMinor(carriedMinor);
+    for (var line : Exchanges.lines(old, exchange)) {
+      old.setLines(old.getLinesList().indexOf(line), TicketLines.returned(line, false));
+    }
+    RefundRules.balance(old, timeMs, 0);
+    return old.build();
   }
 
   private static Map<BookingRef, BookingRecord> afterHandBacks(

@@ -236,6 +236,7 @@ public final class CreditHandler {
             return Bookkeeper.notFound(key);
           }
           var cause = command.hasStaff() ? byStaff(command.getStaff()) : Bookkeeper.byBuyer();
+          cause.setPayoutId(command.getPayoutId());
           if (command.getSeatIdsCount() == 0 && !BookingStatus.hasSeats(booking)) {
             return then.apply(plan(timeMs, booking, line -> line, cause, false));
           }

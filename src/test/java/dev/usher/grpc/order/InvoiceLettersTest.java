@@ -14,6 +14,7 @@ import dev.usher.grpc.testing.StaffScene;
 import dev.usher.mail.outbox.TestOutbox;
 import dev.usher.mail.transport.Mail;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -74,7 +75,7 @@ class InvoiceLettersTest {
 
           assertThat(outcome.rival()).isEmpty();
           assertThat(outcome.procedure())
-              .containsOnlyOnce("€30.00")
+              .containsPattern("(To collect at the box office|Paid back) €30.00\n")
               .doesNotContain("€10.00", "€20.00");
         });
   }
@@ -170,7 +171,7 @@ class InvoiceLettersTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"part paid, Please transfer €5.00", "overpaid, You can collect €10.00"})
+  @CsvSource({"part paid, Please transfer €5.00", "overpaid, We will refund €10.00"})
   void anotherAmountForReservationsCausesOneMailWithTicketsAndRest(String shape, String rest) {
     scene.buy(shape);
 
@@ -187,7 +188,7 @@ class InvoiceLettersTest {
     "invoiced, Please transfer €60.00",
     "invoiced order, Please transfer €120.00",
     "later, Please transfer €10.00",
-    "cash, You can collect €20.00"
+    "cash, We will refund €20.00 by bank transfer"
   })
   void moneyThatArrivesIsConfirmedWithWhatIsLeft(String shape, String rest) {
     scene.buy(shape).mails();
@@ -320,19 +321,14 @@ class InvoiceLettersTest {
     "invoiced order, 55, Please transfer €170.00",
     "invoiced order, 25, Please transfer €110.00"
   })
-  void onlyTheMailOfTheNewTicketsAsksForMoney(String shape, int price, String request) {
+  void theMailOfAnExchangeAsksForMoneyOnce(String shape, int price, String request) {
     scene.buy(shape).mails();
 
     exchangeFor(scene.show(price), 2);
 
-    assertThat(scene.mails())
-        .map(Mail::text)
-        .satisfiesExactlyInAnyOrder(
-            next -> assertThat(next).contains("This booking replaces").containsOnlyOnce(request),
-            old ->
-                assertThat(old)
-                    .contains("That email says what is left to pay")
-                    .doesNotContain("Please transfer", "To pay"));
+    assertThat(onlyMail().text())
+        .contains("This booking replaces", "No longer valid")
+        .containsOnlyOnce(request);
   }
 
   private void exchangeFor(String event, int seats) {
@@ -341,18 +337,6 @@ class InvoiceLettersTest {
         "ExchangeTickets",
         "name: '$it' new_event: '%s' choice { best_available { count: %d } } pay_later: true"
             .formatted(event, seats));
-  }
-
-  @Test
-  void onlyOneMailOfAnExchangePromisesItsRefund() {
-    scene.buy("invoiced").undergo("settled");
-    scene.mails();
-
-    exchangeFor(scene.show(25), 2);
-
-    assertThat(scene.mails())
-        .filteredOn(mail -> mail.text().contains("You can collect €30.00"))
-        .hasSize(1);
   }
 
   @Test
@@ -389,7 +373,7 @@ class InvoiceLettersTest {
 
     var mail = onlyMail();
     assertThat(mail.text()).contains("costs €10.00 more").containsOnlyOnce(request);
-    assertThat(TestPdfs.text(TestPdfs.attachment(mail, ".pdf"))).containsOnlyOnce(request);
+    assertThat(invoiceIn(mail)).containsOnlyOnce(request);
   }
 
   @ParameterizedTest
@@ -436,7 +420,7 @@ class InvoiceLettersTest {
 
     assertThat(onlyMail().text())
         .contains(
-            "€15.00 has been taken off what is left to pay. You can collect €25.00",
+            "You can collect €25.00",
             "Value €55.00 · Paid €80.00 · To collect at the box office €25.00");
   }
 
@@ -460,11 +444,8 @@ class InvoiceLettersTest {
               });
 
           mails.addAll(scene.mails());
-          assertThat(mails)
-              .hasSize(2)
-              .filteredOn(mail -> mail.text().contains("€"))
-              .singleElement()
-              .satisfies(mail -> assertThat(mail.text()).contains("Please transfer €110.00"));
+          assertThat(Iterables.getOnlyElement(mails).text())
+              .containsOnlyOnce("Please transfer €110.00");
         });
   }
 
@@ -491,6 +472,88 @@ class InvoiceLettersTest {
         .contains("had recorded " + amount, "Value €120.00", "To pay " + amount)
         .containsPattern("(?s)" + requests)
         .doesNotContain("refunded");
+  }
+
+  private String pdf(String method, String request) {
+    return TestPdfs.text(
+        scene.things.call(BookingPdf.class, "clerk", method, request).getContent());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"invoiced", "invoiced order", "later", "invoice moved"})
+  void anInvoiceIsOneAttachmentAndNoPageOfItFollowsTickets(String shape) {
+    var mail = Iterables.getOnlyElement(scene.buy(shape).mails());
+
+    assertThat(mail.attachments())
+        .filteredOn(file -> file.fileName().startsWith("invoice"))
+        .singleElement()
+        .satisfies(
+            file ->
+                assertThat(TestPdfs.text(file.content()))
+                    .contains("Please transfer")
+                    .doesNotContain("Ticket 1 of"));
+    assertThat(mail.attachments())
+        .filteredOn(file -> file.fileName().startsWith("tickets"))
+        .isNotEmpty()
+        .allSatisfy(
+            file ->
+                assertThat(TestPdfs.pages(file.content()))
+                    .allMatch(page -> page.contains("At the door")));
+  }
+
+  @Test
+  void onlyTheNewContentsPrintTicketsAndInvoiceApart() {
+    scene.buy("invoiced");
+
+    assertThat(pdf("GetBookingPdf", "name: '$it'"))
+        .containsSubsequence("Ticket 2 of 2", "Please transfer");
+    for (var call : List.of("GetBookingPdf name", "GetBookingsPdf bookings")) {
+      var method = call.replaceFirst(" .*", "");
+      var named = call.replaceFirst(".* ", "") + ": '$it' content: ";
+      assertThat(pdf(method, named + "CONTENT_WITHOUT_INVOICE"))
+          .contains("Ticket 2 of 2")
+          .doesNotContain("Invoice");
+      assertThat(pdf(method, named + "CONTENT_INVOICE"))
+          .contains("Please transfer €80.00 by")
+          .doesNotContain("Ticket 1 of");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"invoiced, 120", "invoiced order, 180"})
+  void anInvoiceThatIsSentAgainSaysWhatIsDueAndWhetherItIsLate(String shape, int due) {
+    scene.buy(shape).undergo("added");
+    scene.mails();
+    var request = "name: '$it' request_id: 'twice'";
+
+    scene.things.call("FINANCE", "SendInvoice", request);
+    var inTime = onlyMail();
+    scene.things.call("FINANCE", "SendInvoice", request);
+    assertThat(scene.mails()).isEmpty();
+    house.advanceTime(Duration.ofDays(16));
+    scene.act("clerk", "SendInvoice", "name: '$first'");
+    var late = onlyMail();
+
+    assertThat(inTime.text())
+        .contains("Please transfer €" + due + ".00 by", "Give the reference", "Our account: IBAN 1")
+        .doesNotContainIgnoringCase("overdue", "thank", "door");
+    assertThat(late.subject()).startsWith("Overdue: Invoice for");
+    assertThat(late.attachments()).hasSize(1);
+    assertThat(List.of(late.text(), invoiceIn(late)))
+        .allSatisfy(
+            text ->
+                assertThat(text)
+                    .containsOnlyOnce("Please transfer €" + due + ".00 now. It was due on"));
+  }
+
+  @Test
+  void aPurchaseThatWasNeverInvoicedHasNoInvoiceToSendOrPrint() {
+    var things = scene.buy("cash").things;
+
+    assertThat(things.reason("clerk", "SendInvoice", "name: '$it'"))
+        .isEqualTo("RESOURCE_NOT_FOUND");
+    assertThat(things.reason("clerk", "GetBookingPdf", "name: '$it' content: CONTENT_INVOICE"))
+        .isEqualTo("RESOURCE_NOT_FOUND");
   }
 
   @Test

@@ -25,6 +25,7 @@ import dev.usher.api.counter.v1.ListOpenInvoicesResponse;
 import dev.usher.api.customer.v1.CustomerFile;
 import dev.usher.api.order.v1.Bill;
 import dev.usher.api.report.v1.ExportReportResponse;
+import dev.usher.api.report.v1.OwedReport;
 import dev.usher.auth.Role;
 import dev.usher.chat.TestAssistant;
 import dev.usher.cli.TestCli;
@@ -37,6 +38,7 @@ import dev.usher.grpc.testing.GrpcTestClient;
 import dev.usher.grpc.testing.PurchaseScene;
 import dev.usher.grpc.testing.StaffScene;
 import dev.usher.mail.outbox.TestOutbox;
+import dev.usher.mail.transport.Mail;
 import dev.usher.text.MoneyDecimals;
 import io.grpc.Metadata;
 import java.io.IOException;
@@ -55,6 +57,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -110,6 +113,16 @@ class PurchaseReadersTest {
           "To collect at the box office");
 
   /**
+   * Patterns for a shape and its events, whose last one does not send exactly one mail. Without
+   * pay_later or tell_buyer, a correction sends none.
+   */
+  private static final Map<String, Integer> MAILS =
+      Map.of(
+          "imported bought|.* (child|not paid|written off|disputed|dashboard|days)|reserved returned", 0,
+          // Each booking of the show gets the notice.
+          "cash added, cancelled", 2);
+
+  /**
    * A line of the table.
    *
    * @param sums the value, what is paid, and the other amounts that are not 0, in the order of a
@@ -152,6 +165,14 @@ class PurchaseReadersTest {
 
     int invoiced() {
       return isReserved() ? 0 : get("to pay");
+    }
+
+    /** Only mails know that the buyer has paid by transfer. */
+    String inMails() {
+      var sums = inLetters("%s €%s.00", " · ");
+      return (shape + events).matches("(part paid|overpaid).*|.*arrive.*")
+          ? sums.replace("To collect at the box office", "To be refunded by bank transfer")
+          : sums;
     }
 
     private String label(String line) {
@@ -205,10 +226,13 @@ class PurchaseReadersTest {
   @MethodSource("rows")
   void everyReaderSaysTheBalance(Row row, @TempDir Path home) {
     var scene = new PurchaseScene(house, outbox).buy(row.shape());
+    var mails = mailsOf(row.shape() + " bought", scene);
+    var history = new StringJoiner(", ", row.shape() + " ", "");
     for (var event : row.events()) {
-      scene.mails();
       scene.undergo(event);
+      mails = mailsOf(history.add(event).toString(), scene);
     }
+    var last = mails;
     var readers = new Readers(row, scene);
 
     assertAll(
@@ -220,12 +244,39 @@ class PurchaseReadersTest {
         readers::customersFile,
         readers::export,
         readers::payLink,
-        readers::mails,
+        () -> readers.mails(last),
         readers::pdfs,
         () -> readers.commands(home),
         readers::assistant,
         readers::assistantsButtons,
         readers::outsiders);
+  }
+
+  private static List<Mail> mailsOf(String history, PurchaseScene scene) {
+    var mails = scene.mails();
+    var count = MAILS.keySet().stream().filter(history::matches).map(MAILS::get).findAny();
+    assertThat(mails).as("the mails after " + history).map(Mail::subject).hasSize(count.orElse(1));
+    return mails;
+  }
+
+  private TestCli cli(Path home, String apiKey) {
+    return new TestCli(home)
+        .withEnvironment("USHER_NODES", "127.0.0.1:" + edge.server.address().getPort())
+        .withEnvironment("USHER_API_KEY", apiKey);
+  }
+
+  @Test
+  void theCommandThatCancelsAShowSaysWhereTheRefundsOfAnOrderEnd(@TempDir Path home) {
+    var event = new PurchaseScene(house, outbox).buy("part paid").things.get("$event");
+    var organizer = edge.accounts.addKey("planner", Set.of(Role.ORGANIZER), List.of());
+
+    var shown =
+        cli(home, organizer).run("", "event", "cancel", event, "--reason", "Storm", "--dry-run");
+
+    assertThat(shown.out())
+        .as(shown.err())
+        .contains("Owed at the counter: 75.00 EUR")
+        .doesNotContain("online");
   }
 
   @Test
@@ -374,6 +425,18 @@ class PurchaseReadersTest {
       check("owner", "ListOrders", "");
       check("clerk", "ListOpenInvoices", "parent: '$event'");
       check("clerk", "ListPayoutsDue", "parent: '$event'");
+      if (row.events().contains("cancelled") && row.get("owed") > 0) {
+        assertThat(things.call(OwedReport.class, "FINANCE", "GetOwedReport", "").getItemsList())
+            .filteredOn(item -> item.getBalance().getPurchase().equals(things.get("$first")))
+            .isNotEmpty()
+            .allSatisfy(
+                item ->
+                    assertThat(
+                            item.getRefundedEventsCount() > 0
+                                ? item.getRefundedEvents(0)
+                                : item.getEvent())
+                        .returns(things.get("$event"), event -> event.getName()));
+      }
     }
 
     void customersFile() {
@@ -416,10 +479,11 @@ class PurchaseReadersTest {
       }
     }
 
-    void mails() {
-      var mails = new ArrayList<>(scene.mails());
-      if (String.join(",", row.events()).matches(".*(arrive|settled|transferred|voucher)")) {
-        assertThat(mails).as("the mails of Settle").hasSize(1);
+    void mails(List<Mail> ofLastAct) {
+      var mails = new ArrayList<>(ofLastAct);
+      if (row.invoiced() > 0) {
+        things.call("FINANCE", "SendInvoice", "name: '$it'");
+        mails.add(Iterables.getOnlyElement(scene.mails()));
       }
       if (row.actions().contains("ACTION_RESEND")) {
         things.call("clerk", "ResendTickets", "name: '$it'");
@@ -427,14 +491,20 @@ class PurchaseReadersTest {
       }
       for (var mail : mails) {
         if (mail.id().startsWith("reservation")) {
-          assertThat(mail.text()).contains("Please pay €" + row.get("to pay") + ".00");
-        } else if (mail.id().startsWith("owed")) {
-          assertThat(mail.text()).contains("We owe you €" + row.get("owed") + ".00");
-        } else if (mail.subject().startsWith("Tickets exchanged")) {
-          assertThat(mail.text()).doesNotContain("€");
+          assertThat(mail.text())
+              .contains("Please pay €" + row.get("to pay") + ".00", "Our account: IBAN 1");
         } else {
           checkRequest(mail.text());
-          checkSummary(mail.text(), row.inLetters("%s €%s.00", " · "));
+          checkSummary(mail.text(), row.inMails());
+          assertThat(
+                  Pattern.compile("(?:can collect|will refund) €(\\d+)")
+                      .matcher(mail.text())
+                      .results())
+              .map(found -> Integer.valueOf(found.group(1)))
+              .isEqualTo(
+                  row.get("owed") == 0 || row.events().contains("failed")
+                      ? List.of()
+                      : List.of(row.get("owed")));
         }
       }
     }
@@ -499,10 +569,7 @@ class PurchaseReadersTest {
     }
 
     void commands(Path home) {
-      var cli =
-          new TestCli(home)
-              .withEnvironment("USHER_NODES", "127.0.0.1:" + edge.server.address().getPort())
-              .withEnvironment("USHER_API_KEY", key);
+      var cli = cli(home, key);
       var line =
           row.sums().entrySet().stream()
               .map(each -> each.getKey() + " " + each.getValue() + ".00 EUR")
@@ -512,6 +579,11 @@ class PurchaseReadersTest {
         assertThat(cli.run("", "order", "show", booking.getOrder()).out()).contains(line);
       }
       assertThat(cli.run("", "settle", booking.getName()).out()).startsWith(line);
+      if (row.invoiced() > 0) {
+        assertThat(cli.run("", "mail", "invoice", booking.getName()).out())
+            .startsWith("The invoice will be mailed to");
+        assertThat(scene.mails()).hasSize(1);
+      }
       var found = cli.run("", "search", booking.getName()).out();
       assertThat(amount(found, "(\\d+).00 EUR to pay")).isEqualTo(row.get("to pay"));
       assertThat(amount(found, "(\\d+).00 EUR (owed|failed)")).isEqualTo(row.get("owed"));

@@ -4,13 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.type.Money;
 import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.BookingPdf;
 import dev.usher.api.counter.v1.ListOpenInvoicesResponse;
 import dev.usher.auth.Role;
+import dev.usher.document.TestPdfs;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.PurchaseScene;
 import dev.usher.grpc.testing.StaffScene;
 import dev.usher.mail.outbox.TestOutbox;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -51,11 +54,12 @@ class StatedSumsTest {
       edge.publishNextMonth("old", 4);
       var things = new ApiScene(edge);
       things.get("$bankAccount");
-      things.call(
-          "clerk",
-          "SellTickets",
-          "parent: 'events/old' choice { best_available { count: 2 } } customer { display_name:"
-              + " 'Ada' } $school request_id: 's'");
+      var name =
+          things.field(
+              "clerk",
+              "SellTickets name",
+              "parent: 'events/old' choice { best_available { count: 2 } } customer { display_name:"
+                  + " 'Ada' } $school request_id: 's'");
 
       var page =
           things.call(
@@ -65,6 +69,21 @@ class StatedSumsTest {
               "parent: 'events/old' include_totals: true");
 
       assertThat(page.getOverdueTotalsList()).extracting(Money::getUnits).containsExactly(25L);
+      UnaryOperator<String> printed =
+          content ->
+              TestPdfs.text(
+                  things
+                      .call(
+                          BookingPdf.class,
+                          "clerk",
+                          "GetBookingPdf",
+                          "name: '" + name + "' content: " + content)
+                      .getContent());
+      assertThat(printed.apply("CONTENT_INVOICE"))
+          .contains("Please transfer €25.00 now", "is overdue");
+      assertThat(printed.apply("CONTENT_RECEIPTS"))
+          .contains("Please transfer €25.00 by")
+          .doesNotContain("overdue");
     }
   }
 

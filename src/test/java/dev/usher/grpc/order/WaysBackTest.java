@@ -494,12 +494,11 @@ class WaysBackTest {
       var receipt =
           scene.field(
               "clerk", "ListReceipts receipts.number", "parent: '" + part.getBooking() + "'");
-      assertThat(TestPdfs.text(invoice)).contains(receipt);
+      assertThat(TestPdfs.text(invoice)).contains(receipt, "Charged to the order");
       assertThat(
               TestPdfs.text(
                   TestPdfs.attachment(mails.getFirst(), part.getBookingNumber() + ".pdf")))
-          .contains("School", "Charged to the order")
-          .doesNotContain("Paid");
+          .doesNotContain(receipt, "Paid");
     }
 
     act("FINANCE", "RecordBankTransfer", "name: '$it' kind: KIND_RECEIVED amount " + eur(3000));
@@ -509,7 +508,7 @@ class WaysBackTest {
         "ExchangeTickets",
         "name: '$part' new_event: '$event' choice { seats: '$event/seats/A-2' kind_ids: 'reduced'"
             + " }");
-    assertThat(mailText()).contains("€10.70 has been taken off").doesNotContain("paid back");
+    assertThat(mailText()).contains("Please transfer €33.50").doesNotContain("paid back");
     assertThat(openInvoices()).containsExactly(3350L);
     assertThat(order().getRefundsList()).isEmpty();
 

@@ -486,10 +486,7 @@ class SubscriptionChangeTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "$school, €72.00 has been taken off what is left to pay",
-    "$cash, You can collect €72.00"
-  })
+  @CsvSource({"$school, Nothing is left to pay", "$cash, You can collect €96.00"})
   void theRefundOfAChangedSubscriptionIsFollowedToItsPayment(String tender, String told) {
     subscribe("reserved");
     scene.get("$bankAccount");

@@ -188,7 +188,7 @@ public final class ApiScene {
         isListing = false;
       }
     }
-    return (String) value;
+    return value instanceof Long number ? number.toString() : (String) value;
   }
 
   /** The token of the next mail to an address that has a link with this path. */

@@ -89,13 +89,27 @@ public final class PurchaseScene {
         "items { holds: '%s' %s } payment_method: '$card'".formatted(hold, items));
   }
 
+  /** Returns the field of a request that pays out this much in cash. */
+  public static String cashPayout(long units) {
+    return " payout { method: METHOD_CASH shift: '$shift' amount" + eur(units) + "} ";
+  }
+
   private String exchange(String paidBy, String how) {
-    var old = atCounter("SellTickets", show(25), 2, paidBy);
+    return exchange(25, paidBy, how);
+  }
+
+  private String exchange(int oldPrice, String paidBy, String how) {
+    var old = atCounter("SellTickets", show(oldPrice), 2, paidBy);
     mails();
     return act(
         "clerk",
         "ExchangeTickets new_booking.name",
         "name: '" + old + "' new_event: '$event' choice { $seats } " + how);
+  }
+
+  private String afterItsMail(String booking) {
+    mails();
+    return booking;
   }
 
   /** Reserves for 80 and 60, and sells both as one order. */
@@ -143,7 +157,8 @@ public final class PurchaseScene {
           case "invoiced" -> atCounter("SellTickets", "$event", 2, "$school");
           case "invoiced order" -> sellReservations("clerk", "$school");
           case "exchanged" -> exchange("$cash", "$cash");
-          case "online" -> orderOnline("exchange: '" + byCard(show(25)) + "'");
+          case "cheaper" -> exchange(55, "$cash", cashPayout(30));
+          case "online" -> orderOnline("exchange: '" + afterItsMail(byCard(show(25))) + "'");
           case "later" -> exchange("$cash", "pay_later: true");
           case "invoice moved" -> exchange("$school", "pay_later: true");
           case "part paid" -> sellReservations("FINANCE", "bank_transfer {} received" + eur(135));
@@ -209,6 +224,13 @@ public final class PurchaseScene {
               "name: '$it' new_event: '$event' add: true choice { best_available { count: 1 } }");
       case "part returned" -> act("clerk", "ReturnTickets", oneSeat);
       case "returned" -> act("clerk", "ReturnTickets", "name: '$it' reason: 'Ill'");
+      case "paid out" ->
+          act(
+              "clerk",
+              "ReturnTickets",
+              "name: '$it' reason: 'Ill'"
+                  + cashPayout(Long.parseLong(event.replaceAll("\\D", ""))));
+      case "credit" -> act("clerk", "ReturnTickets", oneSeat + " as_credit: true");
       case "child" -> act("clerk", "CorrectKind", oneSeat + " kind_id: 'child'");
       case "not paid" ->
           act(

@@ -21,6 +21,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -427,7 +428,7 @@ public final class HouseModel {
         Math.max(0, booking.total() - value),
         "what was paid for the exchange of %s",
         old.name);
-    old.mail.expectRefund(Math.max(0, value - booking.total()));
+    old.mail.expectExchange(Math.max(0, value - booking.total()), booking.mail);
     if (old.isOnInvoice) {
       // If the invoice is paid during the exchange, that money lowers the new one.
       old.mail.sums.credited(value);
@@ -550,6 +551,7 @@ public final class HouseModel {
   public void compareMail(
       Map<String, List<ModelMail.Delivered>> byBookingId, Predicate<String> isReachable) {
     var left = new TreeMap<>(byBookingId);
+    bookings().forEach(each -> each.mail.receive(mailsOf(each, byBookingId)));
     for (var booking : bookings()) {
       var id = booking.name.substring(booking.name.lastIndexOf('/') + 1);
       var mailed = byBookingId.getOrDefault(id, List.of());
@@ -563,23 +565,39 @@ public final class HouseModel {
     Expect.that(left.isEmpty(), "mail went out about bookings that do not exist: %s", left);
   }
 
-  /** Each payment that Settle has taken causes one mail, about any member of its purchases. */
+  private static List<ModelMail.Delivered> mailsOf(
+      ModelPayer payer, Map<String, List<ModelMail.Delivered>> byId) {
+    return byId.getOrDefault(payer.name.substring(payer.name.lastIndexOf('/') + 1), List.of());
+  }
+
+  /**
+   * Each payment that Settle has taken causes one mail, about any member of its purchases. So does
+   * an invoice that is sent again, unless it replaces one that waits.
+   */
   public void comparePaymentMails(
       Map<String, List<ModelMail.Delivered>> byId, Predicate<String> isReachable) {
     for (var chain : chains()) {
+      ToLongFunction<String> count =
+          kind ->
+              chain.stream()
+                  .flatMap(each -> mailsOf(each, byId).stream())
+                  .filter(mail -> mail.kind().equals(kind))
+                  .map(ModelMail.Delivered::id)
+                  .distinct()
+                  .count();
+      int asked = chain.stream().mapToInt(each -> each.invoicesSent).sum();
+      long invoices = count.applyAsLong("invoice");
+      Expect.that(
+          invoices <= asked
+              && (invoices > 0
+                  || asked == 0
+                  || !chain.stream().allMatch(each -> each.getsMail(isReachable))),
+          "%s have %d mails for %d invoices that were sent again",
+          chain.stream().map(ModelPayer::name).toList(),
+          invoices,
+          asked);
       int payments = chain.stream().mapToInt(each -> each.settlements.size()).sum();
-      long mails =
-          chain.stream()
-              .flatMap(
-                  each ->
-                      byId
-                          .getOrDefault(
-                              each.name.substring(each.name.lastIndexOf('/') + 1), List.of())
-                          .stream())
-              .filter(ModelMail.Delivered::isOfPayment)
-              .map(ModelMail.Delivered::id)
-              .distinct()
-              .count();
+      long mails = count.applyAsLong("payment");
       Expect.that(
           mails == payments
               || (mails < payments && !chain.stream().allMatch(each -> each.getsMail(isReachable))),

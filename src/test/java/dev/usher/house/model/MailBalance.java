@@ -44,9 +44,39 @@ record MailBalance(HouseModel house, ModelPayer subject, ModelMail.Delivered mai
     }
   }
 
+  /**
+   * The sentences of a mail add up to one of these refunds. They leave out what the box office has
+   * to pay out or has taken off an invoice, since the balance says that.
+   */
+  void expectRefund(Collection<Long> amounts) {
+    long told = mail.text().sum(Figure.REFUND);
+    if (amounts.contains(told) || !subject.isPaid()) {
+      mail.expectOneOf(Figure.REFUND, amounts);
+      return;
+    }
+    var others = otherPurchases();
+    var atCounter =
+        balancesWith(others).stream().mapToLong(ModelMail.Logged::atCounter).summaryStatistics();
+    boolean hasInvoice =
+        Stream.concat(Stream.of(subject), others.stream())
+            .flatMap(house::chainOf)
+            .anyMatch(each -> each.isOnInvoice() || each.setsOff());
+    Expect.that(
+        amounts.stream()
+            .anyMatch(each -> each > told && (hasInvoice || each - told <= atCounter.getMax())),
+        "the mail %s refunds %d of one of %s, and the counter owed at most %d",
+        mail.id(),
+        told,
+        amounts,
+        atCounter.getMax());
+    Expect.that(
+        atCounter.getMin() == 0 || mail.text().namesPayout(),
+        "the mail %s does not say what the counter owes",
+        mail.id());
+  }
+
   private void compare(MailText shown) {
-    long payout =
-        mail.text().sum(Figure.SURPLUS) + (mail.isOfPayment() ? mail.text().sum(Figure.REFUND) : 0);
+    long payout = mail.text().sum(Figure.SURPLUS);
     var others = otherPurchases();
     Expect.that(
         shown.sum(Figure.UNCREDITED) == 0

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -84,25 +85,28 @@ final class MailSums {
     if (mail.kind().equals("subscription")
         && !subscriptionRefunds.isEmpty()
         && subscriptionRefunds.stream().allMatch(ModelSubscription.Refund::isPlain)) {
-      mail.expectOneOf(
-          Figure.REFUND,
-          subscriptionRefunds.stream().map(ModelSubscription.Refund::amount).toList());
+      new MailBalance(house, booking, mail)
+          .expectRefund(
+              subscriptionRefunds.stream().map(ModelSubscription.Refund::amount).toList());
     }
-    // Otherwise the refund is less than the credit by what was gone at that instant.
-    if (areCreditsKnown && booking.hasPlainMoney()) {
-      if (mail.kind().equals("refund")) {
-        checkRefund(mail, credits);
-      } else if (mail.kind().equals("cancelled")) {
-        checkRefund(mail, List.of(booking.worthUnlessCancelled()));
-      }
+    if (mail.kind().equals("refund")) {
+      checkRefund(mail, () -> credits, house);
+    } else if (mail.kind().equals("cancelled")) {
+      checkRefund(mail, () -> List.of(booking.worthUnlessCancelled()), house);
+    } else if (mail.kind().equals("tickets") && text.tellsOldTickets()) {
+      booking
+          .payer
+          .filter(ModelBooking.class::isInstance)
+          .map(old -> ((ModelBooking) old).mail.sums)
+          .ifPresent(old -> old.checkRefund(mail, () -> old.credits, house));
     }
   }
 
-  /** A credit first lowers the booking's own invoice, and the mail's balance shows the result. */
-  private void checkRefund(ModelMail.Delivered mail, List<Long> amounts) {
-    if (!booking.isOnInvoice
-        || amounts.stream().allMatch(each -> each < mail.text().sum(Figure.REFUND))) {
-      mail.expectOneOf(Figure.REFUND, amounts);
+  private void checkRefund(
+      ModelMail.Delivered mail, Supplier<List<Long>> amounts, HouseModel house) {
+    // Otherwise the refund is less than the credit by what was gone at that instant.
+    if (areCreditsKnown && booking.hasPlainMoney()) {
+      new MailBalance(house, booking, mail).expectRefund(amounts.get());
     }
   }
 

@@ -14,7 +14,9 @@ public record MailText(String text) {
   public enum Figure {
     PART("\\d+ \\S+ · |€[\\d.,]+$|[\\d.,]+\\h€$"),
     BALANCE("Balance of|Saldo"),
-    SURPLUS("Nothing is left to pay|Für den Kauf"),
+    SURPLUS(
+        "Nothing is left to pay|You can collect|We will refund|Für den Kauf|.* können Sie an der"
+            + " Theaterkasse abholen|Wir überweisen"),
     RECEIVED("We have received|Wir haben .* erhalten"),
     PAID_OUT("We have refunded|Wir haben Ihnen"),
     VALUE("Value|Gesamtwert"),
@@ -52,6 +54,10 @@ public record MailText(String text) {
   private static final Pattern AMOUNT = Pattern.compile("-?€[\\d,]+\\.\\d\\d|-?[\\d.]+,\\d\\d\\h€");
   private static final Pattern GERMAN =
       Pattern.compile("\\b(Sie|Ihre?[nmr]?|Buchung|Bestellung|und)\\b");
+  private static final Pattern OLD_TICKETS =
+      Pattern.compile("(?m)^(Your old tickets|Ihre alten Karten): ");
+  private static final Pattern WITHOUT_SUMS =
+      Pattern.compile("The buyer can ask|Wer die Karten gekauft hat");
   private static final DateTimeFormatter DAY_AND_TIME =
       DateTimeFormatter.ofPattern("EEEE, d MMMM yyyy, HH:mm", Locale.ENGLISH);
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm");
@@ -74,6 +80,16 @@ public record MailText(String text) {
             .map(line -> line.substring(line.indexOf(": ") + 2))
             .collect(Collectors.joining("\n"))
             .replace(" · ", "\n"));
+  }
+
+  /** Whether the mail of new tickets also tells which ones were exchanged for them. */
+  boolean tellsOldTickets() {
+    return OLD_TICKETS.matcher(text).find();
+  }
+
+  /** A reader who may not see the sums is only told that a payout or a payment is open. */
+  boolean namesPayout() {
+    return balance().sum(Figure.REFUND) > 0 || WITHOUT_SUMS.matcher(text).find();
   }
 
   boolean isGerman() {

@@ -270,6 +270,7 @@ public final class ModelBooking extends ModelPayer {
     return tickets.stream().anyMatch(ticket -> ticket.isExchanged);
   }
 
+  @Override
   public boolean isOnInvoice() {
     return isOnInvoice;
   }

@@ -80,6 +80,7 @@ public final class ModelMail {
   private final SortedSet<String> readers = new TreeSet<>();
   private String buyer;
   private boolean isCertain = true;
+  private boolean hasToldOldTickets;
 
   ModelMail(ModelBooking booking) {
     this.booking = booking;
@@ -119,6 +120,22 @@ public final class ModelMail {
   void expectRefund(long credit) {
     sums.credited(credit);
     expect("refund", buyer);
+  }
+
+  /**
+   * The old tickets of an exchange have a mail of their own only if that of the new ones lacks
+   * them.
+   */
+  void expectExchange(long refund, ModelMail next) {
+    sums.credited(refund);
+    expectIf("refund", () -> !next.hasToldOldTickets && next.isCertain && next.buyers.size() == 1);
+  }
+
+  /** Call it for all bookings before any {@link #check}. */
+  void receive(List<Delivered> mailed) {
+    hasToldOldTickets =
+        mailed.stream()
+            .anyMatch(mail -> mail.kind().equals("tickets") && mail.text().tellsOldTickets());
   }
 
   void expectIf(String kind, BooleanSupplier isDue) {
@@ -223,8 +240,8 @@ public final class ModelMail {
     var got =
         mailed.stream()
             .filter(mail -> !mail.kind().equals("owed") || !booking.mayHaveFailedRefund())
-            // The mails about payments are counted for the whole purchase.
-            .filter(mail -> !mail.isOfPayment() || !buyers.contains(mail.to()))
+            // The mails about payments and invoices are counted for the whole purchase.
+            .filter(mail -> !mail.kind().matches("payment|invoice") || !buyers.contains(mail.to()))
             .filter(mail -> seen.add(mail.identity()))
             .collect(
                 Collectors.groupingBy(

@@ -244,6 +244,7 @@ public final class ModelOrder extends ModelPayer {
     isOnInvoice = true;
   }
 
+  @Override
   public boolean isOnInvoice() {
     return isOnInvoice;
   }
@@ -418,7 +419,7 @@ public final class ModelOrder extends ModelPayer {
   /** One mail has all tickets, and another tells of a late payment. */
   public void checkMail(
       List<ModelMail.Delivered> mailed, Predicate<String> isReachable, HouseModel house) {
-    mailed.forEach(this::checkAmounts);
+    mailed.forEach(mail -> checkAmounts(mail, house));
     mailed.stream()
         .filter(mail -> !mail.kind().matches("reservation|moved"))
         .forEach(mail -> new MailBalance(house, this, mail).check());
@@ -451,7 +452,7 @@ public final class ModelOrder extends ModelPayer {
     }
   }
 
-  private void checkAmounts(ModelMail.Delivered mail) {
+  private void checkAmounts(ModelMail.Delivered mail, HouseModel house) {
     long extras = sum(choice.gifts) + choice.donation;
     if (mail.kind().equals("tickets")) {
       long tickets = exchanged + paidByVouchers() + money - extras;
@@ -480,7 +481,7 @@ public final class ModelOrder extends ModelPayer {
     } else if (mail.kind().equals("refund") && hasPlainMoney()) {
       mail.expectOneOf(Figure.CREDIT, Stream.concat(credits.stream(), Stream.of(0L)).toList());
       var amounts = Stream.concat(choice.gifts.stream(), credits.stream()).toList();
-      mail.expectOneOf(Figure.REFUND, isPaid ? amounts : List.of(lateMoney));
+      new MailBalance(house, this, mail).expectRefund(isPaid ? amounts : List.of(lateMoney));
     }
   }
 

@@ -58,6 +58,9 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
   /** In an origin: what Settle has taken for issued tickets, or if negative has paid out. */
   final List<Long> settlements = new ArrayList<>();
 
+  /** How often staff have sent its invoice again. */
+  int invoicesSent;
+
   /** The balances that its gift vouchers had before staff lowered them. */
   final List<Long> formerGifts = new ArrayList<>();
 
@@ -145,6 +148,12 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
 
   public boolean setsOff() {
     return origin.setsOff;
+  }
+
+  public abstract boolean isOnInvoice();
+
+  public void invoiceSentAgain() {
+    invoicesSent++;
   }
 
   /** Settle has taken this amount for the whole purchase. */

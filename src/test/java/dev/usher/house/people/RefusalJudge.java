@@ -369,7 +369,7 @@ final class RefusalJudge {
         call -> known.booking(call).anyMatch(each -> each.total() == 0 || each.isImported()));
     allow(
         "EMAIL_REQUIRED",
-        "ResendTickets",
+        "ResendTickets SendInvoice",
         call -> known.booking(call).anyMatch(each -> each.mail().buyer().isEmpty()));
   }
 

@@ -11,6 +11,7 @@ import dev.usher.api.booking.v1.PurchaseBalance;
 import dev.usher.api.counter.v1.CorrectMethodRequest;
 import dev.usher.api.counter.v1.RecordBankTransferRequest;
 import dev.usher.api.counter.v1.ReserveTicketsRequest;
+import dev.usher.api.mail.v1.SendInvoiceRequest;
 import dev.usher.api.order.v1.PayOrderRequest;
 import dev.usher.api.order.v1.SettleRequest;
 import dev.usher.api.order.v1.SettleResponse;
@@ -34,7 +35,15 @@ record Settlers(SimulatedHouse house, Clerks clerks, OrderClerks counter) {
   void serveASchool() {
     var sold = new ArrayList<ModelBooking>();
     counter.patrons().atTheCounter(0, visitor -> sold.add(clerks.sellOnInvoice(visitor)));
-    house.withBooking(sold::contains, (old, errand) -> changeAndSettle(old, house.chance(35)));
+    house.withBooking(
+        sold::contains,
+        (old, errand) -> {
+          changeAndSettle(old, house.chance(35));
+          if (!old.mail().buyer().isEmpty() && old.total() > 0) {
+            counter.clerk().call(SendInvoiceRequest.newBuilder().setName(old.name()));
+            old.invoiceSentAgain();
+          }
+        });
   }
 
   void serveACaller() {

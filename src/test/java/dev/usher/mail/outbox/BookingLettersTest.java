@@ -109,7 +109,7 @@ class BookingLettersTest {
     assertThat(mail.text())
         .containsIgnoringWhitespaces("Please transfer €64.00", "Our account: IBAN 1")
         .doesNotContain("Paid");
-    assertThat(TestPdfs.text(TestPdfs.attachment(mail, ".pdf")))
+    assertThat(TestPdfs.text(TestPdfs.attachment(mail, "invoice-A-000001.pdf")))
         .contains("Invoice ", "To the account IBAN 1")
         .doesNotContain("Paid");
     assertThat(printed(Content.CONTENT_RECEIPTS)).contains("Invoice ").doesNotContain("Ticket 1");
@@ -300,7 +300,7 @@ class BookingLettersTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"1, will go back to you through PayPal", "3, could not send it back"})
+  @CsvSource({"1, will go back to you through PayPal", "3, could not send €33.50 back"})
   void papersNameTheWayToPayAndPromiseNoRefundAfterItsEnd(int days, String refund) {
     box.propose(
         SeatCommand.newBuilder()
@@ -339,7 +339,8 @@ class BookingLettersTest {
     box.propose(failed);
     box.propose(failed);
 
-    assertThat(next("owed").text()).contains("We owe you €33.50", "Take a voucher", "/tickets/");
+    assertThat(next("owed").text())
+        .contains("We could not send €33.50 back", "Take a voucher", "/tickets/");
   }
 
   @Test

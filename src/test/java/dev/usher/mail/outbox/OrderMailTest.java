@@ -349,7 +349,7 @@ class OrderMailTest {
         .allSatisfy(
             mail ->
                 assertThat(mail.text())
-                    .containsOnlyOnce("We owe you €12.50")
+                    .containsOnlyOnce("We could not send €12.50 back")
                     .contains("Take a voucher", order.getLink()));
 
     var credit = call(Voucher.class, ALICE, "TakeCredit", "name: '" + order.getName() + "'");
@@ -386,10 +386,9 @@ class OrderMailTest {
     call(Empty.class, ALICE, "ReturnTickets", name + " as_credit: true");
     var code = call(ListCreditResponse.class, ALICE, "ListCredit", name).getVouchers(0).getCode();
 
-    var mails = mails("refund", "credit", "tickets");
+    var mails = mails("refund", "tickets");
 
-    assertThat(mails.get(0).text()).contains("€11.00 as credit").doesNotContain("card");
-    assertThat(mails.get(1).text()).contains(code);
+    assertThat(mails.get(0).text()).contains("€11.00 as credit", code).doesNotContain("card");
     call(Empty.class, TestAccounts.OPERATOR, "EraseUser", "name: 'users/alice'");
     var bob = new OrderFixture(books, BOB);
     assertThat(bob.buy(items(bob.hold(FIRST_EVENT, 1)).addVoucherCodes(code)).getMoney())

@@ -14,6 +14,7 @@ public final class TestOutbox {
   public TestOutbox(EdgeFixture edge) {
     var directory = new AccountDirectoryClient(edge.system);
     var links = new LinkSigners(directory, TestRandom.of("links"));
+    var environment = TestRandom.environment("mail", () -> Instant.ofEpochMilli(edge.first.time()));
     sender =
         new OutboxSender(
             edge.seats,
@@ -24,9 +25,9 @@ public final class TestOutbox {
                 edge.papers(),
                 OutboxFixture.PRINTER,
                 new MailPictures(Uploads.inThisProcess(), TestRandom.environment("mail")),
-                TestRandom.environment("mail")),
+                environment),
             0,
-            TestRandom.environment("mail", () -> Instant.ofEpochMilli(edge.first.time())));
+            environment);
     send();
   }
 

@@ -190,7 +190,7 @@ class TransferMailTest {
   }
 
   @Test
-  void theRefundOfAnExchangeNamesTheNewBooking() {
+  void theMailOfAnExchangeNamesTheOldTickets() {
     var exchange =
         ExchangeTicketsRequest.newBuilder()
             .setName(OutboxFixture.name(1))
@@ -204,9 +204,11 @@ class TransferMailTest {
             ExchangeTicketsResponse.getDefaultInstance(),
             BOX_OFFICE);
 
-    assertThat(only(BUYER, "refund").text())
-        .containsIgnoringWhitespaces("has exchanged these tickets")
-        .contains(exchanged.getNewBooking().getNumber());
+    assertThat(all(BUYER, "refund")).isEmpty();
+    assertThat(all(BUYER, "tickets"))
+        .filteredOn(mail -> mail.text().contains(exchanged.getNewBooking().getNumber()))
+        .singleElement()
+        .satisfies(mail -> assertThat(mail.text()).contains("No longer valid: Stalls, Row F, Seat 1"));
   }
 
   @Test
