@@ -208,7 +208,8 @@ class TransferMailTest {
     assertThat(all(BUYER, "tickets"))
         .filteredOn(mail -> mail.text().contains(exchanged.getNewBooking().getNumber()))
         .singleElement()
-        .satisfies(mail -> assertThat(mail.text()).contains("No longer valid: Stalls, Row F, Seat 1"));
+        .satisfies(
+            mail -> assertThat(mail.text()).contains("No longer valid: Stalls, Row F, Seat 1"));
   }
 
   @Test
