@@ -209,7 +209,7 @@ public final class Season {
         new Errand(organizers::correctPlan, 1, 1, 0),
         new Errand(organizers::planAhead, 1, 0, 0),
         new Errand(treasurers::credit, 2, 4, 4),
-        new Errand(treasurers::extendAnInvoice, 1, 1, 1),
+        new Errand(treasurers::extendAnInvoice, 3, 5, 5),
         new Errand(treasurers::lowerADonation, 1, 2, 1),
         new Errand(orderClerks::lowerAGift, 1, 1, 1),
         new Errand(treasurers::takeMoneyAtProvider, 1, 4, 3),

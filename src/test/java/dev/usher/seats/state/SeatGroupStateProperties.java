@@ -192,6 +192,7 @@ class SeatGroupStateProperties {
           || command.hasMoveTickets()
           || command.hasReissueTickets()
           || command.hasChangeReservation()
+          || command.hasEditPurchase()
           || command.hasRedirectTickets()) {
         // The request table keeps these from being applied twice.
         continue;
