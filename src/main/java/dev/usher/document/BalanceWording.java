@@ -3,6 +3,7 @@ package dev.usher.document;
 import dev.usher.document.OrderPapers.Sum;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.CounterMoney;
+import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.purchase.Balance;
