@@ -9,9 +9,9 @@ import { html, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
 import { nanos, w } from '../shared/words.js';
 import { api, hasRole, useRequestId } from '../staff/api.js';
-import { Confirm, Dialog } from '../staff/dialog.js';
+import { Confirm, Dialog, Sums } from '../staff/dialog.js';
 import { AmountField, SelectField, TextField, useValues } from '../staff/fields.js';
-import { Facts, Loaded } from '../staff/layout.js';
+import { Loaded } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
 import { FULL } from './kind-counts.js';
 import { refundRows, useSurcharge, withChange } from './money-form.js';
@@ -146,7 +146,7 @@ export function KindDialog({ booking, event, onDone, onClose }) {
       <${TicketChoice} booking=${booking} seats=${seats} ...${field('seats')} />
       <${SelectField} label=${t.really} options=${[['', ''], [FULL, w.fullPrice], ...kinds]} ...${field('kindId')} />
       <${Problem} error=${listed.error ?? preview.error} texts=${{ ...t.problems, KIND_NOT_SOLD: t.noOtherPrice }} />
-      ${more && html`<${Facts} kind="sums" rows=${[[t.difference, exactMoney(more)], ...(refundRows(preview.value ?? {}) ?? [])]} />`}
+      <${Sums} rows=${more && [[t.difference, exactMoney(more)], ...(refundRows(preview.value ?? {}) ?? [])]} />
       ${paying.fields}
       <${ReasonField} name="reason" value=${reason} onChange=${setReason} />
     <//>

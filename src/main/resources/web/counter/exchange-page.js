@@ -5,6 +5,7 @@ import { BalanceBar } from '../office/balance-parts.js';
 import { BuyersReasonField } from '../office/booking-dialogs.js';
 import { listEvents } from '../office/catalog.js';
 import { loadHall } from '../office/hall-places.js';
+import { PurchaseMembers } from '../office/purchase-members.js';
 import { t as subscriptionWords } from '../office/subscription-words.js';
 import { offers } from '../shared/booking-status.js';
 import { bookingName, lastPart, newRequestId } from '../shared/ids.js';
@@ -16,16 +17,16 @@ import { dateAndTime, describeSeats, isFree, w } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { CheckList } from '../staff/check-list.js';
 import { Confirm } from '../staff/dialog.js';
-import { CheckField, SelectField } from '../staff/fields.js';
+import { CheckField } from '../staff/fields.js';
 import { Card, Facts, Loaded } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
 import { Performance } from '../staff/performance.js';
-import { when } from '../staff/words.js';
 import { ChoiceFields, ChoiceTotal } from './choice-fields.js';
 import { ChoiceMap } from './choice-map.js';
 import { onOffer } from './events-page.js';
 import { UnlessUnanswered } from './frame.js';
 import { refundRows, useSurcharge, useWayFocus } from './money-form.js';
+import { NightList, nightWords } from './night-list.js';
 import { nameOfSeat } from './parts.js';
 import { oneMore, restOfParty } from './party.js';
 import { payoutOutcome, usePayout } from './payout-form.js';
@@ -58,8 +59,6 @@ const x = ownWords({
     added: (number = '') => `Added: ${number}`,
     addedText: 'The earlier tickets stay valid.',
     nothing: 'This booking has no ticket that can be exchanged. Scanned and sent tickets cannot.',
-    newEvent: 'New event',
-    choose: 'Choose…',
     oldValue: 'Old tickets',
     newTotal: 'New tickets, with the old fees',
     waived: 'Waived',
@@ -100,8 +99,6 @@ const x = ownWords({
     added: (number = '') => `Hinzugefügt: ${number}`,
     addedText: 'Die bisherigen Karten bleiben gültig.',
     nothing: 'Diese Buchung hat keine Karte zum Umtauschen. Gescannte und weitergegebene Karten sind ausgenommen.',
-    newEvent: 'Neue Veranstaltung',
-    choose: 'Bitte wählen…',
     oldValue: 'Alte Karten',
     newTotal: 'Neue Karten, mit den alten Gebühren',
     waived: 'Erlassen',
@@ -193,9 +190,7 @@ function Exchange({ old, others, moved, events, parent }) {
   if (result) return html`<${Exchanged} ...${result} ...${{ add, others }} />`;
   const event = events.find(({ name }) => name === parent);
   const makeUp = offers(old, 'ACTION_MAKE_UP');
-  const options = onOffer(events)
-    .filter(({ run }) => !makeUp || run === event?.run)
-    .map((each) => [each.name, `${each.displayName} · ${when(each.startTime, each.timeZone)}`]);
+  const nights = onOffer(events).filter(({ run }) => !makeUp || run === event?.run);
   const besideMoved = newEvent === movedTo ? moved?.seats : undefined;
   const beside = add ? [old, ...others].flatMap((each) => each.seats ?? []) : besideMoved;
   const order = {
@@ -203,26 +198,27 @@ function Exchange({ old, others, moved, events, parent }) {
     newEvent,
     ...(add ? { add, seats: [] } : { seats, keepTerms, freeChange: true, makeUp, payLater: true }),
   };
+  const choice = html`<${CheckList} label=${x.oldValue} options=${tickets.map((ticket) => [seatOf(ticket), nameOfSeat(ticket.seat ?? {}), kindOf(ticket)])} value=${seats} onChange=${setSeats} />`;
   const oldTickets = html`
     <${Card} title=${x.title(old.number)} text=${event && `${event.displayName} · ${dateAndTime(event.startTime ?? 0, event.timeZone)}`}
       actions=${html`<a href=${counterPath(old)}>${t.showBooking}</a>`}>
       ${makeUp ? html`<p class="hint">${x.makeUp}</p>` : html`<${CheckField} label=${x.only} name="add" value=${add} onChange=${setAdd} />`}
       ${add && html`<p>${describeSeats(tickets.map(({ seat = {} }) => seat)).join('; ')}</p>`}
-      ${!add && html`<${CheckList} label=${x.oldValue} options=${tickets.map((ticket) => [seatOf(ticket), nameOfSeat(ticket.seat ?? {}), kindOf(ticket)])} value=${seats} onChange=${setSeats} />`}
+      ${!add && (newEvent ? html`<details><summary>${x.oldValue}: ${seats.length} / ${tickets.length}</summary>${choice}</details>` : choice)}
       ${!add && html`<${LeftBehind} others=${others} />`}
       ${!add && old.returnTerms?.freeChange && html`<p class="hint">${x.freeTerms}</p>`}
       ${old.promoCode && html`<${CheckField} label=${x.keep(old.promoCode)} name="keepTerms" value=${keepTerms} onChange=${setKeepTerms} />`}
-      ${!add && (tickets.length > 0 ? html`<${SelectField} label=${x.newEvent} name="newEvent" value=${newEvent} onChange=${setNewEvent} options=${[['', x.choose], ...options]} />` : html`<p>${x.nothing}</p>`)}
+      ${!add && tickets.length === 0 && html`<p>${x.nothing}</p>`}
     <//>`;
-  // The first card stays in place when the event changes, so that its list keeps the keyboard.
   return html`
-    <div class="selling exchanging">
+    <div class="selling exchanging" data-step=${newEvent ? 'seats' : 'night'}>
       ${oldTickets}
-      ${newEvent && html`<${NewEvent} key=${add || newEvent} ...${{ order, old, beside }} code=${add && keepTerms ? old.promoCode : ''} isExchangeOnly=${old.returnTerms?.rule === 'RULE_EXCHANGE_ONLY'} isOpen=${Boolean(old.balance?.toSettle)} onDone=${setResult} />`}
+      ${!newEvent && tickets.length > 0 && html`<${NightList} events=${nights} own=${event} onChoose=${setNewEvent} />`}
+      ${newEvent && html`<${NewEvent} key=${add || newEvent} ...${{ order, old, beside }} code=${add && keepTerms ? old.promoCode : ''} isExchangeOnly=${old.returnTerms?.rule === 'RULE_EXCHANGE_ONLY'} isOpen=${Boolean(old.balance?.toSettle)} onDone=${setResult} onBack=${() => setNewEvent('')} />`}
     </div>`;
 }
 
-/** @typedef {{ order: Order, code: string, old: BookingJson, beside?: string[], isExchangeOnly: boolean, isOpen: boolean, onDone: (result: Result) => void }} Props */
+/** @typedef {{ order: Order, code: string, old: BookingJson, beside?: string[], isExchangeOnly: boolean, isOpen: boolean, onDone: (result: Result) => void, onBack: () => void }} Props */
 
 /** @param {Props} props */
 function NewEvent(props) {
@@ -255,14 +251,19 @@ function NewSeats({ sale, ...props }) {
   const sums = preview.value?.key === key ? preview.value.sums : undefined;
   const [confirming, setConfirming] = useState(/** @type {object | undefined} */ (undefined));
   return html`
-    <${Card} title=${sale.event.displayName} text=${dateAndTime(sale.event.startTime ?? 0, sale.event.timeZone)}>
-      <${ChoiceFields} sale=${sale} choice=${choice} />
-      <${ChoiceTotal} choice=${choice} />
-      <${Problem} error=${preview.error} retry=${preview.reload} texts=${problems()} />
-      <div role="status">${sums && !add && html`<${Facts} kind="sums" rows=${rowsOf(sums, Boolean(sums.freeChange))} />`}</div>
-      ${sums && props.isExchangeOnly && html`<${RefundWarning} sums=${sums} />`}
-      <button class="primary" name="exchange" disabled=${!sums} onClick=${() => setConfirming({ sums, payable: preview.value?.payable, choice: choice.request })}>${add ? `${x.add}…` : x.begin}</button>
-    <//>
+    <div class="till-panel">
+      <div class="stack">
+        <div><${Performance} event=${sale.event} />${!add && html`<button class="link" onClick=${props.onBack}>${nightWords.other}</button>`}</div>
+        <${ChoiceFields} sale=${sale} choice=${choice} />
+        ${sums && props.isExchangeOnly && html`<${RefundWarning} sums=${sums} />`}
+      </div>
+      <div class="sale-end">
+        ${(add || !sums) && html`<${ChoiceTotal} choice=${choice} />`}
+        <${Problem} error=${preview.error} retry=${preview.reload} texts=${problems()} />
+        <div role="status">${sums && !add && html`<${Facts} kind="sums" rows=${rowsOf(sums, Boolean(sums.freeChange))} />`}</div>
+        <button class="primary" name="exchange" disabled=${!sums} onClick=${() => setConfirming({ sums, payable: preview.value?.payable, choice: choice.request })}>${add ? `${x.add}…` : x.begin}</button>
+      </div>
+    </div>
     ${sale.plan.numbered > 0 && html`<div class="stack new-seats"><${ChoiceMap} sale=${sale} choice=${choice} /></div>`}
     ${confirming && html`<${ExchangeDialog} ...${props} ...${confirming} event=${sale.event} onClose=${() => setConfirming(undefined)} />`}`;
 }
@@ -353,11 +354,11 @@ function ExchangeDialog({ order, old, event, isExchangeOnly, isOpen, sums, payab
 
 /** @param {Result & { add: boolean, others: BookingJson[] }} props */
 const Exchanged = ({ sold, sums, waives, change, paid, add, others }) => html`
-  <div class="counter-booking exchanged" role="status">
+  <div class="stack counter-booking exchanged" role="status">
     <${Card} title=${(add ? x.added : x.done)(sold.number)} text=${add ? x.addedText : x.doneText}>
       <${Facts} kind="sums" rows=${[...rowsOf(sums, waives, add), change && [t.change, exactMoney(change)]]} />
       ${paid && html`<p><b>${paid}</b></p>`}
-      <${BalanceBar} balance=${sold.balance} shown=${[sold.name]} />
+      <${BalanceBar} balance=${sold.balance} />
       ${!add && html`<${LeftBehind} others=${others} moved=${sold} />`}
       <div class="cluster">
         ${sold.balance?.toSettle && html`<a class="button primary" href="${counterPath(sold)}#settle">${t.settle}</a>`}
@@ -365,4 +366,5 @@ const Exchanged = ({ sold, sums, waives, change, paid, add, others }) => html`
         <a href=${counterPath(sold)}>${t.showBooking}</a>
       </div>
     <//>
+    <${PurchaseMembers} balance=${sold.balance} shown=${[sold.name]} />
   </div>`;

@@ -6,20 +6,21 @@ import { t as r } from '../office/reservation-words.js';
 import { subscriptionPath } from '../office/subscription-rows.js';
 import { t as subscriptionWords } from '../office/subscription-words.js';
 import { bookingName } from '../shared/ids.js';
-import { Note } from '../shared/parts.js';
+import { Note, Title } from '../shared/parts.js';
 import { html, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { useLoaded } from '../shared/store.js';
 import { api } from '../staff/api.js';
-import { Form, SelectField, TimeField, useValues } from '../staff/fields.js';
-import { Card, Loaded, PageHeader } from '../staff/layout.js';
+import { Form, TimeField, useValues } from '../staff/fields.js';
+import { Card, Loaded } from '../staff/layout.js';
 import { notify } from '../staff/notice.js';
 import { Performance } from '../staff/performance.js';
-import { houseZone, when } from '../staff/words.js';
+import { houseZone } from '../staff/words.js';
 import { ChoiceFields, ChoiceTotal } from './choice-fields.js';
 import { ChoiceMap } from './choice-map.js';
 import { onOffer } from './events-page.js';
 import { UnlessUnanswered } from './frame.js';
+import { NightList, nightWords } from './night-list.js';
 import { useCounterSale, useSeatChoice } from './seat-choice.js';
 import { counterPath, send } from './till.js';
 import { t } from './words.js';
@@ -46,27 +47,27 @@ export function ReservationPage({ id, booking }) {
 /** @param {{ old: BookingJson, events: EventJson[], parent: string }} props */
 function Change({ old, events, parent }) {
   const [event, setEvent] = useState(parent);
-  const sale = useCounterSale(event);
-  const own = events.filter(({ name }) => name === parent);
+  const own = events.find(({ name }) => name === parent);
   const offered = onOffer(events);
-  const dates = new Set([
-    ...own,
-    ...offered.filter(({ displayName }) => displayName === own[0]?.displayName),
-    ...offered,
-  ]);
-  const options = [...dates].map((each) => [each.name, `${each.displayName} · ${when(each.startTime, each.timeZone)}`]);
+  const nights = own && !offered.includes(own) ? [own, ...offered] : offered;
   return html`
-    <${PageHeader} title=${r.title(old.number)} back=${{ href: counterPath(old), text: t.showBooking }} />
+    <div class="unseen"><${Title}>${r.title(old.number)}<//></div>
     <div class="selling exchanging">
-      <${Card} title=${r.before(old.seats?.length, exactMoney(old.counter?.paymentDue ?? old.total))}>
-        <${SelectField} label=${r.date} name="newEvent" value=${event} onChange=${setEvent} options=${options} />
-      <//>
-      <${Loaded} state=${sale}>${(/** @type {Sale} */ live) => html`<${Seats} key=${live.name} old=${old} sale=${live} moves=${live.name !== parent} />`}<//>
+      <${Card} title=${r.title(old.number)} text=${r.before(old.seats?.length, exactMoney(old.counter?.paymentDue ?? old.total))}
+        actions=${html`<a href=${counterPath(old)}>${t.showBooking}</a>`} />
+      ${event ? html`<${Night} key=${event} ...${{ old, event }} moves=${event !== parent} onBack=${() => setEvent('')} />` : html`<${NightList} events=${nights} own=${own} onChoose=${setEvent} />`}
     </div>`;
 }
 
-/** @param {{ old: BookingJson, sale: Sale, moves: boolean }} props */
-function Seats({ old, sale, moves }) {
+/** @typedef {{ old: BookingJson, moves: boolean, onBack: () => void }} Props */
+
+/** @param {Props & { event: string }} props */
+function Night({ event, ...props }) {
+  return html`<${Loaded} state=${useCounterSale(event)}>${(/** @type {Sale} */ sale) => html`<${Seats} ...${props} sale=${sale} />`}<//>`;
+}
+
+/** @param {Props & { sale: Sale }} props */
+function Seats({ old, sale, moves, onBack }) {
   const reservation = moves && !old.subscription ? undefined : old.name;
   const choice = useSeatChoice(sale, { follows: { booking: old.name }, reservation });
   const needsAllDates = Object(choice.error).reason === 'SUBSCRIPTION_INCOMPLETE';
@@ -76,20 +77,23 @@ function Seats({ old, sale, moves }) {
     navigate(counterPath(await send('UpdateReservation', request)), { replace: true });
     notify(r.saved);
   };
-  const deadline = html`
-    <${TimeField} label=${t.payBy} hint=${old.subscription ? subscriptionWords.deadlineHint : t.payByHint} zone=${sale.event.timeZone ?? houseZone()} ...${field('payByTime')} />
-    <p class="hint">${old.subscription ? subscriptionWords.moveHint : r.moveHint}</p>`;
+  const deadline = html`<${TimeField} label=${t.payBy} hint=${old.subscription ? subscriptionWords.deadlineHint : t.payByHint} zone=${sale.event.timeZone ?? houseZone()} ...${field('payByTime')} />`;
   return html`
-    <${Card}>
-      <${Performance} event=${sale.event} />
-      <${ChoiceFields} sale=${sale} choice=${choice} />
-      <button class="link" onClick=${choice.clear}>${r.chooseAnew}</button>
-      ${
-        needsAllDates
-          ? html`<${Note} title=${subscriptionWords.oneDate}><a href="${subscriptionPath(old.name)}/change">${subscriptionWords.changeAll}</a><//>`
-          : html`<${ChoiceTotal} choice=${choice} />`
-      }
-      <${Form} action=${save} label=${moves ? r.move : r.save} disabled=${!choice.quote} texts=${{ ...t.problems, ETAG_MISMATCH: r.stale }}>${moves && deadline}<//>
-    <//>
+    <div class="till-panel">
+      <div class="stack">
+        <div><${Performance} event=${sale.event} /><button class="link" onClick=${onBack}>${nightWords.other}</button></div>
+        <${ChoiceFields} sale=${sale} choice=${choice} />
+        <button class="link" onClick=${choice.clear}>${r.chooseAnew}</button>
+        ${moves && html`<p class="hint">${old.subscription ? subscriptionWords.moveHint : r.moveHint}</p>`}
+      </div>
+      <div class="sale-end">
+        ${
+          needsAllDates
+            ? html`<${Note} title=${subscriptionWords.oneDate}><a href="${subscriptionPath(old.name)}/change">${subscriptionWords.changeAll}</a><//>`
+            : html`<${ChoiceTotal} choice=${choice} />`
+        }
+        <${Form} action=${save} label=${moves ? r.move : r.save} disabled=${!choice.quote} texts=${{ ...t.problems, ETAG_MISMATCH: r.stale }}>${moves && deadline}<//>
+      </div>
+    </div>
     ${sale.plan.numbered > 0 && html`<div class="stack new-seats"><${ChoiceMap} sale=${sale} choice=${choice} /></div>`}`;
 }

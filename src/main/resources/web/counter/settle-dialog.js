@@ -16,9 +16,9 @@ import { useLoaded, useStore } from '../shared/store.js';
 import { difference, isFree, nanos } from '../shared/words.js';
 import { api, hasRole } from '../staff/api.js';
 import { inArea } from '../staff/area.js';
-import { Confirm, Dialog } from '../staff/dialog.js';
+import { Confirm, Dialog, Sums } from '../staff/dialog.js';
 import { CheckField, TextField, TimeField, useValues } from '../staff/fields.js';
-import { Facts, Loaded } from '../staff/layout.js';
+import { Loaded } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
 import { Performance } from '../staff/performance.js';
 import { houseZone } from '../staff/words.js';
@@ -218,7 +218,7 @@ function Settling({ bill: name, about, way: firstWay, loaded: bill, state, onDon
       ${extras.length > 0 && html`<${CheckField} label=${extras.map(extraText).join(', ')} ...${field('withExtras')} />`}
       ${name && inBasket.length > 0 && html`<p class="hint">${t.basketStays}</p>`}
       ${maySetOff && html`<${CheckField} label=${t.setOff(exactMoney(owedElsewhere))} ...${field('setsOff')} />`}
-      <div role="status">${sums && html`<${Facts} kind="sums" rows=${sums} />`}</div>
+      <${Sums} rows=${sums} />
       ${money.choice}
       <${Problem} error=${state.error ?? quoted.error} texts=${texts} labels=${{ items: o.items }} />
       <div class="stack" ref=${box}>

@@ -11,8 +11,8 @@ import { navigate } from '../shared/router.js';
 import { useLoaded } from '../shared/store.js';
 import { api } from '../staff/api.js';
 import { inArea } from '../staff/area.js';
-import { Confirm, Dialog } from '../staff/dialog.js';
-import { Facts, Loaded } from '../staff/layout.js';
+import { Confirm, Dialog, Sums } from '../staff/dialog.js';
+import { Loaded } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
 import { Performance } from '../staff/performance.js';
 import { OwedElsewhere, useEntry, useMoney, useWayFocus, waysOfRoles } from './money-form.js';
@@ -113,7 +113,7 @@ function LateSale({ all, reload, onClose: close }) {
           <${TicketChoice} ...${{ booking, seats }} mayBeEmpty=${Boolean(name)} value=${picked[i]} onChange=${(/** @type {string[]} */ next) => pick(i, next)} />`,
       )}
       <${Problem} error=${preview.error} texts=${texts} />
-      <div role="status">${due && html`<${Facts} kind="sums" rows=${[[o.toPay, exactMoney(due)]]} />`}</div>
+      <${Sums} rows=${due && [[o.toPay, exactMoney(due)]]} />
       ${due && money.choice}
       <div class="stack" ref=${box}>${due && money.fields}</div>
       ${payer.field}

@@ -1,8 +1,7 @@
 /** How the staff's pages show the balance of a purchase. */
 
-import { balanceWords, linesOf, standingText } from '../shared/balance.js';
+import { linesOf, standingText } from '../shared/balance.js';
 import { html } from '../shared/preact.js';
-import { inArea } from '../staff/area.js';
 import { Badge, Figures } from '../staff/layout.js';
 import { day, houseZone, when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
@@ -40,8 +39,8 @@ function whereOwed(balance) {
     .join(', ');
 }
 
-/** @param {{ balance?: Balance, shown?: (string | undefined)[] }} props `shown` names the members that the page lists itself */
-export function BalanceBar({ balance, shown = [] }) {
+/** @param {{ balance?: Balance }} props */
+export function BalanceBar({ balance }) {
   if (!balance?.value) return null;
   // A reservation lapses at a minute, and an invoice is due on a day.
   const deadline = balance.standing === 'STANDING_RESERVED' ? when : day;
@@ -55,10 +54,8 @@ export function BalanceBar({ balance, shown = [] }) {
     value: exactMoney(amount),
     hint: Reflect.get(hints, key),
   }));
-  const others = (balance.members ?? []).filter(({ name }) => !shown.includes(name));
   return html`
     <section class="balance" aria-label=${b.balance} data-open=${Boolean(balance.toPay ?? balance.owed)}>
       <${Figures} figures=${figures} />
-      ${others.length > 0 && html`<p class="cluster hint">${balanceWords.covers} ${others.map((each) => html`<a href=${inArea(each.name)}>${titleOf(each)}</a>`)}</p>`}
     </section>`;
 }

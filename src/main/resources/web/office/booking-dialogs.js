@@ -11,9 +11,8 @@ import { wayName } from '../shared/way-names.js';
 import { difference, isFree, sum } from '../shared/words.js';
 import { api, useRequestId } from '../staff/api.js';
 import { CheckList } from '../staff/check-list.js';
-import { Confirm, Dialog } from '../staff/dialog.js';
+import { Confirm, Dialog, Sums } from '../staff/dialog.js';
 import { AmountField, CheckField, Form, SelectField, TextField, useValues } from '../staff/fields.js';
-import { Facts } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
 import { Performance } from '../staff/performance.js';
 import { exactMoney } from './amounts.js';
@@ -120,9 +119,8 @@ function MoneyDialog({ booking, event, title, text, request, reason, send, onDon
         <p>${text}</p>
         ${children}
         ${(offersCredit.current || request.asCredit) && creditField}
-        <div aria-live="polite">
-          ${credit ? html`<${Facts} kind="sums" rows=${rowsOf(credit)} />` : !isEmpty && !preview.error && html`<${Waiting} lines=${2} />`}
-        </div>
+        <${Sums} rows=${credit && rowsOf(credit)} />
+        ${!credit && !isEmpty && !preview.error && html`<${Waiting} lines=${2} />`}
         ${paying.fields}
         <${Problem} error=${preview.error} texts=${b.problems} labels=${{ amount: b.amountEach }} />
       <//>

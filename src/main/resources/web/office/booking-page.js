@@ -1,5 +1,6 @@
 /** One booking, in the office and at the counter: who bought what, its money, mail and history, and what staff can do with it. */
 
+import { loadBill } from '../counter/bill.js';
 import { KindDialog } from '../counter/corrections.js';
 import { UnlessUnanswered } from '../counter/frame.js';
 import { loadPdf, PrintButton, printInvoice } from '../counter/print.js';
@@ -8,12 +9,12 @@ import { t as counterWords } from '../counter/words.js';
 import { useAction } from '../shared/action.js';
 import { can, isValid, offers } from '../shared/booking-status.js';
 import { savePdf } from '../shared/download.js';
-import { bookingName } from '../shared/ids.js';
+import { bookingName, lastPart } from '../shared/ids.js';
 import { Note } from '../shared/parts.js';
 import { html, useLayoutEffect, useState } from '../shared/preact.js';
 import { t as buyerWords } from '../shared/receipt-buyer-words.js';
 import { useLoaded } from '../shared/store.js';
-import { dateAndTime, isFree } from '../shared/words.js';
+import { dateAndTime, isFree, w } from '../shared/words.js';
 import { api, hasRole } from '../staff/api.js';
 import { inArea, isAtCounter } from '../staff/area.js';
 import { useDialogs } from '../staff/dialog.js';
@@ -27,19 +28,19 @@ import { CreditDialog, ReissueDialog, ResendDialog, ReturnDialog, WriteOffDialog
 import { History } from './booking-history.js';
 import { BookingBadge, nameOf, seatText, ticketOf } from './booking-parts.js';
 import { b } from './booking-words.js';
-import { CustomerLink } from './customer-field.js';
+import { BuyerCard } from './buyer-card.js';
 import { FailedRefund } from './failed-refunds.js';
 import { loadHall } from './hall-places.js';
 import { TermsDialog } from './invoice-dialogs.js';
 import { t as invoiceWords } from './invoice-words.js';
 import { SeriesOfPart, VoucherRefunds } from './order-parts.js';
 import { o } from './order-words.js';
+import { PurchaseMembers } from './purchase-members.js';
 import { ReceiptBuyerDialog } from './receipt-buyer.js';
 import { REPORTS } from './report-parts.js';
 import { isOwnMethod, methodName, t } from './report-words.js';
 import { PaymentLink, ReservationDialog, ReserveAgainDialog, RestOfBill } from './reservation-parts.js';
 import { t as reservationWords } from './reservation-words.js';
-import { search } from './search.js';
 import { MoveDialog } from './seat-move.js';
 import { Verbs } from './verbs.js';
 
@@ -48,7 +49,7 @@ import { Verbs } from './verbs.js';
 /** @import { PlacedBooking } from './booking-parts.js' */
 /** @import { Column } from '../staff/table.js' */
 
-/** @typedef {BookingHistoryJson & { booking: PlacedBooking }} Shown */
+/** @typedef {BookingHistoryJson & { booking: PlacedBooking, bill?: import('../counter/bill.js').Bill, billError?: Error }} Shown */
 
 /** @type {(name: string) => Promise<Shown>} */
 async function load(name) {
@@ -56,7 +57,11 @@ async function load(name) {
     api(REPORTS, 'GetBookingHistory', { name, includePurchase: true }),
     api('booking.BookingService', 'GetBooking', { name, includeSeats: true }),
   ]);
-  return { ...history, booking };
+  if (booking.status !== 'STATUS_RESERVED') return { ...history, booking };
+  return loadBill(`${name}/bill`).then(
+    (bill) => ({ ...history, booking, bill }),
+    (billError) => ({ ...history, booking, billError }),
+  );
 }
 
 /** @param {{ event: string, booking: string }} props */
@@ -104,6 +109,8 @@ function Booking({ shown, reload }) {
     booking.receipts && [buyerWords.title, open(ReceiptBuyerDialog)],
     can(booking, 'ACTION_CREDIT') && [b.credit, open(CreditDialog)],
   ];
+  // Reservations that were kept together are paid together.
+  const balance = shown.billError ? undefined : (shown.bill?.keptBalance ?? booking.balance);
   const { payingOrder, takenAgainBy } = booking.counter ?? {};
   const start = event.startTime && dateAndTime(event.startTime, event.timeZone);
   return html`
@@ -116,7 +123,8 @@ function Booking({ shown, reload }) {
     <//>
     <${Problem} error=${pdf.error ?? invoice.error} />
     <p><b><bdi>${nameOf(shown.buyer)}</bdi></b>${kindsOf(booking).map((text) => ` · ${text}`)}</p>
-    ${!booking.lines?.every(({ released }) => released) && html`<${BalanceBar} balance=${booking.balance} shown=${[booking.name]} />`}
+    ${!booking.lines?.every(({ released }) => released) && html`<${BalanceBar} balance=${balance} />`}
+    <${Problem} error=${shown.billError} retry=${reload} />
     ${booking.series && html`<${SeriesOfPart} name=${booking.series} booking=${booking.name} />`}
     ${booking.refundFailed && html`<${FailedRefund} payer=${booking} onWriteOff=${!booking.order && open(WriteOffDialog)} onDone=${onDone} />`}
     ${booking.counter?.successor && html`<p>${reservationWords.replaced}. <a href=${inArea(booking.counter.successor)}>${reservationWords.openNew}</a></p>`}
@@ -126,11 +134,12 @@ function Booking({ shown, reload }) {
     <div class="columns booking">
       <div class="stack">
         <${Card} title=${b.tickets}><${Tickets} ...${shown} /><//>
-        ${booking.status === 'STATUS_RESERVED' && html`<${RestOfBill} booking=${booking} />`}
+        <${PurchaseMembers} balance=${balance} own=${booking.name} />
+        ${shown.bill && html`<${RestOfBill} bill=${shown.bill} own=${booking.name} />`}
         <${Card} title=${b.history}><${History} booking=${booking} entries=${entries} /><//>
       </div>
       <div class="stack">
-        <${Buyer} ...${shown} />
+        <${BuyerCard} ...${shown} />
         <${Money} ...${shown} />
         ${booking.counter?.paymentLink && html`<${PaymentLink} ...${shown} onDone=${onDone} />`}
         <${Mail} ...${shown} />
@@ -144,6 +153,10 @@ function kindsOf({ lines = [] }) {
   const kinds = lines.filter(({ returned }) => !returned).map(({ sold }) => sold?.kindDisplayName ?? t.fullPrice);
   return [...new Set(kinds)].map((kind) => `${kinds.filter((each) => each === kind).length} × ${kind}`);
 }
+
+/** Marks a wheelchair space or a companion's seat. @param {{ access?: string }} seat */
+const Access = ({ access }) =>
+  access && html`<${Badge} tone="accent">${w.access[access === 'ACCESS_WHEELCHAIR' ? 1 : 2]}<//>`;
 
 /** @param {Shown} props */
 function Tickets({ booking, event }) {
@@ -164,7 +177,7 @@ function Tickets({ booking, event }) {
     {
       title: b.seat,
       cell: ({ sold = {} }) =>
-        html`${seatText(booking, sold.seat)}<small>${sold.kindDisplayName ?? t.fullPrice}${sold.needsProof && `, ${b.needsProof}`}</small>`,
+        html`${seatText(booking, sold.seat)} <${Access} ...${booking.places?.get(lastPart(sold.seat))} /><small>${sold.kindDisplayName ?? t.fullPrice}${sold.needsProof && `, ${b.needsProof}`}</small>`,
     },
     {
       title: b.state,
@@ -176,24 +189,6 @@ function Tickets({ booking, event }) {
   // A booking from before the ledger may have no lines.
   const rows = booking.lines ?? (booking.seats ?? []).map((seat) => ({ sold: { seat } }));
   return html`<${Table} label=${b.tickets} rows=${rows} columns=${columns} />`;
-}
-
-/** @param {Shown} props */
-function Buyer({ buyer = {}, booking, telephone, buyerTelephone, note }) {
-  const isKnown = buyer.user && !buyer.erased;
-  return html`
-    <${Card} title=${b.buyer}>
-      <div>
-        <strong><bdi>${nameOf(buyer)}</bdi></strong> ${isKnown && html`<${Badge}>${buyer.guest ? (buyer.customer ? b.savedCustomer : b.guest) : b.account}<//>`}
-        ${buyer.displayName && html`<p>${buyer.email}</p>`}
-        ${telephone && html`<p>${reservationWords.telephone}: <bdi>${telephone}</bdi></p>`}
-        ${buyerTelephone && buyerTelephone !== telephone && html`<p>${reservationWords.savedTelephone}: <bdi>${buyerTelephone}</bdi></p>`}
-        ${note?.split('\n').map((line) => html`<p><i><bdi>${line}</bdi></i></p>`)}
-        <p class="hint">${b.booked}: ${when(booking.createTime, houseZone())}</p>
-      </div>
-      <${CustomerLink} person=${buyer} />
-      ${buyer.email && html`<button class="link" onClick=${() => search(buyer.email ?? '')}>${b.othersOf}</button>`}
-    <//>`;
 }
 
 /** @param {Shown} props */

@@ -2,6 +2,7 @@
 import { ownWords } from '../shared/own-words.js';
 import { html } from '../shared/preact.js';
 import { Dialog } from '../staff/dialog.js';
+import { Form } from '../staff/fields.js';
 
 const t = ownWords({
   en: {
@@ -23,5 +24,5 @@ export const SecretDialog = ({ secret, onClose }) => html`
   <${Dialog} title=${t.title} onClose=${onClose}>
     <p>${secret ? t.once : t.lost}</p>
     ${secret && html`<code class="shown-once">${secret}</code>`}
-    <div class="cluster"><button class="primary" onClick=${onClose}>${t.done}</button></div>
+    <${Form} label=${t.done} action=${async () => onClose()} />
   <//>`;

@@ -6,7 +6,7 @@ import { useLoaded } from '../shared/store.js';
 import { difference, isFree, nanos } from '../shared/words.js';
 import { api, hasRole, useRequestId } from '../staff/api.js';
 import { inArea } from '../staff/area.js';
-import { Confirm, Dialog } from '../staff/dialog.js';
+import { Confirm, Dialog, Sums } from '../staff/dialog.js';
 import { AmountField, useValues } from '../staff/fields.js';
 import { Card, Facts, Loaded } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
@@ -57,7 +57,7 @@ export function LowerDialog({ order, gift, explainsRefund, onDone, onClose }) {
   return html`
     <${Confirm} isDanger label=${title} ...${{ title, text, action, onClose }} texts=${o.problems} disabled=${nanos(rest) < 0}>
       <${AmountField} label=${o.takeOff} required currency=${left?.currencyCode} ...${field('amount')} />
-      <div role="status"><${Facts} kind="sums" rows=${[[o.before, exactMoney(left)], [o.after, exactMoney(rest)]]} /></div>
+      <${Sums} rows=${[[o.before, exactMoney(left)], [o.after, exactMoney(rest)]]} />
       <${BuyersReasonField} ...${field('reason')} />
     <//>`;
 }

@@ -17,15 +17,16 @@ import { exactMoney } from './amounts.js';
 import { BalanceBar } from './balance-parts.js';
 import { ResendDialog, WriteOffDialog } from './booking-dialogs.js';
 import { History } from './booking-history.js';
-import { BookingBadge, nameOf } from './booking-parts.js';
+import { BookingBadge } from './booking-parts.js';
 import { b } from './booking-words.js';
-import { CustomerLink } from './customer-field.js';
+import { BuyerCard } from './buyer-card.js';
 import { FailedRefund } from './failed-refunds.js';
 import { TermsDialog } from './invoice-dialogs.js';
 import { t as invoiceWords } from './invoice-words.js';
 import { LowerDialog, leftOf, RefundQuestion } from './order-credits.js';
 import { ORDERS, OrderBadge, VoucherRefunds } from './order-parts.js';
 import { o } from './order-words.js';
+import { PurchaseMembers } from './purchase-members.js';
 import { REPORTS } from './report-parts.js';
 import { methodName } from './report-words.js';
 import { subscriptionPath } from './subscription-rows.js';
@@ -89,7 +90,7 @@ function Order({ shown, reload }) {
       <${Verbs} of=${order} ...${{ open, more }} change=${targetOf('ACTION_EXCHANGE_PAY_LATER')} giveBack=${targetOf('ACTION_TAKE_BACK')}
         print=${valid.length > 0 && html`<${PrintButton} all=${valid} />`} />
     <//>
-    <${BalanceBar} balance=${order.balance} shown=${[order.name, ...(order.parts ?? []).map((part) => part.booking)]} />
+    <${BalanceBar} balance=${order.balance} />
     ${change && html`<${Card} title="${t.change}: ${exactMoney(change)}" />`}
     ${order.refundFailed && html`<${FailedRefund} payer=${order} onWriteOff=${open(WriteOffDialog)} onDone=${onDone} />`}
     ${order.unexplainedRefund && html`<${RefundQuestion} ...${shown} open=${open} />`}
@@ -97,15 +98,11 @@ function Order({ shown, reload }) {
     <div class="columns booking">
       <div class="stack">
         <${Card} title=${o.items}><${Items} ...${shown} open=${open} /><//>
+        <${PurchaseMembers} balance=${order.balance} own=${order.name} shown=${order.parts?.map((part) => part.booking)} />
         <${Card} title=${b.history}><${History} booking=${booking} entries=${entries} /><//>
       </div>
       <div class="stack">
-        <${Card} title=${b.buyer}>
-          <div class="stack">
-            <div><strong><bdi>${nameOf(buyer)}</bdi></strong>${buyer?.displayName && html`<p>${buyer.email}</p>`}</div>
-            <${CustomerLink} person=${buyer} />
-          </div>
-        <//>
+        <${BuyerCard} ...${shown} />
         <${Money} ...${shown} />
       </div>
     </div>

@@ -1,13 +1,12 @@
 /** On a reservation's page: its deadline and contact, its link, and its confirmation. */
 
-import { extrasOf, extraText, LineText, loadBill } from '../counter/bill.js';
+import { extrasOf, extraText, LineText } from '../counter/bill.js';
 import { send } from '../counter/till.js';
 import { t as counterWords } from '../counter/words.js';
 import { useAction } from '../shared/action.js';
 import { html } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { site } from '../shared/site.js';
-import { useLoaded } from '../shared/store.js';
 import { w } from '../shared/words.js';
 import { inArea } from '../staff/area.js';
 import { Confirm } from '../staff/dialog.js';
@@ -15,6 +14,7 @@ import { TextField, TimeField, useValues } from '../staff/fields.js';
 import { Card } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
 import { houseZone } from '../staff/words.js';
+import { exactMoney } from './amounts.js';
 import { lapsedSeats, TicketChoice } from './booking-dialogs.js';
 import { seatsText } from './booking-parts.js';
 import { TelephoneField } from './customer-field.js';
@@ -22,22 +22,21 @@ import { useMailMove } from './mail-move.js';
 import { t } from './reservation-words.js';
 import { bySubscription, subscriptionPath } from './subscription-rows.js';
 
-/** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { DialogProps } from './booking-dialogs.js' */
 
-/** @param {{ booking: BookingJson }} props a reservation */
-export function RestOfBill({ booking: { name, revision } }) {
-  const { value: bill, error, reload } = useLoaded(() => loadBill(`${name}/bill`), [revision]);
-  const others = bySubscription(bill?.lines ?? []).filter((lines) => lines.length > 1 || lines[0].name !== name);
-  const extras = extrasOf(bill, bill?.lines ?? []);
-  if (others.length + extras.length === 0) return html`<${Problem} error=${error} retry=${reload} />`;
+/** Lists what the table of the reservation `own` leaves out. @param {{ bill: import('../counter/bill.js').Bill, own: string }} props */
+export function RestOfBill({ bill, own }) {
+  const listed = [own, ...(bill.keptBalance?.members ?? []).map(({ name }) => name)];
+  const others = bySubscription(bill.lines.filter(({ name }) => !listed.includes(name)));
+  const extras = extrasOf(bill, bill.lines);
+  if (others.length + extras.length === 0) return null;
   /** @param {import('../counter/bill.js').Line} line */
   const linkTo = ({ name, booking }) =>
     booking?.subscription
       ? html`<a href=${subscriptionPath(name)}>${w.subscription}</a>`
       : html`<a class="booking-number" href=${inArea(name)}>${booking?.number}</a>`;
   return html`
-    <${Card} title=${counterWords.bill}>
+    <${Card} title=${counterWords.bill} text=${others.length > 0 && bill.balance?.toPay && t.wholeBill(exactMoney(bill.balance.toPay))}>
       <ul class="order-items">
         ${others.map((lines) => html`<li><${LineText} lines=${lines} />${linkTo(lines[0])}</li>`)}
         ${extras.map((item) => html`<li>${extraText(item)}</li>`)}

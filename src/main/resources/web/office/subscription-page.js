@@ -22,6 +22,7 @@ import { BalanceBar, StandingBadge } from './balance-parts.js';
 import { isOrder, nameOf } from './booking-parts.js';
 import { customerPath } from './customer-field.js';
 import { o } from './order-words.js';
+import { PurchaseMembers } from './purchase-members.js';
 import { REPORTS } from './report-parts.js';
 import { eventOf, subscriptionPath } from './subscription-rows.js';
 import { t } from './subscription-words.js';
@@ -115,6 +116,7 @@ function Subscription({ reload, ...shown }) {
   const isReplaced = arrival === '#changed' && first && mayChange && !reserved;
   const payingOrder = bookings.find(({ counter }) => counter?.payingOrder)?.counter?.payingOrder;
   const customer = html`<bdi>${nameOf(buyer)}</bdi>`;
+  const dated = (subscription.dates ?? []).flatMap((date) => date.bookings ?? []).map((each) => each.name);
   const orders = purchases.filter(isOrder).map((order) => html`<p><a href=${inArea(order)}>${o.show}</a></p>`);
   return html`
     <${PageHeader} title=${t.title(subscription.displayName)} badge=${html`${!first && html`<${Badge}>${Reflect.get(t.states, state)}<//>`}<${StandingBadge} balance=${state === 'STATE_LAPSED' && !balance?.toSettle ? undefined : balance} />`}
@@ -144,6 +146,7 @@ function Subscription({ reload, ...shown }) {
       <${Card} title=${t.allDates} text=${!first && `${(!notice && Reflect.get(t.noDates, state)) || ''} ${late ? t.canSettle : mayChange && state !== 'STATE_SOLD' ? t.canReturn : ''}`.trim()}>
         ${subscription.dates && html`<${AgreedDates} dates=${subscription.dates} events=${allEvents} />`}
       <//>
+      <${PurchaseMembers} balance=${balance} shown=${[...purchases.filter(isOrder), ...dated]} />
     </div>
     ${dialog}`;
 }

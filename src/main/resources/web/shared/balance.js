@@ -32,7 +32,6 @@ export const balanceWords = ownWords({
       toPay: 'To pay',
       owed: 'Owed to the buyer',
     },
-    covers: 'These sums also cover:',
   },
   de: {
     standings: {
@@ -57,7 +56,6 @@ export const balanceWords = ownWords({
       toPay: 'Zu zahlen',
       owed: 'Zu erstatten',
     },
-    covers: 'Diese Beträge umfassen auch:',
   },
 });
 

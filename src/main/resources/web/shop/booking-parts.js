@@ -43,7 +43,7 @@ export function MoneyFacts({ booking, zone }) {
       : describeMoney(booking, zone);
   return html`
     <p class="money" role="status">${sentences.join(' ')}</p>
-    ${others.length > 0 && html`<p class="hint">${refundWords.covers} ${others.map((each) => `${t.number} ${each.number}`).join(', ')}</p>`}
+    ${navigator.onLine && (others.length > 0 || balance?.standing === 'STANDING_TO_PAY') && html`<${Lazy} module="purchase-facts.js" component="PurchaseFacts" props=${{ member: booking, others }} />`}
     ${soleOrder && html`<${OrderExtras} ...${soleOrder} />`}
     ${owed && opensOrder && html`<p class="no-print"><a href="/${owed.payer}">${refundWords.takeVoucher}</a></p>`}
     ${number && html`<p class="hint">${t.number} <b class="booking-number">${number}</b></p>`}

@@ -72,6 +72,7 @@ export function BookingsPage() {
       ${error && rows.length === 0 && html`<${Refusal} error=${error} retry=${reload} />`}
       ${!error && !value && rows.length === 0 && html`<${Waiting} lines=${4} />`}
       ${isEmpty && html`<p class="empty">${rows.length > 0 ? t.noneUpcoming : w.noTickets} <a href="/">${w.seeWhatIsOn}</a></p>`}
+      ${value && rows.some(({ booking }) => booking.balance?.standing === 'STANDING_TO_PAY') && html`<${Lazy} module="purchase-facts.js" component="ToPay" props=${{ rows: [...ahead, ...behind] }} />`}
       <${Rows} title=${t.upcoming} rows=${ahead} />
       ${isAccount && html`<${Lazy} module="wishes.js" component="OwnWishes" />`}
       ${value && !value.isVisitor && html`<p class="actions"><a href="/orders">${w.ordersAndCredit}</a></p>`}

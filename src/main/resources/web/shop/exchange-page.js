@@ -2,7 +2,7 @@
 import { useAction } from '../shared/action.js';
 import { can } from '../shared/booking-status.js';
 import { bookingName, lastPart } from '../shared/ids.js';
-import { Refusal, Title, Waiting } from '../shared/parts.js';
+import { Note, Refusal, Title, Waiting } from '../shared/parts.js';
 import { html, useEffect, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { call } from '../shared/rpc.js';
@@ -41,11 +41,23 @@ export function ExchangePage({ id, booking: bookingId }) {
       ? html`
       <div><h2><bdi>${translated(event.displayName)}</bdi></h2><${EventFacts} event=${event} /></div>
       ${makeUp && html`<p>${t.makeUp}</p>`}
+      ${!makeUp && html`<${LeftBehind} booking=${booking} event=${event} />`}
       <${Nights} booking=${booking} from=${event} makeUp=${makeUp} onNone=${() => setOrdinary(true)} />
       ${!makeUp && html`<p class="aside"><button class="link" onClick=${() => setOrdinary(true)}>${t.otherExchange}</button></p>`}`
       : html`<${OldTickets} booking=${booking} event=${event} />`;
   }
   return html`<div class="narrow"><${Title}>${isFree ? t.changeNight : t.exchange}<//>${content}</div>`;
+}
+
+/** Names the purchase's other tickets for the same night, such as added ones. @param {{ booking: BookingJson, event: EventJson }} props */
+function LeftBehind({ booking, event }) {
+  const others = (booking.balance?.members ?? []).filter(
+    ({ name, ticketCount }) => ticketCount && name !== booking.name && name?.startsWith(`${event.name}/`),
+  );
+  return (
+    others.length > 0 &&
+    html`<${Note} title=${t.staysBehind}>${others.map(({ name, number, ticketCount }) => html`<p><a href="/${name}/exchange">${t.exchangeToo(w.tickets(ticketCount), number)}</a></p>`)}<//>`
+  );
 }
 
 /** What somebody has to do whose session does not reach the booking. The page goes on once it does. */
@@ -100,6 +112,7 @@ function OldTickets({ booking, event }) {
       <h2><bdi>${translated(event.displayName)}</bdi></h2>
       <${EventFacts} event=${event} />
       <div>${boxes}</div>
+      <${LeftBehind} booking=${booking} event=${event} />
       <button class="primary" disabled=${chosen.length === 0} onClick=${begin}>${t.chooseNew}</button>
     </section>`;
 }

@@ -2,7 +2,8 @@
 import { ownWords } from '../shared/own-words.js';
 import { html } from '../shared/preact.js';
 import { site, siteName } from '../shared/site.js';
-import { LANGUAGES, language, setLanguage, translated } from '../shared/words.js';
+import { LANGUAGES, language, translated } from '../shared/words.js';
+import { switchLanguage } from './translations.js';
 
 export const houseWords = ownWords({
   en: {
@@ -70,7 +71,7 @@ export function Footer() {
   ];
   const languages = Object.entries(LANGUAGES).map(
     ([code, { languageName }]) => html`
-      <button class="link" lang=${code} aria-pressed=${code === language.value} onClick=${() => setLanguage(code)}>
+      <button class="link" lang=${code} aria-pressed=${code === language.value} onClick=${() => switchLanguage(code)}>
         ${languageName}
       </button>`,
   );

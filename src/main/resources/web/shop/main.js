@@ -15,8 +15,8 @@ import { setNodes } from '../shared/rpc.js';
 import { askForLogin, isAccount, loadUser, user } from '../shared/session.js';
 import { site, siteName } from '../shared/site.js';
 import { useStore } from '../shared/store.js';
-import { awaitTranslations } from './translations.js';
-import { LANGUAGES, language, setLanguage, setTimeZone, w, wordsLoaded } from '../shared/words.js';
+import { awaitTranslations, switchLanguage } from './translations.js';
+import { LANGUAGES, language, setTimeZone, w, wordsLoaded } from '../shared/words.js';
 
 /** The other pages load after the first one has had the network and the processor to itself. */
 const LOAD_AHEAD_MS = 1_000;
@@ -54,7 +54,7 @@ function Header({ onAssistant, isAssistantOpen }) {
             ? html`<a href="/account" aria-current=${current('/account')}>${w.account}</a>`
             : html`<button class="link" onClick=${() => askForLogin()}>${w.logIn}</button>`
         }
-        <button class="link" lang=${other} aria-label=${`${other.toUpperCase()}: ${LANGUAGES[other].languageName}`} onClick=${() => awaitTranslations(other).then(() => setLanguage(other))}>
+        <button class="link" lang=${other} aria-label=${`${other.toUpperCase()}: ${LANGUAGES[other].languageName}`} onClick=${() => switchLanguage(other)}>
           ${other.toUpperCase()}
         </button>
       </nav>

@@ -133,6 +133,7 @@ function Order({ order, source, isByLink }) {
     <${Title}>${t.titles[stage]}<//>
     ${refusal && !refusal.metadata?.part && html`<p>${explain(refusal).title}.</p>`}
     <p class="money" role="status">${describeOrderMoney(order)}</p>
+    ${order.balance?.standing === 'STANDING_TO_PAY' && html`<${Lazy} module="purchase-facts.js" component="PurchaseFacts" props=${{ member: order }} />`}
     ${isNumbered && html`<p class="hint">${sole?.bookingNumber ? t.bookingNumber : t.number} <b>${numberOf(order)}</b></p>`}
     ${stage === 'confirmed' && html`<${Lazy} module="booking-mail.js" component="OrderMailFacts" props=${{ order, source }} />`}
     ${stage === 'paying' && expireTime && html`<p class="hint">${t.endsAt(zonedClock(expireTime, timeZone))}</p>`}

@@ -9,10 +9,8 @@ import { isFree, longDate, money, sum, w } from '../shared/words.js';
 
 export const refundWords = ownWords({
   en: {
-    covers: 'These sums also cover:',
-    unpaid: 'This purchase is not wholly paid yet. Its invoice names the sum and the account.',
-    toPay: (amount = '', time = '') =>
-      `Please transfer ${amount} by ${time}. The invoice in the PDF names the account.`,
+    unpaid: 'This purchase is not wholly paid yet.',
+    toPay: (amount = '', day = '') => `Please transfer ${amount} by ${day}.`,
     paidBack: (amount = '') => `We have refunded ${amount}.`,
     setOff: (amount = '') => `Set off with another of your purchases: ${amount}.`,
     settled: (amount = '') => `The box office has settled a refund of ${amount}.`,
@@ -40,10 +38,8 @@ export const refundWords = ownWords({
     },
   },
   de: {
-    covers: 'Diese Beträge umfassen auch:',
-    unpaid: 'Dieser Kauf ist noch nicht ganz bezahlt. Die Rechnung nennt Betrag und Konto.',
-    toPay: (amount = '', time = '') =>
-      `Bitte überweisen Sie ${amount} bis ${time}. Das Konto steht auf der Rechnung im PDF.`,
+    unpaid: 'Dieser Kauf ist noch nicht ganz bezahlt.',
+    toPay: (amount = '', day = '') => `Bitte überweisen Sie ${amount} bis ${day}.`,
     paidBack: (amount = '') => `Wir haben ${amount} erstattet.`,
     setOff: (amount = '') => `Mit einem anderen Ihrer Käufe verrechnet: ${amount}.`,
     settled: (amount = '') => `Eine Erstattung von ${amount} hat die Theaterkasse erledigt.`,

@@ -2,7 +2,7 @@
 import { callCached } from '../shared/rpc.js';
 import { site } from '../shared/site.js';
 import { translations } from '../shared/translated.js';
-import { language } from '../shared/words.js';
+import { language, setLanguage } from '../shared/words.js';
 
 /**
  * Never fails.
@@ -25,3 +25,5 @@ const MAX_WAIT_MS = 1_000;
 /** Waits for them only briefly, since tickets open without a network too. */
 export const awaitTranslations = (languageCode = language.value) =>
   Promise.race([loadTranslations(languageCode), new Promise((resolve) => setTimeout(resolve, MAX_WAIT_MS))]);
+
+export const switchLanguage = (code = '') => awaitTranslations(code).then(() => setLanguage(code));

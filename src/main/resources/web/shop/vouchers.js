@@ -55,13 +55,14 @@ function VoucherPdf({ voucher, source }) {
     savePdf(await (source?.authorized(get) ?? get()));
   });
   if (!voucher.code || !canBeSpent(voucher)) return null;
+  const isTooLong = Object(error).fields?.some(({ field = '' }) => field === 'dedication');
   const dedication = html`
     <label class="field"><span>${t.dedication}</span><textarea name="dedication" rows="2" maxlength="200"></textarea></label>`;
   return html`
     <form class="account-form no-print" onSubmit=${run}>
       ${voucher.origin === 'gift' && dedication}
       <button class="quiet" disabled=${isBusy}>${t.downloadVoucher}</button>
-      ${error && html`<${Refusal} error=${error} />`}
+      ${isTooLong ? html`<${Note} title=${t.longDedication} />` : error && html`<${Refusal} error=${error} />`}
     </form>`;
 }
 

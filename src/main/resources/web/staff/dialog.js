@@ -34,6 +34,10 @@ export function Dialog({ title, onClose, isWide, children }) {
     </dialog>`;
 }
 
+/** The sums of a dialog. As a child of its form, they stay in sight with the buttons. @param {{ rows?: FactRows | false }} props */
+export const Sums = ({ rows }) =>
+  html`<div class="dialog-sums" role="status">${rows && rows.length > 0 && html`<${Facts} kind="sums" rows=${rows} />`}</div>`;
+
 /**
  * Asks before an action, and closes when it has worked. `sums` are shown first; if they are a function, the button waits
  * for its answer. Children may be fields.
@@ -49,7 +53,7 @@ export function Confirm({ title, head, text, sums, action, onClose, isWide, chil
       <${Form} ...${form} action=${() => action().then(onClose)} disabled=${!rows || form.disabled} onCancel=${onClose}>
         ${head}
         ${text && html`<p>${text}</p>`}
-        ${rows ? rows.length > 0 && html`<${Facts} kind="sums" rows=${rows} />` : !loaded.error && html`<${Waiting} lines=${2} />`}
+        ${rows ? rows.length > 0 && html`<${Sums} rows=${rows} />` : !loaded.error && html`<${Waiting} lines=${2} />`}
         <${Problem} error=${loaded.error} retry=${loaded.reload} texts=${form.texts} />
         ${children}
       <//>

@@ -132,6 +132,21 @@ public record CustomerBill(
             .collect(Collectors.toMap(SeriesRecord::getSeriesId, each -> each)));
   }
 
+  /** Returns the part of this bill that was reserved together with one of its items. */
+  public CustomerBill keptWith(Item named) {
+    var keepingId = named.keeping().getId();
+    var together =
+        items.stream()
+            .filter(
+                item ->
+                    item.equals(named)
+                        || item.isSubscribedWith(named)
+                        || (!keepingId.isEmpty() && keepingId.equals(item.keeping().getId())))
+            .toList();
+    var theirs = kept.stream().filter(each -> each.keeping().getId().equals(keepingId)).toList();
+    return new CustomerBill(together, theirs, orders, series);
+  }
+
   /** A user's open reservations and the recent closed ones, by the start of their events. */
   public static CompletionStage<List<BookingStatus>> reservationsOf(
       SeatGroups seats, String userId, Duration timeout) {

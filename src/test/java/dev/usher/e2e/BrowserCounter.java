@@ -17,10 +17,47 @@ import java.util.regex.Pattern;
 
 /** A clerk at /counter, in a window of their own, who works by keyboard. */
 final class BrowserCounter {
+  static final int WIDTH = 1366;
+  static final int HEIGHT = 768;
+
+  /**
+   * Runs whenever a dialog is confirmed, or the main button of a change is pressed. It raises a
+   * script error unless that button and the sums are in sight, however far the fields are scrolled.
+   */
+  private static final String CHECK_SIGHT =
+      """
+      const checkSight = (button, sums, scroller) => {
+        if (innerWidth !== %d || innerHeight !== %d) return;
+        const isInSight = (part) => {
+          const { left, right, top, bottom } = part.getBoundingClientRect();
+          return [top + 2, bottom - 2].every((y) => document.elementsFromPoint((left + right) / 2, y)
+            .find((each) => !each.closest('.notices'))?.closest('.primary, .sums, .choice-total') === part);
+        };
+        const before = scroller.scrollTop;
+        for (const end of [0, scroller.scrollHeight]) {
+          scroller.scrollTop = end;
+          for (const part of [button, ...sums].filter((each) => !isInSight(each)))
+            reportError(new Error(`Out of sight at ${location.pathname}: ${part.innerText}`));
+        }
+        scroller.scrollTop = before;
+      };
+      addEventListener('submit', ({ target }) => {
+        const dialog = target.closest('dialog.sheet');
+        if (dialog) checkSight(target.querySelector(':scope > .form-buttons .primary'),
+          target.querySelectorAll('.sums:not(.change *)'), dialog);
+      }, true);
+      addEventListener('click', ({ target }) => {
+        const button = target.closest(':is(.exchanging, .subscribing .choice) .primary:not(dialog *)');
+        if (button) checkSight(button, document.querySelectorAll('.sale-end :is(.sums, .choice-total)'),
+          document.scrollingElement);
+      }, true);
+      """
+          .formatted(WIDTH, HEIGHT);
+
   final Page page;
   final TimedKeys keys;
 
-  /** Exceptions that the page's scripts did not catch. */
+  /** Exceptions that the page's scripts did not catch, and what was out of sight. */
   final List<String> scriptErrors = new ArrayList<>();
 
   /**
@@ -30,11 +67,12 @@ final class BrowserCounter {
     var window =
         browser.newWindow(
             new Browser.NewContextOptions()
-                .setViewportSize(1280, 800)
+                .setViewportSize(WIDTH, HEIGHT)
                 .setReducedMotion(ReducedMotion.REDUCE));
     window.onWebError(error -> scriptErrors.add(error.error()));
     window.addCookies(List.of(new Cookie("usher_session", token).setUrl(site)));
     window.addInitScript("if (location.host) localStorage['usher.logged-in'] = 1");
+    window.addInitScript(CHECK_SIGHT);
     page = window.newPage();
     keys = new TimedKeys(page);
     page.navigate(site + "/counter");
@@ -164,9 +202,14 @@ final class BrowserCounter {
   /** Begins to exchange the open booking's tickets for the best seats of an event. */
   void beginExchange(String eventName, int count) {
     page.locator("a[href$='/exchange'].button").click();
-    page.locator("[name=newEvent]").selectOption(eventName);
+    chooseNight(eventName);
     page.locator("[name=count]").fill(Integer.toString(count));
     page.locator("[name=exchange]:enabled").waitFor();
+  }
+
+  /** In the list of nights of a change. */
+  void chooseNight(String eventName) {
+    page.locator("[name=newEvent][value='" + eventName + "']").click();
   }
 
   /** Takes a shortfall in cash, and returns the text about the exchange. */

@@ -10,6 +10,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.Cookie;
 import dev.usher.api.auth.v1.AuthServiceGrpc;
 import dev.usher.api.auth.v1.CreateSessionRequest;
 import dev.usher.api.auth.v1.CreateUserRequest;
@@ -126,11 +127,15 @@ class CounterIT {
         .containsPattern("Added tickets\\s+€18.00\\s+Value\\s+€36.00");
     findBarriers(counter.page);
     counter.page.getByText("Show booking").click();
-    assertThat(counter.page.locator("tbody")).containsText(Pattern.compile("row A, seat [57]"));
+    assertThat(counter.page.locator("tbody").first())
+        .containsText(Pattern.compile("row A, seat [57]"));
+    assertThat(counter.page.getByLabel("The whole purchase").locator("tbody tr"))
+        .containsText(new String[] {"Exchanged", "Exchanged", "3 May 2042", "This page"});
+    findBarriers(counter.page);
     counter.beginExchange("events/exchange", 1);
     assertThat(counter.confirmExchange()).contains("Further tickets of this purchase");
     counter.page.getByText("Change tickets of").click();
-    assertThat(counter.page.locator("[name=newEvent]")).hasValue("events/exchange");
+    assertThat(counter.page.locator(".till-panel .performance")).containsText("Tartuffe");
     counter.page.locator("[name=exchange]:enabled").waitFor();
     findBarriers(counter.page);
 
@@ -199,7 +204,7 @@ class CounterIT {
     assertThat(page.locator(".balance")).containsText("Owed to the buyer€11.00");
     findBarriers(page);
     counter.settle();
-    page.locator(".balance a[href*=orders]").click();
+    page.locator(".booking tbody a[href*=orders]").click();
     page.locator("h1").getByText("Order").waitFor();
     page.getByText("Refunded to vouchers").waitFor();
     findBarriers(page);
@@ -286,6 +291,8 @@ class CounterIT {
     var booking = page.url();
     page.navigate(booking.replace("/counter/", "/"));
     page.getByText("Please transfer €567").waitFor();
+    page.getByText(Pattern.compile("Give the reference \\w+-\\d+")).waitFor();
+    page.getByText("Our account: IBAN 1").waitFor();
     page.locator(".receipts li").getByText("Invoice").waitFor();
 
     page.navigate(fixture.site() + "/gate");
@@ -305,6 +312,7 @@ class CounterIT {
     page.getByText("Already let in: 60 of the chosen tickets").waitFor();
     findBarriers(page);
     payTheInvoiceAndReturnOneTicket(fixture, counter);
+    showTheBuyerAnAddedTicket(fixture, token, page);
     assertThat(counter.scriptErrors).isEmpty();
     assertThat(barriers).isEmpty();
   }
@@ -328,7 +336,9 @@ class CounterIT {
     new BrowserOffice(page).link("Change").click();
     page.locator(".choice-total").getByText("€36.00").waitFor();
     findBarriers(page);
-    page.locator("[name=newEvent]").selectOption("events/second-call");
+    counter.button("Other night").click();
+    findBarriers(page);
+    counter.chooseNight("events/second-call");
     counter.button("Move to this date").click();
     page.getByText("030 987654").waitFor();
     assertThat(TestPdfs.text(counter.print())).contains("Your reservation", "Irma", "Orpheus");
@@ -725,6 +735,38 @@ class CounterIT {
         .containsOnly(MoneyCodec.toProto(55_800, "EUR"));
   }
 
+  /** A buyer has two tickets, and the counter adds a third that is paid later. */
+  private void showTheBuyerAnAddedTicket(EndToEndFixture fixture, String clerkToken, Page page) {
+    var anonymous = fixture.sale().anonymous();
+    var token = newUser(fixture, Role.ROLE_CUSTOMER);
+    var first =
+        new TextClient(anonymous.withToken(token))
+            .make(
+                "CreateBooking",
+                "parent: 'events/class' booking { seats: %s }"
+                    + " provider_payment_method: 'pm_card_visa'",
+                "['events/class/seats/balcony-c-1', 'events/class/seats/balcony-c-2']");
+    new TextClient(anonymous.withToken(clerkToken))
+        .call(
+            "ExchangeTickets",
+            "name: '%s' new_event: 'events/class' add: true pay_later: true"
+                + " choice { best_available { count: 1 } }",
+            first);
+    page.context().addCookies(List.of(new Cookie("usher_session", token).setUrl(fixture.site())));
+    page.setViewportSize(390, 800);
+
+    page.navigate(fixture.site() + "/bookings");
+    assertThat(page.locator(".bookings .note"))
+        .hasText(Pattern.compile("Momo: Please transfer €18 by .*-\\d+\\.Our account: IBAN 1$"));
+    barriers.addAll(Chromium.barriers(page));
+    page.navigate(fixture.site() + "/" + first);
+    page.getByText(Pattern.compile("Momo, .* · 1 ticket · ")).waitFor();
+    barriers.addAll(Chromium.barriers(page));
+    page.navigate(fixture.site() + "/" + first + "/exchange");
+    page.getByText("Exchange 1 ticket of booking").waitFor();
+    barriers.addAll(Chromium.barriers(page));
+  }
+
   /** At 9.00. */
   private static void addKindForChildren(EndToEndFixture fixture, String name) {
     var operator = fixture.sale().operator();
@@ -810,7 +852,7 @@ class CounterIT {
     page.setViewportSize(390, 800);
     barriers.addAll(Chromium.barriers(page));
     page.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.LIGHT));
-    page.setViewportSize(1280, 800);
+    page.setViewportSize(BrowserCounter.WIDTH, BrowserCounter.HEIGHT);
   }
 
   /** Publishes the event, and returns the session of a clerk. */
@@ -825,12 +867,16 @@ class CounterIT {
 
   /** Returns the token of a session. */
   static String newClerk(EndToEndFixture fixture) {
+    return newUser(fixture, Role.ROLE_BOX_OFFICE);
+  }
+
+  private static String newUser(EndToEndFixture fixture, Role role) {
     var operator = fixture.sale().operator();
     var user =
         User.newBuilder()
             .setEmail(UUID.randomUUID() + "@example.org")
             .setDisplayName("Clerk")
-            .addRoles(Role.ROLE_BOX_OFFICE);
+            .addRoles(role);
     var password = UUID.randomUUID().toString();
     operator.call(
         AuthServiceGrpc.getCreateUserMethod(),

@@ -228,6 +228,9 @@ class OrdersIT {
     reloadAt(tab, "We do not know yet");
     tab.unrouteAll();
 
+    tab.getByLabel("A greeting").fill("Hello\n".repeat(8));
+    click(tab, "Download the voucher");
+    tab.getByText("Please keep the greeting to 200 characters").waitFor();
     click(tab, "Return this voucher");
     click(tab, "Return it");
 
@@ -558,10 +561,14 @@ class OrdersIT {
       assertThat(Chromium.barriers(page)).isEmpty();
 
       page.locator(".subscription-page tbody a").first().click();
+      PlaywrightAssertions.assertThat(page.locator(".balance")).containsText("To pay€40.00");
+      assertThat(Chromium.barriers(page)).isEmpty();
       page.locator(".page-header a[href$='/change']:not([href*=subscription])").click();
       page.locator("[name=count-senior]").fill("0");
       page.getByText("Change the whole subscription").waitFor();
-      page.locator("[name=newEvent]").selectOption("events/whole92");
+      assertThat(page.evaluate("scrollY")).isEqualTo(0);
+      click(page, "Other night");
+      counter.chooseNight("events/whole92");
       page.getByText("Move to this date").waitFor();
       PlaywrightAssertions.assertThat(page.locator(".choice-total b")).hasText("€20.00");
       click(page, "Move to this date");
@@ -583,7 +590,7 @@ class OrdersIT {
           .containsText("Value€60.00Paid€40.00To pay€20.00");
       page.setViewportSize(390, 800);
       assertThat(Chromium.barriers(page)).isEmpty();
-      page.setViewportSize(1280, 800);
+      page.setViewportSize(BrowserCounter.WIDTH, BrowserCounter.HEIGHT);
       page.navigate(fixture.site() + "/office/invoices");
       PlaywrightAssertions.assertThat(row).containsText("€20.00");
       row.getByText("Settle").click();

@@ -18,7 +18,6 @@ import dev.usher.seats.purchase.Balance;
 import dev.usher.seats.purchase.Balance.Line;
 import dev.usher.seats.purchase.Purchase;
 import dev.usher.seats.purchase.PurchaseReader;
-import dev.usher.ticket.BookingNumber;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -104,14 +103,8 @@ public final class BalanceMessages {
       message.setReference(purchase.reference());
     }
     if (withMembers && purchase.members().size() > 1) {
-      purchase.members().stream()
-          .filter(maySee)
-          .forEach(
-              member ->
-                  message
-                      .addMembersBuilder()
-                      .setName(BookingRefs.nameOf(member))
-                      .setNumber(BookingNumber.of(member.getEventId(), member.getBookingId())));
+      message.addAllMembers(
+          MemberMessages.of(purchase.members().stream().filter(maySee).toList(), call));
     }
     return message.build();
   }

@@ -3,6 +3,7 @@ package dev.usher.grpc.bill;
 import static dev.usher.environment.Waiting.await;
 
 import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.PurchaseBalance;
 import dev.usher.api.order.v1.Bill;
 import dev.usher.api.order.v1.Bill.Closed.Outcome;
 import dev.usher.api.order.v1.CounterOrderServiceGrpc;
@@ -25,6 +26,7 @@ import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.account.LinkEnds;
 import dev.usher.grpc.agreement.LateSales;
 import dev.usher.grpc.balance.BalanceMessages;
+import dev.usher.grpc.balance.MemberMessages;
 import dev.usher.grpc.balance.SubscriptionBalances;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.grpc.counter.CounterCustomer;
@@ -49,6 +51,7 @@ import dev.usher.seats.purchase.PurchaseReader;
 import dev.usher.ticket.BookingName;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -150,6 +153,18 @@ public record BillRpcHandler(OrderReads reads, Predicate<User> isUnproved) {
     return ApiErrors.readBack(() -> show(in.getName(), Bills.find(in.getName(), call), call));
   }
 
+  private static Optional<PurchaseBalance.Builder> balanceOf(CustomerBill bill) {
+    return BalanceMessages.sum(
+        Stream.concat(
+            bill.items().stream().map(Balance::of), bill.extras().stream().map(Balance::of)));
+  }
+
+  private static Optional<PurchaseBalance.Builder> balanceWithMembers(
+      CustomerBill bill, CallContext call) {
+    var members = bill.items().stream().map(Item::booking).toList();
+    return balanceOf(bill).map(sum -> sum.addAllMembers(MemberMessages.of(members, call)));
+  }
+
   private Bill show(String name, Bills.Found found, CallContext call) {
     var bill = found.bill();
     var signer = reads.vouchers().codes(call).signer();
@@ -181,10 +196,12 @@ public record BillRpcHandler(OrderReads reads, Predicate<User> isUnproved) {
           .getGiftsMinorList()
           .forEach(minor -> shown.addGifts(MoneyCodec.toProto(minor, extras.currency())));
     }
-    BalanceMessages.sum(
-            Stream.concat(
-                bill.items().stream().map(Balance::of), bill.extras().stream().map(Balance::of)))
-        .ifPresent(message::setBalance);
+    balanceOf(bill).ifPresent(message::setBalance);
+    bill.items().stream()
+        .filter(item -> name.equals(BookingRefs.nameOf(item.booking()) + BookingName.BILL))
+        .findFirst()
+        .flatMap(named -> balanceWithMembers(bill.keptWith(named), call))
+        .ifPresent(message::setKeptBalance);
     var user = found.user().orElse(null);
     if (user == null) {
       return message.build();

@@ -56,14 +56,13 @@ public final class BookingMessages {
     if (wanted.isEmpty()) {
       return response;
     }
-    PurchaseReader purchases;
     try {
-      purchases =
+      var purchases =
           await(PurchaseReader.readNamed(wanted, call.seats(), call.timeout().dividedBy(4)));
+      return complete(response, purchases, true, call);
     } catch (RuntimeException unread) {
       return response;
     }
-    return complete(response, purchases, true, call);
   }
 
   /** Returns the messages of stored bookings. It fails if a purchase cannot be read in time. */

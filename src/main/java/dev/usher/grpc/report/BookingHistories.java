@@ -101,6 +101,7 @@ final class BookingHistories {
         BookingHistory.newBuilder()
             .setTelephone(telephone)
             .setBuyerTelephone(savedTelephone.orElse(telephone))
+            .setBuyerNote(contact.map(Contact::note).orElse(""))
             .setNote(noted.getNote())
             .setBooking(stored.message())
             .setBuyer(people.of(booking, buyerOf(booking)))

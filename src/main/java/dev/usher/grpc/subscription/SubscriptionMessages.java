@@ -9,6 +9,7 @@ import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.agreement.LapsedSubscription;
 import dev.usher.grpc.balance.BalanceMessages;
+import dev.usher.grpc.balance.MemberMessages;
 import dev.usher.grpc.booking.BookingProtoMapper;
 import dev.usher.grpc.booking.OfferedActions;
 import dev.usher.grpc.order.OrderProtoMapper;
@@ -65,7 +66,14 @@ record SubscriptionMessages(HeldSubscription held, boolean keepsNights, CallCont
             purchases,
             call));
     purchases.forEach(each -> shown.addPurchases(each.name()));
-    BalanceMessages.sum(purchases.stream().map(Purchase::balance)).ifPresent(shown::setBalance);
+    var inScope = call.eventsInScope();
+    var members =
+        purchases.stream()
+            .flatMap(each -> each.members().stream())
+            .filter(member -> inScope.test(member.getEventId()))
+            .toList();
+    BalanceMessages.sum(purchases.stream().map(Purchase::balance))
+        .ifPresent(sum -> shown.setBalance(sum.addAllMembers(MemberMessages.of(members, call))));
     if (!isShown) {
       return shown.build();
     }

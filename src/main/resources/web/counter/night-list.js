@@ -1,0 +1,70 @@
+/** The nights to which tickets or a reservation can change: those of the same production first, then all others. */
+
+import { ownWords } from '../shared/own-words.js';
+import { html, useState } from '../shared/preact.js';
+import { number } from '../shared/words.js';
+import { TextField } from '../staff/fields.js';
+import { useFirstControl } from '../staff/first-control.js';
+import { Card } from '../staff/layout.js';
+import { matches } from '../staff/matches.js';
+import { when } from '../staff/words.js';
+import { t } from './words.js';
+
+/** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
+
+export const nightWords = ownWords({
+  en: {
+    choose: 'Choose the night',
+    other: 'Other night',
+    otherEvents: 'Other events',
+    own: 'The present night, for other seats',
+    free: (count = '') => `${count} free`,
+    none: 'No event matches.',
+  },
+  de: {
+    choose: 'Termin wählen',
+    other: 'Anderer Termin',
+    otherEvents: 'Andere Veranstaltungen',
+    own: 'Der bisherige Termin, für andere Plätze',
+    free: (count = '') => `${count} frei`,
+    none: 'Keine Veranstaltung passt.',
+  },
+});
+
+/** @param {{ events: EventJson[], own?: EventJson, onChoose: (name: string) => void }} props `own` is the present night */
+export function NightList({ events, own, onChoose }) {
+  const [text, setText] = useState('');
+  const { ref } = useFirstControl();
+  const found = events.filter((each) =>
+    matches(text, each.displayName, each.venueDisplayName, when(each.startTime, each.timeZone)),
+  );
+  /** @param {EventJson} event */
+  const isSame = ({ run, displayName }) => (own?.run ? run === own.run : displayName === own?.displayName);
+  const [same, others] = [found.filter(isSame), found.filter((each) => !isSame(each))];
+  /** @param {Event} submit */
+  const takeFirst = (submit) => {
+    submit.preventDefault();
+    const { name } = same[0] ?? others[0] ?? {};
+    if (name && text.trim()) onChoose(name);
+  };
+  /** @param {EventJson} event */
+  const night = ({ name = '', displayName, venueDisplayName, startTime, timeZone, freeSeatCount = 0 }) => html`
+    <li key=${name}>
+      <button class="quiet" name="newEvent" value=${name} onClick=${() => onChoose(name)}>
+        <b>${when(startTime, timeZone)}</b>
+        <span><bdi>${displayName}</bdi> <small><bdi>${name === own?.name ? nightWords.own : venueDisplayName}</bdi></small></span>
+        <span>${nightWords.free(number(freeSeatCount))}</span>
+      </button>
+    </li>`;
+  return html`
+    <div class="new-seats nights">
+      <${Card} title=${nightWords.choose}>
+        <form ref=${ref} onSubmit=${takeFirst}>
+          <${TextField} label=${t.findEvent} name="event" type="search" value=${text} onChange=${setText} />
+        </form>
+        ${same.length > 0 && html`<ul>${same.map(night)}</ul>`}
+        ${others.length > 0 && html`<h3>${nightWords.otherEvents}</h3><ul>${others.map(night)}</ul>`}
+        ${found.length === 0 && html`<p class="hint">${events.length > 0 ? nightWords.none : t.noEvents}</p>`}
+      <//>
+    </div>`;
+}
