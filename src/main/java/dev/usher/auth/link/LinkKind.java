@@ -5,7 +5,7 @@ import dev.usher.directory.LinkCounts;
 import java.time.Duration;
 
 /**
- * Every kind of link that opens something without a login (docs/reference/guests.md#links). A link
+ * Every kind of link that opens something without a login (docs/reference/links.md). A link
  * has a <em>scope</em>, which is what it reaches, an <em>end</em>, and a <em>version</em>. The
  * token signs the version, so raising it ends the link. Every link of a user also signs how often
  * staff have ended all links of that user.

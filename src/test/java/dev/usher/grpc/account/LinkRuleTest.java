@@ -49,7 +49,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /**
- * The rule for links (docs/reference/guests.md#links): each has a scope, an end and a version.
+ * The rule for links (docs/reference/links.md): each has a scope, an end and a version.
  *
  * <p>A buyer has an $order with a gift and the parts $first and $second, $another booking, and a
  * bill of two reservations, $kept and $keptToo.
@@ -371,7 +371,7 @@ class LinkRuleTest {
   @Test
   void everyKindAndEveryMethodThatTakesALinkHasItsRow() throws IOException {
     assertThat(ROWS).map(Row::kind).contains(LinkKind.values());
-    assertThat(Files.readString(Path.of("docs/reference/guests.md")))
+    assertThat(Files.readString(Path.of("docs/reference/links.md")))
         .contains(Stream.of(LinkKind.values()).map(kind -> "`" + kind + "`").toList());
     assertThat(
             Stream.concat(BY_NAME.stream(), BY_TOKEN.stream())

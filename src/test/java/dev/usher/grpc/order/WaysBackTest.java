@@ -56,7 +56,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Walks the table of docs/guides/corrections.md. A ticket costs 32.10, reduced 21.40, and online a
+ * Walks the table of docs/guides/refunds.md. A ticket costs 32.10, reduced 21.40, and online a
  * fee of 1.19 more. A subscription of two dates costs 42.80. Amounts are in cents.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -234,7 +234,7 @@ class WaysBackTest {
 
   private static Stream<Arguments> cells() throws IOException {
     var rows =
-        Files.readAllLines(Path.of("docs/guides/corrections.md")).stream()
+        Files.readAllLines(Path.of("docs/guides/refunds.md")).stream()
             .dropWhile(line -> !line.startsWith("| paid for |"))
             .takeWhile(line -> !line.isEmpty())
             .map(line -> Splitter.on('|').trimResults().omitEmptyStrings().splitToList(line))
