@@ -202,7 +202,7 @@ class WaysBackTest {
         switch (way) {
           case "card", "voucher" ->
               place("owner", "CreateOrder", basket + "payment_method: '$card'");
-          case "paying first" -> place("owner", "CreateOrder", basket + "way_to_pay: 'ideal'");
+          case "iDEAL" -> place("owner", "CreateOrder", basket + "way_to_pay: 'ideal'");
           case "cash" -> place("clerk", "SellOrder", atCounter + "$cash");
           case "terminal" ->
               place(
@@ -217,7 +217,7 @@ class WaysBackTest {
           }
         };
     scene.put("$it", bought.getName());
-    if (way.equals("paying first")) {
+    if (way.equals("iDEAL")) {
       edge.answerAtBank(bought.getName(), bought.getNextActionUri(), true);
       edge.awaitValue(this::order, Order::hasProviderRefundEndTime);
       // That leaves a paid order as it is, and delivers it.
@@ -285,7 +285,7 @@ class WaysBackTest {
         Map.of(
                 "card",
                 "provider",
-                "paying first",
+                "iDEAL",
                 "provider",
                 "transfer",
                 "transfers",
