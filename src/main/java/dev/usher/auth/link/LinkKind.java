@@ -5,10 +5,10 @@ import dev.usher.directory.LinkCounts;
 import java.time.Duration;
 
 /**
- * Every kind of link that opens something without a login (docs/reference/links.md). A link
- * has a <em>scope</em>, which is what it reaches, an <em>end</em>, and a <em>version</em>. The
- * token signs the version, so raising it ends the link. Every link of a user also signs how often
- * staff have ended all links of that user.
+ * Every kind of link that opens something without a login (docs/reference/links.md). A link has a
+ * <em>scope</em>, which is what it reaches, an <em>end</em>, and a <em>version</em>. The token
+ * signs the version, so raising it ends the link. Every link of a user also signs how often staff
+ * have ended all links of that user.
  *
  * <p>A key that is limited to events gets the first three kinds only with the narrower scope of
  * {@link LinkSigner#forOneSale}.

@@ -56,8 +56,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Walks the table of docs/guides/refunds.md. A ticket costs 32.10, reduced 21.40, and online a
- * fee of 1.19 more. A subscription of two dates costs 42.80. Amounts are in cents.
+ * Walks the table of docs/guides/refunds.md. A ticket costs 32.10, reduced 21.40, and online a fee
+ * of 1.19 more. A subscription of two dates costs 42.80. Amounts are in cents.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.SAME_THREAD)
