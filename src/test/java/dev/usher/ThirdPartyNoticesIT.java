@@ -53,7 +53,8 @@ class ThirdPartyNoticesIT {
         Files.writeString(Path.of("src/main/resources", NOTICES), expected);
       } else {
         assertThat(read(usher, usher.getEntry(NOTICES)).lines().toList())
-            .withFailMessage("%s is outdated; see \"A library\" in docs/internals/recipes.md", NOTICES)
+            .withFailMessage(
+                "%s is outdated; see \"A library\" in docs/internals/recipes.md", NOTICES)
             .isEqualTo(expected.lines().toList());
       }
     }

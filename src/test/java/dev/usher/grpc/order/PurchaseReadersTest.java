@@ -118,7 +118,9 @@ class PurchaseReadersTest {
    */
   private static final Map<String, Integer> MAILS =
       Map.of(
-          "imported bought|.* (child|not paid|written off|disputed|dashboard|days)|reserved returned", 0,
+          "imported bought|.* (child|not paid|written off|disputed|dashboard|days)|reserved"
+              + " returned",
+              0,
           // Each booking of the show gets the notice.
           "cash added, cancelled", 2);
 

@@ -419,7 +419,17 @@ class WaysBackTest {
         "FINANCE",
         "CorrectMethod",
         "name: '$it' not_paid: true expected_total " + eur(total) + WHY);
-    assertThat(scene.call(Shift.class, "clerk", "GetShift", "name: '$shift'")).isEqualTo(counted);
+    var later = scene.call(Shift.class, "clerk", "GetShift", "name: '$shift'");
+    long lateCents = way.equals("cash") ? -total : 0;
+    assertThat(cents(later.getLateCash())).isEqualTo(lateCents);
+    assertThat(cents(later.getRemainingDifference()))
+        .isEqualTo(cents(counted.getDifference()) - lateCents);
+    assertThat(
+            later.toBuilder()
+                .clearLateCash()
+                .setRemainingDifference(counted.getDifference())
+                .build())
+        .isEqualTo(counted);
     assertThat(openInvoices()).containsExactly(cents(order().getPaymentDue()));
     assertThat(scene.call(Booking.class, "clerk", "GetBooking", "name: '$part'").getOrderUnpaid())
         .isTrue();
