@@ -530,7 +530,7 @@ class InvoiceLettersTest {
     var inTime = onlyMail();
     scene.things.call("FINANCE", "SendInvoice", request);
     assertThat(scene.mails()).isEmpty();
-    house.advanceTime(Duration.ofDays(16));
+    house.advanceTime(Duration.ofDays(92));
     scene.act("clerk", "SendInvoice", "name: '$first'");
     var late = onlyMail();
 

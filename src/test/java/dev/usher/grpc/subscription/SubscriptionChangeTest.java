@@ -319,7 +319,7 @@ class SubscriptionChangeTest {
     assertThat(whole.getBalance().getToPay().getUnits()).isEqualTo(96);
     assertThat(List.of(ofOneEvent, onBill))
         .map(Booking::getSubscriptionBalance)
-        .containsOnly(whole.getBalance());
+        .containsOnly(whole.getBalance().toBuilder().clearMembers().build());
     assertThat(whole.getActionsList())
         .contains(Action.ACTION_EXCHANGE, Action.ACTION_TAKE_BACK, Action.ACTION_PRINT);
     assertThat(
