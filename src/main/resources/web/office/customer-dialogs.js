@@ -17,7 +17,6 @@ import {
 } from './customer-field.js';
 import { c } from './customer-words.js';
 import { useMailMove } from './mail-move.js';
-import { SCAN } from './report-parts.js';
 
 /** @import { CustomerFileJson, CustomerRecordJson as Customer, ErasureJson } from '@api/customer/v1/customer_service_pb.js' */
 
@@ -151,27 +150,18 @@ export function UndoMergeDialog({ customer, other, onDone, onClose }) {
 /** @param {Props} props */
 export function EndLinksDialog({ customer, onDone, onClose }) {
   const once = useRequestId();
-  const similar = useLoaded(
-    () => api(CUSTOMERS, 'SearchCustomers', { similarTo: customer.name }, SCAN),
-    [customer.name],
-  );
-  const others = similar.value?.customers;
   const [replaceCodes, setReplaceCodes] = useState(Boolean(customer.email));
+  const mail = useMailMove({ user: replaceCodes ? customer.name : undefined, why: 'wrong' });
   const action = async () => {
-    await once({ name: customer.name, replaceCodes }, (request) => api(CUSTOMERS, 'EndCustomerLinks', request));
-    notify(replaceCodes ? c.linksAndCodesEnded : c.linksEnded);
+    await once({ name: customer.name, move: mail.move }, (request) => api(CUSTOMERS, 'EndCustomerLinks', request));
+    notify(mail.move ? c.linksAndCodesEnded : c.linksEnded);
     onDone(customer);
   };
   return html`
-    <${Confirm} title=${c.endLinks} label=${c.endLinks} isDanger texts=${c.problems} ...${{ action, onClose }}
+    <${Confirm} title=${c.endLinks} label=${c.endLinks} disabled=${!mail.isReady} isDanger texts=${c.problems} ...${{ action, onClose }}
       head=${html`<${CustomerSummary} customer=${customer} />`} text=${c.endLinksText}>
-      ${
-        others &&
-        html`
-        <p role="alert"><b>${c.mergeFirst}</b> ${c.mergeFirstText}</p>
-        ${others.map((/** @type {Customer} */ other) => html`<${CustomerSummary} customer=${other} />`)}`
-      }
       <${CheckField} label=${c.replaceCodes} hint=${c.replaceCodesHint} value=${replaceCodes} onChange=${setReplaceCodes} />
+      ${mail.fields}
       <p>${customer.email ? c.newLinksByEmail : c.newLinksByLetter}</p>
       <p><b>${c.loggedOut}</b> ${c.loggedOutText}</p>
       <p>${c.mailboxText}</p>

@@ -90,8 +90,6 @@ export const c = ownWords({
     endLinks: 'End all links',
     endLinksText:
       'For stolen or lost mail. Every link to a purchase of this customer or its merged duplicates stops working.',
-    mergeFirst: 'These may be the same person.',
-    mergeFirstText: 'Their tickets and vouchers keep their codes. Merge those that are this person first.',
     newLinksByEmail: 'The customer gets new links in the shop, with “Get your tickets by email”.',
     newLinksByLetter:
       'This customer has no email address. Print the new tickets, and the letter for open reservations, again.',
@@ -215,9 +213,6 @@ export const c = ownWords({
     endLinks: 'Alle Links sperren',
     endLinksText:
       'Für gestohlene oder verlorene Post. Kein Link zu einem Kauf dieser Person oder ihrer zusammengeführten Dubletten funktioniert danach noch.',
-    mergeFirst: 'Das ist vielleicht dieselbe Person.',
-    mergeFirstText:
-      'Deren Karten und Gutscheine behalten ihre Codes. Führen Sie zuerst zusammen, was zu dieser Person gehört.',
     newLinksByEmail: 'Neue Links gibt es im Shop unter „Karten per E-Mail erhalten“.',
     newLinksByLetter:
       'Diese Person hat keine E-Mail-Adresse. Drucken Sie die neuen Karten und den Brief zu offenen Reservierungen neu.',

@@ -17,6 +17,7 @@ const t = ownWords({
     moves: 'Goes to the new address:',
     loses: 'Gets no more mail:',
     others: 'Also move these, if they are the same person’s',
+    othersInPlace: 'Also replace the codes of these, if they are the same person’s',
     unnamed: 'A guest',
     why: 'Could somebody else read the earlier mails?',
     choose: 'Please choose',
@@ -29,6 +30,7 @@ const t = ownWords({
     moves: 'Geht an die neue Adresse:',
     loses: 'Bekommt keine E-Mails mehr:',
     others: 'Auch das umstellen, wenn es derselben Person gehört',
+    othersInPlace: 'Auch diese Codes ersetzen, wenn sie derselben Person gehören',
     unnamed: 'Ein Gast',
     why: 'Konnte jemand anderes die früheren E-Mails lesen?',
     choose: 'Bitte wählen',
@@ -48,12 +50,13 @@ const idOf = ({ key }) => `${key?.user} ${key?.email}`;
  * @param {object} change
  * @param {string} [change.user] whose mail moves
  * @param {string} [change.from] the address that is corrected; absent for an account that is given back
- * @param {string} change.to the address as typed; empty to remove it
+ * @param {string} [change.to] the address as typed; empty to remove it, and absent if only the codes are replaced
  * @param {'wrong' | ''} [change.why] the answer that the dialog begins with
  * @param {string[]} [change.payers] addresses of the person's orders that are ticked at first
  */
 export function useMailMove({ user, from, to, why: firstWhy = '', payers = [] }) {
-  const wanted = to.trim().toLowerCase();
+  const isInPlace = to === undefined;
+  const wanted = to?.trim().toLowerCase() ?? '';
   const isChanged = Boolean(user) && wanted !== from;
   const preview = useLoaded(
     async () =>
@@ -66,12 +69,14 @@ export function useMailMove({ user, from, to, why: firstWhy = '', payers = [] })
   const [why, setWhy] = useState(/** @type {string} */ (firstWhy));
   /** @type {MailRecordJson[]} */
   const records = preview.value?.records ?? [];
-  const own = records.find((each) => each.own && each.key?.email);
-  const others = records.filter((each) => !each.own && (each.follows || each.key?.email !== wanted));
+  const own = records.find((each) => each.own && each.key?.email && !isInPlace);
+  const others = records
+    .filter((each) => !each.own && (each.follows || each.key?.email !== wanted))
+    .filter((each) => !(isInPlace && each.sameCustomer));
   /** @param {MailRecordJson} record */
   const isTicked = (record) =>
     ticks[idOf(record)] ?? Boolean(record.follows || (record.sameCustomer && payers.includes(record.key?.email ?? '')));
-  const asksWhy = [...(own ? [own] : []), ...others.filter(isTicked)].some(hasCodes);
+  const asksWhy = !isInPlace && [...(own ? [own] : []), ...others.filter(isTicked)].some(hasCodes);
   /** @type {MailMoveJson | undefined} */
   const move = preview.value?.available
     ? {
@@ -93,7 +98,7 @@ export function useMailMove({ user, from, to, why: firstWhy = '', payers = [] })
       others.length > 0 &&
       html`
       <fieldset class="check-list">
-        <legend>${t.others}</legend>
+        <legend>${isInPlace ? t.othersInPlace : t.others}</legend>
         <div class="check-options">${others.map(row)}</div>
       </fieldset>`
     }

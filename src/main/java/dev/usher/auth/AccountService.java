@@ -388,10 +388,7 @@ final class AccountService {
     boolean isLost = request.password().isEmpty() && call.hasSecondFactorRules();
     return user.thenCompose(
         found ->
-            setTotp(
-                    found,
-                    SetTotp.newBuilder().setEndsSessions(isLost && found.hasSecondFactor()),
-                    call)
+            setTotp(found, SetTotp.newBuilder().setEndsSessions(isLost), call)
                 .thenApply(done -> new FoundUser(found)));
   }
 

@@ -77,6 +77,13 @@ final class MailMoveHandler {
     for (var each : moving) {
       follow(timeMs, each, target, !move.getStaffUserId().isEmpty());
     }
+    if (command.hasSetContact()) {
+      before.stream()
+          .map(Before::user)
+          .filter(user -> user.guest() && !user.userId().equals(target.userId()))
+          .filter(user -> move.getStayingIdsList().contains(user.userId()))
+          .forEach(users::put);
+    }
     if (command.hasConfirmEmail() || command.hasGiveBackAccount()) {
       noteTakenAlong(get(target.userId()), followers);
     }
@@ -106,6 +113,7 @@ final class MailMoveHandler {
 
   private static boolean isWellFormed(MoveMail move) {
     return move.getFollowersCount() <= AccountDirectoryLimits.MAX_FOLLOWERS
+        && move.getStayingIdsCount() <= AccountDirectoryLimits.MAX_FOLLOWERS
         && move.getStaffUserId().length() <= AccountDirectoryLimits.MAX_ID_LENGTH;
   }
 
@@ -133,12 +141,13 @@ final class MailMoveHandler {
     if (movesItself || borrows) {
       links.endPayLinks(timeMs, user.userId());
     }
-    if (user.guest() && !from.equals(to)) {
-      // Anybody can buy with any address, and that session would read the new one.
+    if (user.guest()) {
+      // Its session may be a stranger's or on a lost phone, and would read the new address and
+      // codes.
       sessions.endAll(user.userId(), "");
-      if (byStaff) {
-        customers.noteCorrection(timeMs, user.userId());
-      }
+    }
+    if (user.guest() && byStaff && !from.equals(to)) {
+      customers.noteCorrection(timeMs, user.userId());
     }
   }
 

@@ -80,7 +80,11 @@ public final class AddressMove {
   /** Plans the correction of a guest's address, or of one of its purchases. */
   public static AddressMove ofGuest(
       String userId, MailMove choice, boolean byStaff, CallContext call) {
-    return new AddressMove(userId, choice, byStaff, call);
+    var planned = new AddressMove(userId, choice, byStaff, call);
+    keys("move.except", choice.getExceptList(), call).stream()
+        .limit(AccountDirectoryLimits.MAX_FOLLOWERS)
+        .forEach(key -> planned.move.addStayingIds(key.getUserId()));
+    return planned;
   }
 
   /** Plans the move of the calling account to the address that it confirms. */
@@ -109,12 +113,11 @@ public final class AddressMove {
     return planned;
   }
 
-  /** Plans new codes for all that a customer has, and an account lists, where it is. */
-  static AddressMove inPlace(String userId, boolean replacesCodes, CallContext call) {
-    var choice = MailMove.newBuilder().setReplaceCodes(replacesCodes).build();
+  /** Plans new codes for all that a customer has, at the addresses where it is. */
+  static AddressMove inPlace(String userId, MailMove choice, CallContext call) {
     var planned = new AddressMove(userId, choice, true, call);
     var users =
-        replacesCodes
+        choice.getReplaceCodes()
             ? call.readDirectory(view -> view.contactOf(userId).orElseThrow().users())
             : List.<User>of();
     for (var user : users) {
@@ -123,7 +126,7 @@ public final class AddressMove {
               user.account().getBookingAddressesList().stream().map(BookingAddress::getEmail))
           .forEach(email -> planned.move.addFollowersBuilder().setUserId(userId).setEmail(email));
       if (!user.guest()) {
-        planned.takeAlong(MailRecords.ofAccount(user, call));
+        planned.takeAlong(MailRecords.ofStolenAccount(user, call));
       }
     }
     return planned;

@@ -56,7 +56,7 @@ public final class LinkRevocation {
     }
     var command = DirectoryCommand.newBuilder();
     command.getEndAllLinksBuilder().setUserId(userId);
-    var move = AddressMove.inPlace(userId, in.getReplaceCodes(), call);
+    var move = AddressMove.inPlace(userId, in.getMove(), call);
     move.propose(call.requestKey(), command, userId);
     move.replaceCodes(Set.of());
     return Empty.getDefaultInstance();

@@ -136,7 +136,7 @@ final class MailRecords {
               var own = view.contactOf(guest.userId(), "", "").orElseThrow();
               var email = wrong.orElse(own.email());
               if (email.equals(own.email())) {
-                search.addOwn(own.users(), email);
+                search.addCustomer(own.users(), email);
               }
               for (var user : own.users()) {
                 addressesOf(user).forEach(other -> search.add(user, other, Kind.STAYS));
@@ -161,6 +161,24 @@ final class MailRecords {
     found.put(
         List.of(person.guest() ? customerId : "", email),
         new Found(customerId, name, users, email, Kind.OWN, List.of()));
+  }
+
+  /**
+   * Adds the guest's own record, and one for each other user of its customer at the same address.
+   * Those follow, but a merge may have joined two people who share a mailbox.
+   */
+  private void addCustomer(List<User> users, String email) {
+    var apart =
+        users.stream()
+            .filter(user -> user.guest() && user.hasEmail() && user.email().equals(email))
+            .filter(user -> !user.userId().equals(person.userId()))
+            .toList();
+    addOwn(users.stream().filter(user -> !apart.contains(user)).toList(), email);
+    for (var user : apart) {
+      found.put(
+          List.of(customerId, email, user.userId()),
+          new Found(customerId, user.displayName(), List.of(user), email, Kind.FOLLOWS, List.of()));
+    }
   }
 
   /** A purchase of another account stays: that account would read the new address. */

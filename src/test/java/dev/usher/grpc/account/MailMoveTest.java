@@ -108,6 +108,7 @@ class MailMoveTest {
           correct a reservation | replace, also guest | online counter gift | online counter gift
           guest corrects | replace | online | online
           end links | replace | | counter gift
+          end links | replace, also guest | | online counter gift
           end account's links | replace | | own online counter gift partners
           """)
   void everyWayMovesWhatThePersonHasAndReplacesCodesOnlyOnRequest(
@@ -156,10 +157,9 @@ class MailMoveTest {
           scene
               .put("$token", scene.get("$guestToken"))
               .call("owner", "RedirectBooking", "name: '$online' correct_guest: true" + to);
-      case "end links" ->
-          scene.call("clerk", "EndCustomerLinks", "name: '$customer' replace_codes: true");
+      case "end links" -> scene.call("clerk", "EndCustomerLinks", "name: '$customer' " + move);
       case "end account's links" ->
-          scene.call("clerk", "EndCustomerLinks", "name: '$user' replace_codes: true");
+          scene.call("clerk", "EndCustomerLinks", "name: '$user' " + move);
       default -> throw new AssertionError(way);
     }
   }
@@ -174,6 +174,36 @@ class MailMoveTest {
     assertThat(listed()).hasSize(4).isEqualTo(before);
     scene.put("$token", scene.get("$guestToken"));
     assertThat(scene.reason("owner", "GetBooking", "name: '$online'")).startsWith("SESSION_");
+  }
+
+  @Test
+  void aGuestsLostPhoneGetsNoNewCodes() {
+    scene.call("clerk", "EndCustomerLinks", "name: '$guest' " + NEW_CODES);
+
+    assertThat(withNewCodes()).containsExactly("online");
+    scene.put("$token", scene.get("$guestToken"));
+    assertThat(scene.reason("owner", "GetBooking", "name: '$online'")).startsWith("SESSION_");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"$customer, $guest, counter gift", "$guest, $customer, online"})
+  void aPartnerWhoWasMergedIntoTheSameCustomerCanStay(String moving, String staying, String moved) {
+    scene.call("clerk", "MergeCustomer", "name: '$customer' other: '$guest'");
+    var oldLinks = linksMailedTo("$email");
+    assertThat(preview("clerk", moving))
+        .filteredOn(each -> each.getFollows() && !each.getOwn())
+        .map(each -> each.getKey().getUser())
+        .containsExactly(scene.get(staying));
+
+    scene.call(
+        "clerk",
+        "UpdateContact",
+        "name: '%s' email: '$next' move { replace_codes: true except { user: '%s' email: '$email' } }"
+            .formatted(moving, staying));
+
+    assertThat(mailedAt("$next")).isEqualTo(words(moved, " "));
+    assertThat(withNewCodes()).isEqualTo(words(moved, " "));
+    assertThat(openedBy(oldLinks)).isEqualTo(mailedAt("$email"));
   }
 
   @Test

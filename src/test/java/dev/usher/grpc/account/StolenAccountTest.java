@@ -106,9 +106,15 @@ class StolenAccountTest {
   void anOperatorsRemovalOfASecondFactorEndsTheSessionsAndTheOwnersOwnDoesNot() {
     owner.enableTotp();
     owner.ok("auth/DisableTotp", Map.of("name", "users/me", "password", PASSWORD));
-    operator.ok("auth/DisableTotp", Map.of("name", account));
     owner.enableTotp();
 
+    operator.ok("auth/DisableTotp", Map.of("name", account));
+
+    assertThat(owner.reason("auth/GetUser", ME)).isEqualTo("SESSION_EXPIRED");
+  }
+
+  @Test
+  void theStepForALostPhoneAlsoLogsOutAnAccountWithoutASecondFactor() {
     operator.ok("auth/DisableTotp", Map.of("name", account));
 
     assertThat(owner.reason("auth/GetUser", ME)).isEqualTo("SESSION_EXPIRED");
