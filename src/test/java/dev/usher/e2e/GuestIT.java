@@ -192,7 +192,7 @@ class GuestIT {
     signUp(open("/account"));
 
     var tab = open(mailedLink(email, "confirm"));
-    tab.getByText("Please log in to the account with this address").waitFor();
+    tab.getByText("Please log in first").waitFor();
     assertFits(tab);
     tab.locator("main").getByText("Log in", new Locator.GetByTextOptions().setExact(true)).click();
     logIn(tab, PASSWORD);

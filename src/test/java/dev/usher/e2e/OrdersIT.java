@@ -675,7 +675,7 @@ class OrdersIT {
         new BrowserCounter(fixture.browser(), fixture.site(), CounterIT.newClerk(fixture)).page;
     page.navigate(fixture.site() + "/office/" + order);
     new BrowserOffice(page).more("Send tickets again");
-    page.getByText("its tickets and vouchers new codes").waitFor();
+    page.getByText("always gets a new link and new codes").waitFor();
     page.context().close();
   }
 

@@ -610,12 +610,16 @@ public final class HouseModel {
 
   /** The language of the mails of a booking or an order, and their vouchers and failed refunds. */
   public void compareDebts(ModelPayer payer, List<ModelMail.Delivered> mailed) {
-    var made = payer.newVouchers();
-    // A mail has a voucher's balance at the time, which is 0 after its return.
-    boolean areUnspent =
-        orders().stream()
-            .allMatch(order -> Collections.disjoint(order.spent.keySet(), made.keySet()));
     for (var mail : mailed) {
+      var made = new HashMap<>(payer.newVouchers());
+      if (mail.kind().equals("refund")) {
+        // The mail of a return for credit has the voucher, although that belongs to the payer.
+        chainOf(payer).forEach(each -> made.putAll(each.newVouchers()));
+      }
+      // A mail has a voucher's balance at the time, which is 0 after its return.
+      boolean areUnspent =
+          orders().stream()
+              .allMatch(order -> Collections.disjoint(order.spent.keySet(), made.keySet()));
       Expect.that(
           !languages.containsKey(mail.to())
               || mail.text().isGerman() == languages.get(mail.to()).equals("de"),
