@@ -176,9 +176,14 @@ class MailMoveTest {
     assertThat(scene.reason("owner", "GetBooking", "name: '$online'")).startsWith("SESSION_");
   }
 
-  @Test
-  void aGuestsLostPhoneGetsNoNewCodes() {
-    scene.call("clerk", "EndCustomerLinks", "name: '$guest' " + NEW_CODES);
+  @ParameterizedTest
+  @CsvSource({
+    "EndCustomerLinks, name: '$guest'",
+    "UpdateContact, name: '$guest' email: '$next'",
+    "RedirectBooking, name: '$online' email: '$next'"
+  })
+  void aGuestsLostPhoneGetsNoNewCodes(String method, String request) {
+    scene.call("clerk", method, request + " " + NEW_CODES);
 
     assertThat(withNewCodes()).containsExactly("online");
     scene.put("$token", scene.get("$guestToken"));

@@ -46,6 +46,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -120,9 +121,10 @@ class PurchaseReadersTest {
       Map.of(
           "imported bought|.* (child|not paid|written off|disputed|dashboard|days)|reserved"
               + " returned",
-              0,
+          0,
           // Each booking of the show gets the notice.
-          "cash added, cancelled", 2);
+          "cash added, cancelled",
+          2);
 
   /**
    * A line of the table.
@@ -496,7 +498,7 @@ class PurchaseReadersTest {
           assertThat(mail.text())
               .contains("Please pay €" + row.get("to pay") + ".00", "Our account: IBAN 1");
         } else {
-          checkRequest(mail.text());
+          checkRequest(mail.text(), true);
           checkSummary(mail.text(), row.inMails());
           assertThat(
                   Pattern.compile("(?:can collect|will refund) €(\\d+)")
@@ -521,23 +523,25 @@ class PurchaseReadersTest {
       }
     }
 
-    /** A text asks once for what is invoiced, with a reference that leads to the purchase. */
-    private void checkRequest(String text) {
+    /**
+     * A text asks once for what is invoiced, with a reference that leads to the purchase. Only a
+     * mail says that it is overdue.
+     */
+    private void checkRequest(String text, boolean isMail) {
       assertThat(text).doesNotContainPattern("(?i)set.off");
       if (row.invoiced() == 0) {
         assertThat(text).doesNotContain("Please transfer");
         return;
       }
+      var request =
+          isMail && dueDay().isBefore(LocalDate.now(ZoneOffset.UTC).minusDays(1))
+              ? "Please transfer €%d.00 now. It was due on %s, and is overdue."
+              : "Please transfer €%d.00 by %s.";
+      var day = dueDay().format(DateTimeFormatter.ofPattern("d MMMM y", Locale.ENGLISH));
       assertThat(text)
           .containsOnlyOnce("Please transfer")
           .containsOnlyOnce("reference")
-          .contains(
-              "Please transfer €"
-                  + row.invoiced()
-                  + ".00 by "
-                  + dueDay().format(DateTimeFormatter.ofPattern("d MMMM y", Locale.ENGLISH))
-                  + ".",
-              "Our account: IBAN 1");
+          .contains(request.formatted(row.invoiced(), day), "Our account: IBAN 1");
       var reference = text.replaceFirst("(?s).*Give the reference ([^.]+).*", "$1");
       assertThat(check("FINANCE", "SearchBookings", "query: '" + reference + "'")).isPositive();
     }
@@ -547,7 +551,7 @@ class PurchaseReadersTest {
     }
 
     private void checkInvoice(String text) {
-      checkRequest(text);
+      checkRequest(text, false);
       if (row.invoiced() > 0 || text.contains("This invoice")) {
         assertThat(text).containsOnlyOnce(row.inLetters("%s: €%s.00", " ") + " This invoice");
       }
