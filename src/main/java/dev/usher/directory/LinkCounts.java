@@ -7,6 +7,7 @@ import dev.usher.directory.proto.EndedLinks;
 import dev.usher.replica.ClusterFeature;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -27,8 +28,15 @@ public final class LinkCounts {
   private final GuestTable guests;
   private final SessionTable sessions;
   private final CustomerHandler customers;
+  private final IntSupplier clusterVersion;
 
-  LinkCounts(UserTable users, GuestTable guests, SessionTable sessions, CustomerHandler customers) {
+  LinkCounts(
+      UserTable users,
+      GuestTable guests,
+      SessionTable sessions,
+      CustomerHandler customers,
+      IntSupplier clusterVersion) {
+    this.clusterVersion = clusterVersion;
     this.customers = customers;
     this.users = users;
     this.guests = guests;
@@ -51,13 +59,13 @@ public final class LinkCounts {
    * Ends all links of a customer and its duplicates. It also ends the links of other users with an
    * address of them or of their purchases, since those were mailed to the same mailbox.
    */
-  DirectoryResult endAll(long timeMs, String userId, int clusterVersion) {
+  DirectoryResult endAll(long timeMs, String userId) {
     var person = personOf(userId);
     if (person.isEmpty()) {
       return DirectoryResults.notFound("users/" + userId);
     }
     var emails = new LinkedHashSet<String>();
-    boolean keepsProof = ClusterFeature.KEPT_ADDRESSES.isOn(clusterVersion);
+    boolean keepsProof = ClusterFeature.KEPT_ADDRESSES.isOn(clusterVersion.getAsInt());
     for (var user : person) {
       emails.add(user.email());
       if (keepsProof) {
@@ -176,15 +184,17 @@ public final class LinkCounts {
   }
 
   /**
-   * Stores the user's new counts. A session that a link has given to a guest would be given the new
-   * links, and therefore ends with the old.
+   * Stores the user's new counts. A guest's session reads all that its links have opened, and the
+   * guest has no password to end it with. So it ends with the links. Before cluster version 10,
+   * only a session that a link had given ended.
    */
   private void store(long timeMs, User user, EndedLinks.Builder ended, String keptSessionId) {
     users.put(
         user.withAccount(user.account().toBuilder().setEndedLinks(ended.setTimeMillis(timeMs))));
     if (user.guest()
-        && sessions.sessionsOf(user.userId()).stream()
-            .anyMatch(session -> session.isByLink(user))) {
+        && (ClusterFeature.MAIL_MOVES.isOn(clusterVersion.getAsInt())
+            || sessions.sessionsOf(user.userId()).stream()
+                .anyMatch(session -> session.isByLink(user)))) {
       sessions.endAll(user.userId(), keptSessionId);
     }
   }

@@ -535,12 +535,12 @@ final class Circumstances {
             .anyMatch(buyer -> buyer != null && recovered.contains(buyer.caller.name));
   }
 
-  /** A waiting list's guest gets its only session before it buys, and so before any report. */
-  boolean mayHaveLostTheSessionOfALink(Call call) {
+  /** A guest gets its only session before it buys, and so before any report of theft. */
+  boolean mayHaveLostItsSessionWithItsLinks(Call call) {
     return house.customers.values().stream()
         .anyMatch(
             each ->
-                each.hasSessionByLink
+                each.isGuest
                     && each.caller.equals(call.caller)
                     && linksAreNewMs.containsKey(each.user));
   }
