@@ -3,6 +3,7 @@ package dev.usher.document;
 import dev.usher.directory.HouseTranslations;
 import dev.usher.document.receipt.ReceiptDocument;
 import dev.usher.seats.booking.ReturnRight;
+import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.plan.PlanHistory;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.EventRecord;
@@ -205,6 +206,15 @@ public record BookingPapers(
 
   public BookingPapers withoutReceipts() {
     return new BookingPapers(house, words, stored, zone, codes, List.of());
+  }
+
+  /** Says that a move of their mail has replaced the tickets' codes. Empty if it has not. */
+  public String newCodesNotice() {
+    boolean areReplaced =
+        tickets().stream()
+            .flatMap(ticket -> TicketHolders.history(booking(), ticket.getSeatId()).stream())
+            .anyMatch(issue -> issue.getAddressVersion() > 0);
+    return areReplaced ? words.say("tickets.new-codes") : "";
   }
 
   /** Until when the buyer can return tickets. */

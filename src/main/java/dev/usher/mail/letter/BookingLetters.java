@@ -164,7 +164,10 @@ public final class BookingLetters {
   }
 
   private Letter tickets() {
-    var letter = begin("tickets").paragraph(words.count("tickets.text", papers.tickets().size()));
+    var letter =
+        begin("tickets")
+            .paragraph(words.count("tickets.text", papers.tickets().size()))
+            .paragraph(papers.newCodesNotice());
     if (papers.booking().getCounter().hasOrigin()) {
       letter.paragraph(words.say("exchanged.replaces"));
     } else if (Additions.addedTo(papers.booking()).isPresent()) {

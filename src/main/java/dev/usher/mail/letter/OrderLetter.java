@@ -154,7 +154,9 @@ public final class OrderLetter {
       letter.note(words.say("order.part.elsewhere"));
       return;
     }
-    letter.button(words.say("find.button", part.number()), link.get());
+    letter
+        .paragraph(part.newCodesNotice())
+        .button(words.say("find.button", part.number()), link.get());
     var printable = goods.printable().get(part.booking().getBookingId());
     if (printable == null || letter.attachedBytes() >= MAX_ATTACHED_BYTES) {
       letter.note(words.say("order.part.linked"));

@@ -122,6 +122,12 @@ class MailMoveTest {
 
     assertThat(mailedAt("$next")).containsExactlyElementsOf(words(moved, " "));
     assertThat(withNewCodes()).containsExactlyElementsOf(words(replaced, " "));
+    outbox.send();
+    assertThat(
+            Stream.of("$email", "$next")
+                .flatMap(address -> edge.inbox.to(scene.get(address)).stream())
+                .filter(mail -> mail.text().contains("We have replaced the codes")))
+        .hasSameSizeAs(words(replaced, " ").stream().filter(each -> !each.equals("gift")).toList());
     if (moved != null) {
       assertThat(openedBy(oldLinks)).as("old links").doesNotContainAnyElementsOf(words(moved, " "));
     }
@@ -178,14 +184,19 @@ class MailMoveTest {
 
   @ParameterizedTest
   @CsvSource({
-    "EndCustomerLinks, name: '$guest'",
-    "UpdateContact, name: '$guest' email: '$next'",
-    "RedirectBooking, name: '$online' email: '$next'"
+    "EndCustomerLinks, name: '$guest',",
+    "EndCustomerLinks, name: '$customer',",
+    "EndCustomerLinks, name: '$guest' move { replace_codes: true }, online",
+    "UpdateContact, name: '$guest' email: '$next',",
+    "UpdateContact, name: '$guest' email: '$next' move { replace_codes: true }, online",
+    "RedirectBooking, name: '$online' email: '$next', online",
+    "ReissueTicket, name: '$online' seats: '$event/seats/A-3' request_id: 'again$n', online"
   })
-  void aGuestsLostPhoneGetsNoNewCodes(String method, String request) {
-    scene.call("clerk", method, request + " " + NEW_CODES);
+  void aGuestsLostPhoneIsLoggedOutWhenStaffEndItsLinks(
+      String method, String request, String replaced) {
+    scene.call("clerk", method, request);
 
-    assertThat(withNewCodes()).containsExactly("online");
+    assertThat(withNewCodes()).isEqualTo(words(replaced, " "));
     scene.put("$token", scene.get("$guestToken"));
     assertThat(scene.reason("owner", "GetBooking", "name: '$online'")).startsWith("SESSION_");
   }
