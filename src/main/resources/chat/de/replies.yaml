@@ -282,6 +282,7 @@ replies:
   cancelled: "Ihre Buchung für {event}, {seats}, ist storniert. {refund}"
   refund_under_way: "{total} sind auf dem Weg zurück zu Ihnen."
   refund_at_counter: "{total} können Sie an der Theaterkasse abholen."
+  refund_by_transfer: "Wir überweisen Ihnen {total} zurück."
   refund_made: "Wir haben {total} erstattet."
   refund_failed: "Die Erstattung ist fehlgeschlagen; bitte fragen Sie die Theaterkasse."
   refund_disputed: "Die Zahlung wurde bei Ihrer Bank angefochten, deshalb kann ich sie nicht erstatten. Bitte fragen Sie die Theaterkasse."

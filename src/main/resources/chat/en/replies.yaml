@@ -282,6 +282,7 @@ replies:
   cancelled: "Your booking for {event}, {seats}, is cancelled. {refund}"
   refund_under_way: "{total} is on its way back to you."
   refund_at_counter: "You can collect {total} at the box office."
+  refund_by_transfer: "We will refund {total} by bank transfer."
   refund_made: "We have refunded {total}."
   refund_failed: "The refund has failed; please ask the people at the box office."
   refund_disputed: "The payment is disputed at your bank, so I can't refund it. Please ask the people at the box office."

@@ -15,6 +15,7 @@ export const refundWords = ownWords({
     setOff: (amount = '') => `Set off with another of your purchases: ${amount}.`,
     settled: (amount = '') => `The box office has settled a refund of ${amount}.`,
     collect: (amount = '') => `You can collect ${amount} at the box office.`,
+    transfer: (amount = '') => `We will refund ${amount} by bank transfer.`,
     nothingToPay: 'Nothing is left to pay.',
     toCard: (amount = '') => `${amount} went back to your card. Banks take a few days to show it.`,
     through: (amount = '', way = '') => `${amount} went back through ${way}.`,
@@ -44,6 +45,7 @@ export const refundWords = ownWords({
     setOff: (amount = '') => `Mit einem anderen Ihrer Käufe verrechnet: ${amount}.`,
     settled: (amount = '') => `Eine Erstattung von ${amount} hat die Theaterkasse erledigt.`,
     collect: (amount = '') => `${amount} können Sie an der Theaterkasse abholen.`,
+    transfer: (amount = '') => `Wir überweisen Ihnen ${amount} zurück.`,
     nothingToPay: 'Es ist nichts mehr zu zahlen.',
     toCard: (amount = '') => `${amount} gingen auf Ihre Karte zurück. Banken zeigen das nach einigen Tagen.`,
     through: (amount = '', way = '') => `${amount} gingen über ${way} zurück.`,
@@ -69,11 +71,13 @@ export const refundWords = ownWords({
   },
 });
 
+/** @param {Balance | undefined} balance */
+const byStaff = (balance) => (balance?.paidByTransfer ? refundWords.transfer : refundWords.collect);
+
 /** @type {(refund: RefundJson, amount: string) => string} */
 function sentence({ state, method, wayToPay, spentVoucher, payerElsewhere }, amount) {
   if (state === 'STATE_PENDING') return w.refundPending(amount);
   if (state === 'STATE_FAILED') return w.refundFailed(amount);
-  if (state === 'STATE_AT_COUNTER') return refundWords.collect(amount);
   if (state === 'STATE_WRITTEN_OFF') return refundWords.settled(amount);
   if (method === 'card') return wayToPay ? refundWords.through(amount, wayName(wayToPay)) : refundWords.toCard(amount);
   if (method === 'voucher')
@@ -85,7 +89,6 @@ function sentence({ state, method, wayToPay, spentVoucher, payerElsewhere }, amo
 function plannedSentence({ state, method, wayToPay, spentVoucher, payerElsewhere }, amount) {
   const { planned } = refundWords;
   if (state === 'STATE_FAILED') return planned.owed(amount);
-  if (state === 'STATE_AT_COUNTER') return refundWords.collect(amount);
   if (method === 'card') return wayToPay ? planned.through(amount, wayName(wayToPay)) : planned.card(amount);
   if (method === 'voucher')
     return (spentVoucher ? planned.spentVoucher : payerElsewhere ? refundWords.toPayer : planned.credit)(amount);
@@ -116,7 +119,7 @@ function describeBalance(balance, { zone, sayPaid = w.paid, refunds = [] }) {
     say(balance.owedThroughProvider, w.refundPending),
     say(balance.owedToVoucher, w.refundPending),
     say(balance.owedAfterFailure, w.refundFailed),
-    say(balance.owedAtCounter, refundWords.collect),
+    say(balance.owedAtCounter, byStaff(balance)),
   ].flat();
 }
 
@@ -134,16 +137,16 @@ export function describePurchase({ balance, refunds = [], orderRefunds = refunds
   const told = balance?.value
     ? orderRefunds.filter(addsToBalance)
     : orderRefunds.filter(({ method }) => method !== 'set_off');
-  return describeBalance(balance, { ...options, refunds: describe(told, sentence) }).concat(
+  return describeBalance(balance, { ...options, refunds: describe(told, sentence, balance) }).concat(
     Reflect.get(w.disputes, dispute ?? '') ?? [],
   );
 }
 
-/** @type {(shares?: RefundJson[]) => string[]} of a return that is not made yet */
-export const describeShares = (shares) => describe(shares, plannedSentence);
+/** @type {(shares?: RefundJson[], balance?: Balance) => string[]} of a return that is not made yet */
+export const describeShares = (shares, balance) => describe(shares, plannedSentence, balance);
 
-/** @type {(refunds: RefundJson[] | undefined, say: typeof sentence) => string[]} those that read alike are added up */
-function describe(refunds, say) {
+/** @type {(refunds: RefundJson[] | undefined, say: typeof sentence, balance?: Balance) => string[]} those that read alike are added up */
+function describe(refunds, say, balance) {
   /** @type {Map<string, RefundJson[]>} */
   const alike = new Map();
   /** @type {typeof say} */
@@ -152,7 +155,9 @@ function describe(refunds, say) {
       ? refundWords.offInvoice(amount)
       : refund.withheld
         ? refundWords.withheld(amount)
-        : say(refund, amount);
+        : refund.state === 'STATE_AT_COUNTER'
+          ? byStaff(balance)(amount)
+          : say(refund, amount);
   for (const refund of (refunds ?? []).filter(
     (each) => each.state !== 'STATE_REPLACED' || each.offInvoice || each.withheld,
   )) {

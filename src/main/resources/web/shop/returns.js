@@ -33,7 +33,7 @@ export function ReturnTicket({ booking, source, seats }) {
   const giveBack = (/** @type {Decision} */ decision) => returnTickets(source, { seats, ...decision });
   const words = { ...w.returnTicket, text: `${seats.length > 1 ? `${t.together} ` : ''}${w.returnTicket.text}` };
   return html`
-    <${Giving} isOffered=${can(booking, 'ACTION_RETURN')} quote=${quote} giveBack=${giveBack} refresh=${source.refresh} words=${words} />`;
+    <${Giving} booking=${booking} action="ACTION_RETURN" quote=${quote} giveBack=${giveBack} refresh=${source.refresh} words=${words} />`;
 }
 
 /** @param {{ booking: BookingJson, source: BookingSource }} props */
@@ -57,19 +57,21 @@ export function CancelBooking({ booking, source }) {
     done: w.cancelled,
   };
   return html`
-    <${Giving} isOffered=${can(booking, 'ACTION_CANCEL')} quote=${whole} giveBack=${giveBack} refresh=${source.refresh}
+    <${Giving} booking=${booking} action="ACTION_CANCEL" quote=${whole} giveBack=${giveBack} refresh=${source.refresh}
       words=${words} />`;
 }
 
 /**
  * @param {object} props
- * @param {boolean} props.isOffered
+ * @param {BookingJson} props.booking
+ * @param {Parameters<typeof can>[1]} props.action
  * @param {(asCredit?: true) => Promise<CreditJson>} props.quote
  * @param {(decision: Decision) => Promise<unknown>} props.giveBack
  * @param {() => Promise<void>} props.refresh
  * @param {typeof w.returnTicket} props.words
  */
-function Giving({ isOffered, quote: readQuote, giveBack, refresh, words }) {
+function Giving({ booking, action, quote: readQuote, giveBack, refresh, words }) {
+  const isOffered = can(booking, action);
   const [credit, setCredit] = useState(/** @type {CreditJson | null} */ (null));
   const [asCredit, setAsCredit] = useState(false);
   const requestId = useRef(newRequestId());
@@ -97,7 +99,7 @@ function Giving({ isOffered, quote: readQuote, giveBack, refresh, words }) {
         ${!isFree(credit?.refund) && `${w.cancelRefund(money(credit?.refund))} `}
         ${!isFree(credit?.keptFee) && `${w.feeKept(money(credit?.keptFee))} `}${words.text}
       </p>
-      <p class="shares" aria-live="polite">${describeShares(credit?.shares).join(' ')}</p>
+      <p class="shares" aria-live="polite">${describeShares(credit?.shares, booking.balance).join(' ')}</p>
       ${credit?.creditPossible && !credit.shares?.some((share) => share.payerElsewhere) && voucher}
       <p class="actions">
         <button class="quiet" disabled=${confirm.isBusy || ask.isBusy} onClick=${confirm.run}>${words.yes}</button>

@@ -1,11 +1,8 @@
 package dev.usher.document;
 
 import dev.usher.document.OrderPapers.Sum;
-import dev.usher.seats.booking.BookingPayments;
-import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.proto.BookingRecord;
-import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.purchase.Balance;
 import dev.usher.seats.purchase.Balance.Line;
 import dev.usher.seats.purchase.Purchase;
@@ -15,7 +12,6 @@ import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -203,17 +199,7 @@ public record BalanceWording(
   }
 
   private boolean getsTransfer(Purchase purchase) {
-    return nowMs != 0 && wasTransferred(purchase);
-  }
-
-  /** One transfer can pay several invoices, and all but the first get theirs as a set-off. */
-  private static boolean wasTransferred(Purchase purchase) {
-    ToLongFunction<Predicate<Method>> paid =
-        ways ->
-            purchase.members().stream().mapToLong(each -> BookingPayments.sum(each, ways)).sum();
-    return paid.applyAsLong(Method.METHOD_BANK_TRANSFER::equals) > 0
-        || (purchase.balance().get(Line.SET_OFF) > 0
-            && paid.applyAsLong(CounterMoney::isAtTill) == 0);
+    return nowMs != 0 && purchase.isPaidByTransfer();
   }
 
   /**

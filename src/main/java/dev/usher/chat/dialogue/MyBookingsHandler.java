@@ -380,7 +380,7 @@ record MyBookingsHandler(
   private String refund(BookingRecord booking, Purchase purchase, long quotedMinor) {
     var refunds = purchase.expectedRefundsOf(booking);
     if (RefundSentences.areNeeded(refunds)) {
-      return new RefundSentences(formatter).of(refunds.last(quotedMinor));
+      return new RefundSentences(formatter, purchase).of(refunds.last(quotedMinor));
     }
     var balance = purchase.balance();
     if (BookingPayments.taken(booking) == 0) {
@@ -390,7 +390,7 @@ record MyBookingsHandler(
           : formatter.text(ReplyId.REFUND_UNKNOWN);
     }
     if (balance.get(Line.OWED_AT_COUNTER) > 0) {
-      return payout(balance);
+      return new RefundSentences(formatter, purchase).payout();
     }
     String due = formatter.money(balance.owed(), booking.getCurrency());
     // Refunds for tickets that were returned earlier are not this cancellation's.
@@ -398,7 +398,7 @@ record MyBookingsHandler(
         formatter.money(Math.min(quotedMinor, balance.get(Line.PAID_BACK)), booking.getCurrency());
     var state = cancelledState(booking, balance);
     if (isGoingBack(state) && RefundSentences.areKnown(refunds) && quotedMinor > 0) {
-      return new RefundSentences(formatter).of(refunds.last(quotedMinor));
+      return new RefundSentences(formatter, purchase).of(refunds.last(quotedMinor));
     }
     return switch (state) {
       case STATE_REFUND_FAILED -> formatter.text(ReplyId.REFUND_FAILED);
@@ -650,7 +650,7 @@ record MyBookingsHandler(
     var state = cancelledState(own.booking(), balance);
     var refunds = own.purchase().expectedRefundsOf(own.booking());
     return isGoingBack(state) && RefundSentences.areKnown(refunds)
-        ? cancelled + ". " + new RefundSentences(formatter).of(refunds.all())
+        ? cancelled + ". " + new RefundSentences(formatter, own.purchase()).of(refunds.all())
         : formatter.text(state);
   }
 
@@ -666,7 +666,7 @@ record MyBookingsHandler(
     String state = plainState;
     boolean namesShares = RefundSentences.areNeeded(refunds);
     if (namesShares) {
-      sentences.add(new RefundSentences(formatter).of(refunds.all()));
+      sentences.add(new RefundSentences(formatter, own.purchase()).of(refunds.all()));
     } else {
       if (balance.get(Line.PAID_BACK) > 0) {
         state =
@@ -679,7 +679,7 @@ record MyBookingsHandler(
         sentences.add(formatter.text(ReplyId.REFUND_FAILED));
       }
       if (balance.get(Line.OWED_AT_COUNTER) > 0) {
-        sentences.add(payout(balance));
+        sentences.add(new RefundSentences(formatter, own.purchase()).payout());
       }
     }
     if (balance.get(Line.INVOICED) > 0) {
@@ -694,10 +694,6 @@ record MyBookingsHandler(
 
   private String money(Balance balance, Line line) {
     return formatter.money(balance.get(line), balance.currency());
-  }
-
-  private String payout(Balance balance) {
-    return formatter.text(ReplyId.REFUND_AT_COUNTER, money(balance, Line.OWED_AT_COUNTER));
   }
 
   private static ReplyId cancelledState(BookingRecord booking, Balance balance) {

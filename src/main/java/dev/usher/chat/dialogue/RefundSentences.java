@@ -5,13 +5,15 @@ import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.booking.RefundTrail.Share;
+import dev.usher.seats.purchase.Balance.Line;
+import dev.usher.seats.purchase.Purchase;
 import dev.usher.ticket.BookingNumber;
 import dev.usher.ticket.WayToPay;
 import java.util.List;
 import java.util.stream.Collectors;
 
 /** Says where each share of a refund goes. */
-record RefundSentences(ReplyFormatter formatter) {
+record RefundSentences(ReplyFormatter formatter, Purchase purchase) {
   /**
    * Whether the balance alone would say too little. Only the balance knows what has become of a
    * share that ends at old tickets.
@@ -37,6 +39,17 @@ record RefundSentences(ReplyFormatter formatter) {
     return shares.stream().map(this::sentence).collect(Collectors.joining(" "));
   }
 
+  /** Says how the buyer gets all that staff have still to pay out. */
+  String payout() {
+    var balance = purchase.balance();
+    return formatter.text(
+        byStaff(), formatter.money(balance.get(Line.OWED_AT_COUNTER), balance.currency()));
+  }
+
+  private ReplyId byStaff() {
+    return purchase.isPaidByTransfer() ? ReplyId.REFUND_BY_TRANSFER : ReplyId.REFUND_AT_COUNTER;
+  }
+
   private String sentence(Share share) {
     var payer = share.payer();
     var way = BookingPayments.way(payer);
@@ -45,7 +58,7 @@ record RefundSentences(ReplyFormatter formatter) {
           case PROVIDER -> share.isMade() ? ReplyId.REFUND_MADE_BY : ReplyId.REFUND_UNDER_WAY_BY;
           case SPENT_VOUCHER -> ReplyId.REFUND_TO_VOUCHER;
           case CREDIT -> ReplyId.REFUND_AS_CREDIT;
-          case COUNTER -> ReplyId.REFUND_AT_COUNTER;
+          case COUNTER -> byStaff();
           case OWED -> ReplyId.REFUND_OWED;
           case SETTLED -> ReplyId.REFUND_SETTLED;
           case UNPAID -> ReplyId.REFUND_OFF_INVOICE;

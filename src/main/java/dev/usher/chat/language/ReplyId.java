@@ -285,6 +285,7 @@ public enum ReplyId {
   CANCELLED("event", "seats", "refund"),
   REFUND_UNDER_WAY("total"),
   REFUND_AT_COUNTER("total"),
+  REFUND_BY_TRANSFER("total"),
   REFUND_MADE("total"),
   REFUND_FAILED,
   REFUND_DISPUTED,

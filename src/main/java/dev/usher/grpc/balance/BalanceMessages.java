@@ -19,6 +19,7 @@ import dev.usher.seats.purchase.Balance.Line;
 import dev.usher.seats.purchase.Purchase;
 import dev.usher.seats.purchase.PurchaseReader;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -58,12 +59,20 @@ public final class BalanceMessages {
     return describe(purchase, of(purchase.balance()));
   }
 
+  /** Returns the balance of a booking or order that is a purchase alone, and has no invoice. */
+  public static PurchaseBalance.Builder of(BookingRecord sole, Balance share, String name) {
+    return of(share)
+        .setPurchase(name)
+        .setPaidByTransfer(Purchase.isPaidByTransfer(List.of(sole), share));
+  }
+
   /** Adds to a balance what only a single purchase has. */
   public static PurchaseBalance.Builder describe(
       Purchase purchase, PurchaseBalance.Builder balance) {
     return balance
         .setPurchase(purchase.name())
         .setInvoiced(purchase.isInvoiced())
+        .setPaidByTransfer(purchase.isPaidByTransfer())
         .setBuyerOrderNumber(purchase.buyerOrderNumber());
   }
 
@@ -81,7 +90,7 @@ public final class BalanceMessages {
         : Optional.of(
             Invoices.has(order.record())
                 ? of(Purchase.alone(order.record()).orElseThrow())
-                : of(Balance.shareOf(order)).setPurchase(Orders.name(order.id())));
+                : of(order.record(), Balance.shareOf(order), Orders.name(order.id())));
   }
 
   /** Returns the sum of balances. It is empty for none, and for several currencies. */

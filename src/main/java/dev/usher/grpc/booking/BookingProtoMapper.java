@@ -330,7 +330,7 @@ public final class BookingProtoMapper {
           .ifPresent(
               purchase -> withDueDate(message, purchase).setBalance(BalanceMessages.of(purchase)));
     } else if (!Purchase.isLinked(record)) {
-      message.setBalance(BalanceMessages.of(share).setPurchase(message.getName()));
+      message.setBalance(BalanceMessages.of(record, share, message.getName()));
     }
     if (Orders.isPart(record)) {
       message.setOrder(Orders.name(record.getOrderId()));

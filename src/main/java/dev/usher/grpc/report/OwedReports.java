@@ -189,7 +189,7 @@ final class OwedReports {
           .addAllRefundedEvents(refundedEvents(booking, purchase).map(eventOf).toList())
           .setBuyer(people.of(booking, buyerOf(booking)))
           .setKind(item.kind())
-          .setBalance(BalanceMessages.of(purchase.balance()).setPurchase(purchase.name()))
+          .setBalance(BalanceMessages.of(purchase))
           .setAmount(MoneyCodec.toProto(item.minor(), booking.getCurrency()))
           .addAllFailureReasons(
               item.kind() == Kind.KIND_RETURNED_BY_BANK

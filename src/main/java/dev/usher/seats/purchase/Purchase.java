@@ -3,6 +3,7 @@ package dev.usher.seats.purchase;
 import dev.usher.seats.booking.Additions;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingRefs;
+import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
@@ -17,6 +18,7 @@ import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.ExchangeRecord;
 import dev.usher.seats.proto.InvoiceRecord;
 import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.MoneyMovement.Method;
 import dev.usher.seats.proto.PurchaseDue;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.ticket.BookingNumber;
@@ -28,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -229,6 +232,22 @@ public final class Purchase {
   /** Whether any member has or had an invoice. */
   public boolean isInvoiced() {
     return stored.values().stream().anyMatch(Invoices::has);
+  }
+
+  /**
+   * Whether the buyer has paid by bank transfer, and therefore gets a payout by transfer. One
+   * transfer can pay several invoices, and all but the first get theirs as a set-off.
+   */
+  public boolean isPaidByTransfer() {
+    return isPaidByTransfer(members(), balance());
+  }
+
+  /** The same for a reader that has the members and their balance already. */
+  public static boolean isPaidByTransfer(List<BookingRecord> members, Balance balance) {
+    ToLongFunction<Predicate<Method>> paid =
+        ways -> members.stream().mapToLong(each -> BookingPayments.sum(each, ways)).sum();
+    return paid.applyAsLong(Method.METHOD_BANK_TRANSFER::equals) > 0
+        || (balance.get(Balance.Line.SET_OFF) > 0 && paid.applyAsLong(CounterMoney::isAtTill) == 0);
   }
 
   /** Returns the buyer's own order number, which may be empty. */

@@ -171,10 +171,14 @@ class PurchaseReadersTest {
       return isReserved() ? 0 : get("to pay");
     }
 
-    /** Only mails know that the buyer has paid by transfer. */
+    boolean isPaidByTransfer() {
+      return (shape + events).matches("(part paid|overpaid).*|.*arrive.*");
+    }
+
+    /** The PDFs of old calls do not promise a transfer. */
     String inMails() {
       var sums = inLetters("%s €%s.00", " · ");
-      return (shape + events).matches("(part paid|overpaid).*|.*arrive.*")
+      return isPaidByTransfer()
           ? sums.replace("To collect at the box office", "To be refunded by bank transfer")
           : sums;
     }
@@ -385,6 +389,9 @@ class PurchaseReadersTest {
               });
       assertThat(sums).as(reader).isEqualTo(row.sums());
       assertThat(shown.getStanding()).as(reader).isEqualTo(onlyStanding().getStanding());
+      if (shown.hasOwedAtCounter() && !shown.getPurchase().isEmpty()) {
+        assertThat(shown.getPaidByTransfer()).as(reader).isEqualTo(row.isPaidByTransfer());
+      }
       assertThat(shown.hasPayByTime()).as(reader).isEqualTo(row.get("to pay") > 0);
       if (shown.hasPayByTime()) {
         checkDue(reader, shown.getPayByTime());
@@ -642,7 +649,8 @@ class PurchaseReadersTest {
       if (row.events().contains("failed") && row.get("owed") > 0) {
         assertThat(reply).containsAnyOf("has failed", "We owe you €" + row.get("owed"));
       } else {
-        assertThat(amount(reply, "collect €(\\d+)")).as(reply).isEqualTo(row.get("owed"));
+        var way = row.isPaidByTransfer() ? "will refund" : "collect";
+        assertThat(amount(reply, way + " €(\\d+)")).as(reply).isEqualTo(row.get("owed"));
       }
       if (row.get("paid back") == 0) {
         assertThat(reply).doesNotContain("have refunded");
