@@ -20,12 +20,13 @@ const firstReceipt = async (parent) => (await api(LEDGER, 'ListReceipts', { pare
 /** @param {DialogProps} props */
 export function ReceiptBuyerDialog({ booking, onDone, onClose }) {
   const state = useLoaded(() => firstReceipt(booking.name), []);
-  const form = (/** @type {ReceiptJson} */ receipt) => html`<${BuyerForm} ...${{ receipt, onDone, onClose }} />`;
+  const form = (/** @type {ReceiptJson} */ receipt) =>
+    html`<${BuyerForm} ...${{ receipt, onDone, onClose }} wholePurchase=${booking.balance?.invoiced} />`;
   return html`<${Dialog} title=${t.title} onClose=${onClose}><${Loaded} state=${state}>${form}<//><//>`;
 }
 
-/** @param {Pick<DialogProps, 'onDone' | 'onClose'> & { receipt: ReceiptJson }} props */
-function BuyerForm({ receipt, onDone, onClose }) {
+/** A purchase has one invoice, and therefore one name on it. @param {Pick<DialogProps, 'onDone' | 'onClose'> & { receipt: ReceiptJson, wholePurchase?: boolean }} props */
+function BuyerForm({ receipt, wholePurchase, onDone, onClose }) {
   const once = useRequestId();
   const load = () => firstReceipt(receipt.booking);
   const { values, field, save, conflict } = useEditing({
@@ -34,7 +35,9 @@ function BuyerForm({ receipt, onDone, onClose }) {
     load,
     valuesOf: ({ buyerDisplayName = '', buyerPostalAddress = '' }) => ({ buyerDisplayName, buyerPostalAddress }),
     store: ({ booking, etag }, buyer) =>
-      once({ parent: booking, etag, ...buyer }, (request) => api(LEDGER, 'SetReceiptBuyer', request)).then(load),
+      once({ parent: booking, etag, wholePurchase, ...buyer }, (request) =>
+        api(LEDGER, 'SetReceiptBuyer', request),
+      ).then(load),
     onSaved: () => onDone(t.saved),
   });
   const required = Boolean(values.buyerDisplayName || values.buyerPostalAddress);

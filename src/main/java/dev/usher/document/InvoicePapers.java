@@ -2,6 +2,7 @@ package dev.usher.document;
 
 import static dev.usher.document.BookingPapers.join;
 
+import dev.usher.directory.Contact;
 import dev.usher.document.receipt.ReceiptParties;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingRefs;
@@ -73,8 +74,19 @@ public record InvoicePapers(
     return new InvoicePapers(house, balance, addressee, now.atZone(balance.zone()), bookings);
   }
 
-  public InvoicePapers to(String other) {
-    return new InvoicePapers(house, balance, other, date, bookings);
+  /**
+   * Addresses the letter to the purchase's customer, unless a receipt names a buyer.
+   *
+   * @param contactOf finds a user's contact if the letter's reader may see that
+   */
+  public InvoicePapers orToCustomer(Function<String, Optional<Contact>> contactOf) {
+    var first = balance.purchases().getFirst().first();
+    if (!addressee.isEmpty() || first.getCounter().getNoCustomer()) {
+      return this;
+    }
+    var customer =
+        contactOf.apply(first.getUserId()).map(to -> join("\n", to.name(), to.postalAddress()));
+    return new InvoicePapers(house, balance, customer.orElse(""), date, bookings);
   }
 
   public Wording words() {

@@ -1,5 +1,7 @@
 package dev.usher.grpc.ledger;
 
+import static dev.usher.environment.Waiting.await;
+
 import com.google.common.collect.Ordering;
 import com.google.protobuf.Empty;
 import dev.usher.api.ledger.v1.GetReceiptRequest;
@@ -23,6 +25,7 @@ import dev.usher.grpc.Violations;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.ledger.ReceiptNumbers;
 import dev.usher.seats.proto.BookingRecord;
@@ -140,6 +143,10 @@ final class ReceiptRpcHandler {
     var name =
         ResourceNames.parseEventResource(in.getParent(), "bookings", "parent", call.fields());
     var buyer = parseBuyer(in, call.fields()).setEventId(name.eventId()).setBookingId(name.id());
+    if (in.getWholePurchase() && (!isStaff(call) || call.eventScope().isPresent())) {
+      call.fields()
+          .add("whole_purchase", "is only for staff, and not for a key that is limited to events");
+    }
     call.checkWithRequestId();
     ApiErrors.requireSupported(ClusterFeature.RECEIPT_BUYERS.isOn(call.directory().replica()));
     buyer.setEtag(call.etag(in.getEtag(), call.directory().replica()));
@@ -160,7 +167,25 @@ final class ReceiptRpcHandler {
             RequestIds.sha256(
                 in.getParent(), buyer.getDisplayName() + "\n" + buyer.getPostalAddress())),
         command);
+    if (in.getWholePurchase()) {
+      ApiErrors.followUp(() -> passBuyerOn(booking, call));
+    }
     return Empty.getDefaultInstance();
+  }
+
+  /** Copies the buyer that a booking names now, so that a late repetition undoes no later edit. */
+  private static void passBuyerOn(BookingRecord named, CallContext call) {
+    var buyer = call.readDirectory(view -> ReceiptParties.of(view, named)).buyer();
+    var purchase =
+        await(PurchaseReader.read(List.of(named), call.seats(), call.timeout())).of(named);
+    for (var member : purchase.members()) {
+      if (member.getReceiptsCount() > 0 && !BookingRefs.of(member).equals(BookingRefs.of(named))) {
+        var copy =
+            buyer.toBuilder().setEventId(member.getEventId()).setBookingId(member.getBookingId());
+        call.propose(
+            "", Bytes.EMPTY, DirectoryCommand.newBuilder().setSetReceiptBuyer(copy).build());
+      }
+    }
   }
 
   private static ReceiptBuyer.Builder parseBuyer(SetReceiptBuyerRequest in, Violations violations) {

@@ -118,14 +118,8 @@ record InvoiceReads(PapersReader papers, InstantSource clock, CallContext call) 
                     member.getEventId(),
                     view -> PapersReader.find(view, member.getEventId(), member.getBookingId())),
             member -> call.readDirectory(view -> ReceiptParties.of(view, member)));
-    var first = balance.purchases().getFirst().first();
-    if (!invoice.addressee().isEmpty()
-        || !call.has(Role.BOX_OFFICE)
-        || first.getCounter().getNoCustomer()) {
-      return invoice;
-    }
-    return call.readDirectory(view -> view.contactOf(first.getUserId()))
-        .map(to -> invoice.to(BookingPapers.join("\n", to.name(), to.postalAddress())))
-        .orElse(invoice);
+    return call.has(Role.BOX_OFFICE)
+        ? invoice.orToCustomer(id -> call.readDirectory(view -> view.contactOf(id)))
+        : invoice;
   }
 }

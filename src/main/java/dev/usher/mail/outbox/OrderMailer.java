@@ -299,7 +299,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
         terms.hasOldTickets() ? old(terms.getOldTickets().getBooking(), to) : Optional.empty(),
         WithdrawalText.of(settings(), papers.words()),
         papers.isInvoice()
-            ? Optional.of(invoice(papers.house(), papers.balance()))
+            ? Optional.of(invoice(papers.house(), papers.balance(), to))
             : Optional.empty());
   }
 
@@ -331,7 +331,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     var zone = settings().zone(mailer.papers().clusterZone());
     var purchase = purchaseOf(booking);
     if (job.getKind() == MailJob.Kind.KIND_INVOICE) {
-      return invoiceAgain(house, balance(words, zone, List.of(purchase), to));
+      return invoiceAgain(house, balance(words, zone, List.of(purchase), to), to);
     }
     var records = recordsOfJob();
     var letters =
@@ -360,14 +360,15 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     return () -> credit.map(voucher -> letters.credit(voucher, mailer.printer()));
   }
 
-  private Supplier<Optional<Letter>> invoiceAgain(Letterhead house, BalanceWording balance) {
+  private Supplier<Optional<Letter>> invoiceAgain(
+      Letterhead house, BalanceWording balance, Addressee to) {
     if (!balance.showsSums()) {
       return () ->
           Optional.of(balance)
               .filter(BalanceWording::isUnpaid)
               .map(unpaid -> InvoiceLetter.withoutSums(house, unpaid));
     }
-    var invoice = invoice(house, balance);
+    var invoice = invoice(house, balance, to);
     return () -> Optional.of(InvoiceLetter.write(invoice, mailer.printer()));
   }
 
@@ -421,7 +422,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     var balance = balance(papers.words(), papers.zone(), List.of(purchase), to);
     var invoice =
         hasReceipts && papers.needsInvoice(balance)
-            ? Optional.of(invoice(papers.house(), balance))
+            ? Optional.of(invoice(papers.house(), balance, to))
             : Optional.<InvoicePapers>empty();
     var acts = new ActReader(this, purchase);
     var act =
@@ -473,23 +474,37 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
         .asOf(mailer.environment().instant());
   }
 
-  /** This node's replicas are new enough, since recipient and purchases were read linearizably. */
-  InvoicePapers invoice(Letterhead house, BalanceWording balance) {
+  /**
+   * This node's replicas are new enough, since recipient and purchases were read linearizably. Only
+   * a mail to the customer's own address may have the customer's name.
+   */
+  InvoicePapers invoice(Letterhead house, BalanceWording balance, Addressee to) {
     return InvoicePapers.read(
-        house,
-        balance,
-        mailer.environment().instant(),
-        mailer.papers(),
-        member ->
-            mailer.await(
-                seats
-                    .groupOf(member.getEventId())
-                    .readStale(
-                        view ->
-                            PapersReader.find(view, member.getEventId(), member.getBookingId()))),
-        member ->
-            mailer.await(
-                mailer.directory().replica().readStale(view -> ReceiptParties.of(view, member))));
+            house,
+            balance,
+            mailer.environment().instant(),
+            mailer.papers(),
+            member ->
+                mailer.await(
+                    seats
+                        .groupOf(member.getEventId())
+                        .readStale(
+                            view ->
+                                PapersReader.find(
+                                    view, member.getEventId(), member.getBookingId()))),
+            member ->
+                mailer.await(
+                    mailer
+                        .directory()
+                        .replica()
+                        .readStale(view -> ReceiptParties.of(view, member))))
+        .orToCustomer(
+            id ->
+                mailer
+                    .await(mailer.directory().replica().readStale(view -> view.contactOf(id)))
+                    .filter(
+                        contact ->
+                            contact.isEmailProved() && contact.email().equals(to.address())));
   }
 
   /** Matches the bookings and orders that are mailed to the same address as the job's. */

@@ -171,7 +171,7 @@ record SubscriptionMailer(OrderMailer orders) {
             first.words(), first.zone(), dates.stream().map(purchases::of).distinct().toList(), to);
     Optional<InvoicePapers> invoice =
         balance.showsSums() && balance.isUnpaid()
-            ? Optional.of(orders.invoice(first.house(), balance))
+            ? Optional.of(orders.invoice(first.house(), balance, to))
             : Optional.empty();
     // The decline's own mail has had the refunds and credit notes of dates that come back.
     var credited = parts.getFirst().getRebooking().getReinstates() ? List.<BookingPapers>of() : old;

@@ -99,6 +99,20 @@ class PurchaseTermsTest extends AtTheTill {
   }
 
   @Test
+  void aNewAddressAtAnyMemberIsThatOfTheWholePurchase() {
+    var name = sell(1, 40, TERMS.formatted(""));
+    var added = add(name);
+    var buyer = "parent: '" + added + "' buyer_display_name: 'School' buyer_postal_address: ";
+
+    things.call("clerk", "SetReceiptBuyer", buyer + "'York'");
+    assertThat(receipt(name).getBuyerPostalAddress()).isEqualTo("Leeds");
+    things.call("clerk", "SetReceiptBuyer", buyer + "'Hull' whole_purchase: true");
+
+    assertThat(invoice(name)).contains("Hull").doesNotContain("Leeds", "York");
+    assertThat(invoice(added)).contains("Hull").doesNotContain("Leeds", "York");
+  }
+
+  @Test
   void anInvoicedReservationAndOrderTakeAnOrderNumber() {
     var terms = TERMS.formatted("buyer_order_number: 'PO-17'");
     var alone = reserve(1, 40);
@@ -158,7 +172,7 @@ class PurchaseTermsTest extends AtTheTill {
         things.field(
             "clerk",
             "SaveCustomer name",
-            "customer { display_name: 'Erna' email: 'erna@example.org' }");
+            "customer { display_name: 'Erna' email: 'erna@example.org' postal_address: 'Lane 1' }");
     var naming = "name: '" + next + "' customer: '" + customer + "'";
 
     things.call("clerk", "UpdatePurchase", naming);
@@ -179,6 +193,10 @@ class PurchaseTermsTest extends AtTheTill {
         .isEqualTo(40);
     assertThat(edge.inbox.to("erna@example.org"))
         .anyMatch(mail -> mail.text().contains("Please transfer €40.00"));
+    assertThat(edge.inbox.to("erna@example.org").getLast().attachments())
+        .filteredOn(file -> file.fileName().startsWith("invoice"))
+        .singleElement()
+        .satisfies(file -> assertThat(TestPdfs.text(file.content())).contains("Erna Lane 1"));
     assertThat(
             scene
                 .call(DoorList.class, "clerk", "GetDoorList", "name: '" + eventOf(next) + "'")
