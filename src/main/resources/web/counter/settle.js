@@ -36,6 +36,7 @@ import { t } from './words.js';
  * @property {OrderJson} [order] that member, if it is an order
  * @property {boolean} [isSubscription] settles all purchases of the booking's subscription
  * @property {boolean} [isFurther] records a transfer, although nothing is to pay
+ * @property {'transfer'} [way] how money is taken at first
  * @property {() => void} reload
  * @property {(notice: string) => void} onDone
  * @property {() => void} onClose
@@ -109,11 +110,12 @@ function SettleBalance(props) {
       ? ['transfer']
       : [
           ...waysOfRoles(),
+          owes && setOff && 'later',
           mayForgive && !isFree(balance.paid) && 'waive',
           isPayout && 'voucher',
           isPayout && counter.imported && hasRole('BOX_OFFICE') && 'elsewhere',
         ],
-    isPayout && Boolean(counter.payments?.some(({ method }) => method === 'terminal')) && 'terminal',
+    isPayout ? Boolean(counter.payments?.some(({ method }) => method === 'terminal')) && 'terminal' : props.way,
   );
   const { way } = entry;
   const money = useMoney(entry, total, {
@@ -137,7 +139,11 @@ function SettleBalance(props) {
       : html`<span hidden aria-busy="true"></span>`;
 
   const action = async () => {
-    const others = { voucher: { asVoucher: true }, elsewhere: { tender: { method: 'METHOD_ELSEWHERE' } } };
+    const others = {
+      voucher: { asVoucher: true },
+      elsewhere: { tender: { method: 'METHOD_ELSEWHERE' } },
+      later: { received: zero },
+    };
     const request = {
       ...names,
       expectedBalance: toSettle,
@@ -164,10 +170,11 @@ function SettleBalance(props) {
       .map(({ label, amount }) => [label, exactMoney(amount)]),
     (isPayout || (balance.toPay && balance.owed)) && [isPayout ? t.payOut : t.takePayment, exactMoney(total)],
   ];
-  const hint =
-    isPayout && Reflect.get({ transfer: t.sentBack, voucher: o.asCreditHint, elsewhere: t.elsewhereText }, way);
+  const hint = isPayout
+    ? Reflect.get({ transfer: t.sentBack, voucher: o.asCreditHint, elsewhere: t.elsewhereText }, way)
+    : way === 'later' && t.remains(exactMoney(total));
   return html`
-    <${Confirm} title=${t.settle} label=${isPayout ? t.payOut : takes && way !== 'waive' ? t.takePayment : t.settle} ...${{ action, onClose, sums }} texts=${{ ...t.problems, PRICE_CHANGED: t.stale, CREDIT_EXCEEDS_PRICE: t.forgiveProblem }}
+    <${Confirm} title=${t.settle} label=${isPayout ? t.payOut : takes && way !== 'waive' && way !== 'later' ? t.takePayment : t.settle} ...${{ action, onClose, sums }} texts=${{ ...t.problems, PRICE_CHANGED: t.stale, CREDIT_EXCEEDS_PRICE: t.forgiveProblem }}
       head=${html`<p><b><bdi>${nameOf(buyer)}</bdi></b></p>`} disabled=${!state.value || isIdle || lacksGifts || (needsWay && money.isWrong)}>
       <${Problem} error=${state.error} retry=${state.reload} />
       ${joinable.length + joined.length > 0 && html`<${CheckField} label=${t.withOthers(joined.length || joinable.length)} name="withOthers" value=${joined.length > 0} onChange=${(isOn = false) => setJoined(isOn ? joinable : [])} />`}
@@ -187,10 +194,11 @@ function SettleBalance(props) {
  * Returns a list's column with Settle, and the dialog that it has opened.
  *
  * @param {() => void} reload
+ * @param {Props['way']} [way]
  * @returns {{ column: Column<{ booking?: BookingJson, dateCount?: number }>, dialog: unknown }}
  */
-export function useSettleColumn(reload) {
-  const { open, dialog } = useDialogs({}, reload);
+export function useSettleColumn(reload, way) {
+  const { open, dialog } = useDialogs({ way }, reload);
   return {
     dialog,
     column: {

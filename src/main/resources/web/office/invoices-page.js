@@ -33,6 +33,7 @@ const ROWS_AT_ONCE = 100;
 
 const numberOf = (/** @type {Row} */ { booking }) => booking?.receipts?.[0]?.number ?? booking?.number;
 const referenceOf = (/** @type {Row} */ row) => row.booking?.balance?.reference;
+const orderNumberOf = (/** @type {Row} */ row) => row.booking?.balance?.buyerOrderNumber;
 const dueOf = (/** @type {Row} */ { booking }) => booking?.balance?.payByTime ?? booking?.counter?.invoiceDueTime ?? '';
 const openOf = (/** @type {Row} */ { booking }) =>
   booking?.balance ? booking.balance.toPay : booking?.counter?.paymentDue;
@@ -65,18 +66,20 @@ function Invoices() {
   const { value: { all, figures } = {}, error, reload } = useLoaded(load, []);
   const [filter, setFilter] = usePageState('filter', '');
   const [count, setCount] = useState(ROWS_AT_ONCE);
-  const settle = useSettleColumn(reload);
+  const settle = useSettleColumn(reload, 'transfer');
   const rows =
     all &&
     foldSubscriptions(
-      all.filter((row) => matches(filter, ...row.numbers, row.buyerDisplayName, row.customerDisplayName)),
+      all.filter((row) =>
+        matches(filter, ...row.numbers, orderNumberOf(row), row.buyerDisplayName, row.customerDisplayName),
+      ),
     );
   /** @type {Column<Row>[]} */
   const columns = [
     {
       title: t.invoice,
       cell: (row) =>
-        html`<span class="booking-number">${numberOf(row)}</span>${row.purchaseNumber !== row.booking?.number && html`<small>${referenceOf(row)}</small>`}`,
+        html`<span class="booking-number">${referenceOf(row) ?? numberOf(row)}</span><small><bdi>${orderNumberOf(row)}</bdi></small>`,
     },
     {
       title: b.buyer,

@@ -183,6 +183,7 @@ final class SettleCall {
                   .filter(has -> has)
                   .count()
               != 1
+          && !onlySetsOff()
           && (in.hasReceived() || (expectedMinor() != 0 && !forgives()))) {
         fields.add("tender", "give one of tender, bank_transfer and as_voucher");
       } else if (in.getAsVoucher() && (in.hasReceived() || expectedMinor() > 0)) {
@@ -202,6 +203,14 @@ final class SettleCall {
 
   private long expectedMinor() {
     return MoneyCodec.parseSigned(in.getExpectedBalance(), "expected_balance", call.fields());
+  }
+
+  /** Whether nothing has arrived, and the purchases are only set off against each other. */
+  private boolean onlySetsOff() {
+    return in.hasReceived()
+        && in.getOtherNamesCount() > 0
+        && !(in.hasTender() || in.hasBankTransfer() || in.getAsVoucher())
+        && MoneyCodec.parseSigned(in.getReceived(), "received", call.fields()) == 0;
   }
 
   private boolean isPayout() {
@@ -471,7 +480,7 @@ final class SettleCall {
       command.setAsVoucher(true);
     } else if (isPayout()) {
       command.setPayout(payout());
-    } else if (in.hasReceived() || (expectedMinor() > 0 && !forgives())) {
+    } else if (in.hasReceived() ? !onlySetsOff() : expectedMinor() > 0 && !forgives()) {
       var way = tillOrTransfer();
       command
           .addAllPayments(way.payments())

@@ -93,6 +93,22 @@ class SettlingWithoutMoneyTest extends AtTheTill {
   }
 
   @Test
+  void whatIsOwedElsewhereLowersAnInvoiceBeforeAnyMoneyArrives() {
+    var owing = sell(1, 30, "$cash");
+    giveBack(owing, 1);
+    var invoice = sell(3, 40, "$school");
+    var request = request(invoice, 90, "other_names: '" + owing + "' received" + eur(0));
+
+    things.call("clerk", "Settle", request);
+    things.call("clerk", "Settle", request);
+
+    assertThat(balance(invoice)).isEqualTo("120 0 0 90 0");
+    assertThat(balance(owing)).endsWith(" 0 0");
+    assertThat(things.reason("clerk", "Settle", request(invoice, 90, "received" + eur(0))))
+        .isEqualTo("FIELD_INVALID");
+  }
+
+  @Test
   void aRestThatCannotBeForgivenLeavesThePaymentUnrecorded() {
     var first = sell(1, 40, "$school");
     var second = sell(1, 10, "$school");
