@@ -1,8 +1,10 @@
-/** Words for naming the buyer on a receipt, in the shop and in the office. */
+/** Words for receipts and the buyer on them, in the shop and in the office. */
 import { ownWords } from './own-words.js';
 
 export const t = ownWords({
   en: {
+    download: 'Download the receipts',
+    downloadInvoice: 'Download the invoice',
     title: 'Name and address on the receipt',
     buyerDisplayName: 'Name, school or firm',
     buyerPostalAddress: 'Postal address',
@@ -12,6 +14,8 @@ export const t = ownWords({
     saved: 'Saved. Download the receipt again, and keep it.',
   },
   de: {
+    download: 'Belege herunterladen',
+    downloadInvoice: 'Rechnung herunterladen',
     title: 'Name und Anschrift auf dem Beleg',
     buyerDisplayName: 'Name, Schule oder Firma',
     buyerPostalAddress: 'Anschrift',

@@ -95,10 +95,10 @@ export function NewBookings({ booking: { exchanges = [], user: buyer } }) {
   });
 }
 
-/** @param {{ source: BookingSource, look: string, children: unknown }} props */
-function PdfButton({ source, look, children }) {
+/** @param {{ source: BookingSource, look: string, content?: 'CONTENT_INVOICE' | 'CONTENT_WITHOUT_INVOICE', children: unknown }} props */
+function PdfButton({ source, look, content, children }) {
   const { run, isBusy, error } = useAction(async () => {
-    const request = { name: source.name, language: language.value };
+    const request = { name: source.name, language: language.value, content };
     const pdf = await source.authorized((options) =>
       call('booking.BookingService', 'GetBookingPdf', request, { ...options, attemptMs: 25_000 }),
     );
@@ -130,9 +130,10 @@ function CalendarButton({ source }) {
  */
 export function Downloads({ copy, source, isLive }) {
   if (!copy.booking.tickets?.some(({ code }) => code)) return null;
+  const content = copy.booking.balance?.invoiced ? 'CONTENT_WITHOUT_INVOICE' : undefined;
   return html`
     <div class="actions downloads no-print">
-      ${isLive && copy.booking.link && html`<${PdfButton} source=${source} look="primary">${t.download}<//>`}
+      ${isLive && copy.booking.link && html`<${PdfButton} source=${source} look="primary" content=${content}>${t.download}<//>`}
       ${isLive && copy.booking.link && html`<${CalendarButton} source=${source} />`}
       <button class="quiet" onClick=${() => print()}>${w.print}</button>
     </div>`;
@@ -154,8 +155,7 @@ export function Receipts({ copy: { booking, event }, source, isLive }) {
           </li>`,
         )}
       </ul>
-      ${isLive && html`<${PdfButton} source=${source} look="link">${t.downloadReceipts}<//>`}
-      ${isLive && html`<${Lazy} module="receipt-buyer.js" component="ReceiptBuyer" props=${{ source }} />`}
+      ${isLive && html`<${Lazy} module="receipt-buyer.js" component="ReceiptActions" props=${{ source, booking, PdfButton }} />`}
     </section>`;
 }
 

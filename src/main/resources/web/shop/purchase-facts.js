@@ -59,13 +59,24 @@ export const PurchaseFacts = ({ member, others = [] }) => html`
   ${awaitsTransfer(member) && html`<div><p>${referenceOf(member)}</p><${BankAccount} /></div>`}
   ${others.length > 0 && html`<div class="hint">${t.covers}<ul>${others.map((each) => html`<${OtherBooking} ...${each} />`)}</ul></div>`}`;
 
-/** Asks once for each purchase of a list, and names it by its first row. @param {{ rows: { booking: BookingJson, event: EventJson }[] }} props */
+/** @typedef {{ booking: BookingJson, event: EventJson, token?: string, readMs?: number }} Row a copy on this device has `readMs` */
+
+/** A copy may have been paid since, so it asks for money only if the server still does. @type {(row: Row) => Promise<Row>} */
+async function asOfNow(row) {
+  if (!row.readMs) return row;
+  const read = call('booking.BookingService', 'GetBooking', { name: row.booking.name }, { link: row.token });
+  return { ...row, booking: await read.catch(() => ({})) };
+}
+
+/** Asks once for each purchase of a list, and names it by its first row. @param {{ rows: Row[] }} props */
 export function ToPay({ rows }) {
-  const unpaid = rows.filter(({ booking }) => awaitsTransfer(booking));
+  const asking = rows.filter(({ booking }) => awaitsTransfer(booking));
+  const { value = [] } = useLoaded(() => Promise.all(asking.map(asOfNow)), [JSON.stringify(asking)]);
+  const unpaid = value.filter(({ booking }) => awaitsTransfer(booking));
   const firsts = unpaid.filter(
     (row) => row === unpaid.find(({ booking }) => booking.balance?.purchase === row.booking.balance?.purchase),
   );
-  /** @param {(typeof rows)[number]} row */
+  /** @param {Row} row */
   const request = ({ booking, event }) => {
     const { toPay, payByTime = '' } = booking.balance ?? {};
     return html`<p><b><bdi>${translated(event.displayName)}</bdi>:</b> ${refundWords.toPay(money(toPay), longDate(payByTime, event.timeZone))} ${referenceOf(booking)}</p>`;

@@ -1,4 +1,4 @@
-/** Lets a buyer put a name and a postal address on the receipts of a booking. */
+/** Lets a buyer download the receipts of a booking, and put a name and a postal address on them. */
 import { useAction } from '../shared/action.js';
 import { newRequestId } from '../shared/ids.js';
 import { Refusal } from '../shared/parts.js';
@@ -6,6 +6,7 @@ import { html, useState } from '../shared/preact.js';
 import { t } from '../shared/receipt-buyer-words.js';
 import { call } from '../shared/rpc.js';
 
+/** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { SetReceiptBuyerRequestJson } from '@api/ledger/v1/ledger_service_pb.js' */
 /** @import { BookingSource } from './booking-source.js' */
 
@@ -13,8 +14,16 @@ const LEDGER = 'ledger.LedgerService';
 
 const focus = (/** @type {HTMLElement | null} */ element) => element?.focus();
 
+/** An invoice has the receipts of its whole purchase. @param {{ source: BookingSource, booking: BookingJson, PdfButton: Function }} props */
+export function ReceiptActions({ source, booking, PdfButton }) {
+  const content = booking.balance?.invoiced ? 'CONTENT_INVOICE' : undefined;
+  return html`
+    <${PdfButton} source=${source} look="link" content=${content}>${content ? t.downloadInvoice : t.download}<//>
+    <${ReceiptBuyer} source=${source} />`;
+}
+
 /** @param {{ source: BookingSource }} props */
-export function ReceiptBuyer({ source }) {
+function ReceiptBuyer({ source }) {
   const [request, setRequest] = useState(/** @type {SetReceiptBuyerRequestJson | undefined} */ (undefined));
   const [ended, setEnded] = useState('');
   const close = (/** @type {'saved' | 'cancelled'} */ how) => {
