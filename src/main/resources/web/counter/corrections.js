@@ -16,6 +16,7 @@ import { Problem } from '../staff/notice.js';
 import { FULL } from './kind-counts.js';
 import { refundRows, useSurcharge, withChange } from './money-form.js';
 import { ReasonField, useTender } from './parts.js';
+import { usePayer } from './payer.js';
 import { ShiftField } from './shift.js';
 import { COUNTER, send } from './till.js';
 import { t } from './words.js';
@@ -57,13 +58,8 @@ export function MethodDialog(props) {
 /** @param {DialogProps & { choices: Entry[] }} props */
 function MethodForm({ booking, choices, onDone, onClose }) {
   const { values, field } = useValues({ entry: '0', reference: '', shift: '', tooMuch: undefined, reason: '' });
-  const {
-    number,
-    payout,
-    amount,
-    method,
-    member: { name, counter },
-  } = choices[Number(values.entry)];
+  const { number, payout, amount, method, member } = choices[Number(values.entry)];
+  const { name, counter } = member;
   /** @param {Entry} entry */
   const textOf = ({ payout, method, amount, member }) =>
     `${payout ? t.payout : t.paid}: ${methodName(method)} ${exactMoney(amount)}${member.name === booking.name ? '' : ` · ${titleOf(member)}`}`;
@@ -82,8 +78,10 @@ function MethodForm({ booking, choices, onDone, onClose }) {
     : way === 'transfer'
       ? { bankTransfer: { reference: values.reference } }
       : { notPaid: true, tellBuyer: true };
+  const payer = usePayer([member], way === 'unpaid' || way === 'less');
   const once = useRequestId();
   const correct = async () => {
+    await payer.save();
     const expectedTotal = counter?.paymentDue ?? { currencyCode: amount?.currencyCode };
     await (way === 'less'
       ? once({ name, amount: values.tooMuch, reference: values.reference, expectedTotal }, (request) =>
@@ -104,6 +102,7 @@ function MethodForm({ booking, choices, onDone, onClose }) {
       ${way === 'less' && html`<${AmountField} label=${t.recordedTooMuch} required currency=${amount?.currencyCode} ...${field('tooMuch')} />`}
       ${(way === 'transfer' || way === 'less') && html`<${TextField} label=${invoiceWords.reference} hint=${invoiceWords.referenceHint} maxlength="60" ...${field('reference')} />`}
       ${way === 'unpaid' && html`<p>${t.notPaidText}</p>`}
+      ${payer.field}
       ${way !== 'less' && html`<${ReasonField} ...${field('reason')} />`}
     <//>`;
 }

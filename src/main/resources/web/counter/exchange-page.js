@@ -344,6 +344,7 @@ function ExchangeDialog({ order, old, event, isExchangeOnly, isOpen, sums, payab
       <${Problem} error=${held.error} texts=${problems()} />
       <div class="stack way-fields" ref=${box}>
         ${paying.fields}
+        ${payingOut.choice}
         ${payingOut.fields}
         ${waives && html`<${BuyersReasonField} name="reason" value=${reason} onChange=${setReason} />`}
       </div>

@@ -37,6 +37,6 @@ export function OwnVouchers({ user, currency, chosen, onChoose }) {
       !chosen.some(({ name }) => name === each.name),
   );
   return html`
-    ${usable.map((each) => html`<p><button type="button" class="quiet" onClick=${() => use.run(each)}>${t.useVoucher(v.title(each.number), exactMoney(leftOf(each)))}</button></p>`)}
+    ${usable.map((each) => html`<p><button type="button" class="quiet own-voucher" onClick=${() => use.run(each)}>${t.useVoucher(v.title(each.number), exactMoney(leftOf(each)))}</button></p>`)}
     <${Problem} error=${use.error} />`;
 }

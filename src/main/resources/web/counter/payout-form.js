@@ -30,7 +30,7 @@ const p = ownWords({
 });
 
 /**
- * Returns the fields, and the `payout` of the request. Put `opening` beside the dialog.
+ * Returns the choice of a way, its fields, and the `payout` of the request. Put `opening` beside the dialog.
  *
  * @param {Money | undefined} payable as the preview has it
  * @param {(string | undefined)[]} paidBy the methods of the payments; an open till begins with the one that it took
@@ -55,22 +55,21 @@ export function usePayout(payable, paidBy) {
   const title = p.title(exactMoney(payable));
   const hint = way === 'later' ? p.laterText : way === 'transfer' && t.sentBack;
   const options = entry.ways.map((each) => [each, each === 'later' ? p.later : t.ways[each]]);
+  const isShown = payable && entry.isReady;
   return {
     payout,
     opening: money.opening,
     isWrong: Boolean(payable) && (!entry.isReady || money.isWrong),
     /** @param {string} verb */
     label: (verb) => (payout ? p.andPay(verb, exactMoney(payable)) : verb),
-    fields:
-      payable &&
-      entry.isReady &&
+    choice:
+      isShown &&
       html`
-        <div class="stack payout">
+        <div class="cluster payout">
           <b aria-hidden="true">${title}</b>
           <${Switch} label=${title} options=${options} ...${entry.field('way')} value=${way} />
-          ${money.fields}
-          ${hint && html`<p class="hint">${hint}</p>`}
         </div>`,
+    fields: isShown && html`${money.fields}${hint && html`<p class="hint">${hint}</p>`}`,
   };
 }
 

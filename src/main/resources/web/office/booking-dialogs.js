@@ -119,7 +119,7 @@ function MoneyDialog({ booking, event, title, text, request, reason, send, onDon
         <p>${text}</p>
         ${children}
         ${(offersCredit.current || request.asCredit) && creditField}
-        <${Sums} rows=${credit && rowsOf(credit)} />
+        <${Sums} rows=${credit && rowsOf(credit)}>${paying.choice}<//>
         ${!credit && !isEmpty && !preview.error && html`<${Waiting} lines=${2} />`}
         ${paying.fields}
         <${Problem} error=${preview.error} texts=${b.problems} labels=${{ amount: b.amountEach }} />

@@ -21,6 +21,7 @@ import { exactMoney } from './amounts.js';
 import { BalanceBar, StandingBadge } from './balance-parts.js';
 import { isOrder, nameOf } from './booking-parts.js';
 import { customerPath } from './customer-field.js';
+import { c } from './customer-words.js';
 import { o } from './order-words.js';
 import { PurchaseMembers } from './purchase-members.js';
 import { REPORTS } from './report-parts.js';
@@ -37,7 +38,7 @@ import { Verbs } from './verbs.js';
  * `name` is that of a booking. `events` are the dates to come, or those that a change would give back.
  * `allEvents` also has the dates that are over, cancelled or changed.
  *
- * @typedef {{ name: string, subscription: SubscriptionJson, events: EventJson[], allEvents: EventJson[], buyer: PersonJson }} Held
+ * @typedef {{ name: string, subscription: SubscriptionJson, events: EventJson[], allEvents: EventJson[], buyer: PersonJson, buyerTelephone?: string }} Held
  */
 
 /** Successors can form a ring if a move was taken back. */
@@ -45,7 +46,7 @@ const MAX_SUCCESSORS = 5;
 
 /** A reservation that was paid online or settled late leads to the subscription that it has become. @type {(name: string, hops?: number) => Promise<Held>} */
 export async function loadSubscription(name, hops = 0) {
-  const [subscription, { booking, buyer = {} }] = await Promise.all([
+  const [subscription, { booking, buyer = {}, buyerTelephone }] = await Promise.all([
     api(SERIES, 'GetSubscription', { name, allowEnded: true, allowKeptNights: true }),
     api(REPORTS, 'GetBookingHistory', { name }),
   ]);
@@ -57,7 +58,7 @@ export async function loadSubscription(name, hops = 0) {
   const names = new Set(subscription.bookings?.map(eventOf) ?? subscription.reinstatedEvents);
   const others = subscription.dates?.flatMap(({ event, bookings = [] }) => [event, ...bookings.map(eventOf)]) ?? [];
   const allEvents = await Promise.all([...new Set([...names, ...others])].map(loadEvent));
-  return { name, subscription, events: allEvents.slice(0, names.size), allEvents, buyer };
+  return { name, subscription, events: allEvents.slice(0, names.size), allEvents, buyer, buyerTelephone };
 }
 
 /** @type {(name?: string) => Promise<EventJson>} */
@@ -138,6 +139,7 @@ function Subscription({ reload, ...shown }) {
             counterWords.customer,
             buyer.user && !buyer.erased ? html`<a href=${customerPath(buyer.user)}>${customer}</a>` : customer,
           ],
+          [c.telephone, shown.buyerTelephone && html`<bdi>${shown.buyerTelephone}</bdi>`],
           [t.seats, tickets && html`<${Tickets} tickets=${tickets} />`],
           [t.sum, total && html`<b>${exactMoney(total)}</b> · ${t.dates(countToCome(subscription))}`],
           [o.order, orders.length > 0 && orders],

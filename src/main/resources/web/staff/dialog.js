@@ -1,8 +1,9 @@
 /** A dialog is open while it is rendered: `${isOpen && html`<${Dialog} onClose=${() => setOpen(false)}>…`}`. */
 import { Waiting } from '../shared/parts.js';
-import { html, useId, useLayoutEffect, useRef, useState } from '../shared/preact.js';
+import { html, useLayoutEffect, useRef, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
 import { w } from '../shared/words.js';
+import { useElementId } from './element-id.js';
 import { Form } from './fields.js';
 import { Icon } from './icons.js';
 import { Facts } from './layout.js';
@@ -14,7 +15,7 @@ import { useUnsaved } from './unsaved.js';
 /** @param {{ title: string, onClose: () => void, isWide?: boolean, children?: Content }} props */
 export function Dialog({ title, onClose, isWide, children }) {
   const dialog = useRef(/** @type {HTMLDialogElement | null} */ (null));
-  const id = useId();
+  const id = useElementId();
   const [isTouched, setTouched] = useState(false);
   // The counter keeps a sale across a reload.
   useUnsaved(isTouched && location.pathname.startsWith('/office'));
@@ -34,9 +35,9 @@ export function Dialog({ title, onClose, isWide, children }) {
     </dialog>`;
 }
 
-/** The sums of a dialog. As a child of its form, they stay in sight with the buttons. @param {{ rows?: FactRows | false }} props */
-export const Sums = ({ rows }) =>
-  html`<div class="dialog-sums" role="status">${rows && rows.length > 0 && html`<${Facts} kind="sums" rows=${rows} />`}</div>`;
+/** The sums of a dialog. As a child of its form, they and its children stay in sight with the buttons. @param {{ rows?: FactRows | false, children?: Content }} props */
+export const Sums = ({ rows, children }) =>
+  html`<div class="dialog-sums" role="status">${rows && rows.length > 0 && html`<${Facts} kind="sums" rows=${rows} />`}${children}</div>`;
 
 /**
  * Asks before an action, and closes when it has worked. `sums` are shown first; if they are a function, the button waits

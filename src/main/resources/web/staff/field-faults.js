@@ -1,7 +1,7 @@
 /** Why a form was not saved, shown at its fields. The browser's own messages would be in the browser's language. */
-import { useId } from '../shared/preact.js';
 import { Store, useStore } from '../shared/store.js';
 import { number } from '../shared/words.js';
+import { useElementId } from './element-id.js';
 import { faultsOf } from './server-faults.js';
 import { s } from './words.js';
 
@@ -22,7 +22,7 @@ const shown = new Store(/** @type {Record<string, Fault | undefined>} */ ({}));
 
 /** `box` is for the element `.field`. The fault goes when its input changes. */
 export function useFieldFault() {
-  const id = useId();
+  const id = useElementId();
   const fault = useStore(shown)[id];
   return { fault, box: { id, onInput: () => fault && shown.set({ ...shown.value, [id]: undefined }) } };
 }

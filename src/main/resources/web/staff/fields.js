@@ -8,8 +8,9 @@
  *   <//>`
  */
 import { useAction } from '../shared/action.js';
-import { html, useId, useLayoutEffect, useRef, useState } from '../shared/preact.js';
+import { html, useLayoutEffect, useRef, useState } from '../shared/preact.js';
 import { language, number } from '../shared/words.js';
+import { useElementId } from './element-id.js';
 import { checkFields, showRefusal, useFieldFault } from './field-faults.js';
 import { Problem } from './notice.js';
 import { formatAmount, instantsOf, parseAmount, parseClock, toLocal } from './typed.js';
@@ -80,7 +81,7 @@ export function Form({ action, label, isDanger, disabled, onCancel, cancelLabel,
  *   children: (input: object) => Content }} props
  */
 function Labelled({ label, hint, fault: typed, isLabelHidden, children }) {
-  const id = useId();
+  const id = useElementId();
   const { fault: refused, box } = useFieldFault();
   const fault = typed || refused?.text;
   const note = fault || hint;

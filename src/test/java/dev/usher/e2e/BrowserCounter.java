@@ -22,7 +22,8 @@ final class BrowserCounter {
 
   /**
    * Runs whenever a dialog is confirmed, or the main button of a change is pressed. It raises a
-   * script error unless that button and the sums are in sight, however far the fields are scrolled.
+   * script error unless that button and the sums are in sight, however far the fields are scrolled,
+   * and if an id repeats.
    */
   private static final String CHECK_SIGHT =
       """
@@ -31,7 +32,7 @@ final class BrowserCounter {
         const isInSight = (part) => {
           const { left, right, top, bottom } = part.getBoundingClientRect();
           return [top + 2, bottom - 2].every((y) => document.elementsFromPoint((left + right) / 2, y)
-            .find((each) => !each.closest('.notices'))?.closest('.primary, .sums, .choice-total') === part);
+            .find((each) => !each.closest('.notices'))?.closest('.primary, .sums, .payout, .choice-total') === part);
         };
         const before = scroller.scrollTop;
         for (const end of [0, scroller.scrollHeight]) {
@@ -44,7 +45,9 @@ final class BrowserCounter {
       addEventListener('submit', ({ target }) => {
         const dialog = target.closest('dialog.sheet');
         if (dialog) checkSight(target.querySelector(':scope > .form-buttons .primary'),
-          target.querySelectorAll('.sums:not(.change *)'), dialog);
+          target.querySelectorAll('.sums:not(.change *), .payout'), dialog);
+        const ids = [...document.querySelectorAll('[id]')].map(({ id }) => id);
+        if (new Set(ids).size < ids.length) reportError(new Error(`An id repeats at ${location.pathname}`));
       }, true);
       addEventListener('click', ({ target }) => {
         const button = target.closest(':is(.exchanging, .subscribing .choice) .primary:not(dialog *)');

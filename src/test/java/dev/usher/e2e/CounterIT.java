@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static dev.usher.e2e.PageText.assertShows;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import com.google.type.Money;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
@@ -294,6 +295,12 @@ class CounterIT {
     page.getByText(Pattern.compile("Give the reference \\w+-\\d+")).waitFor();
     page.getByText("Our account: IBAN 1").waitFor();
     page.locator(".receipts li").getByText("Invoice").waitFor();
+    var invoice = page.waitForDownload(page.getByText("Download the invoice")::click);
+    assertThat(TestPdfs.pages(ByteString.copyFrom(Files.readAllBytes(invoice.path()))))
+        .hasSizeLessThan(60)
+        .first()
+        .asString()
+        .contains("Please transfer €567.00");
 
     page.navigate(fixture.site() + "/gate");
     counter.button("Momo").click();
@@ -669,6 +676,10 @@ class CounterIT {
     settle.accept(second);
     page.getByLabel("Set off the €17.00").check();
     assertThat(finance.field("Amount to record")).hasValue(Pattern.compile("^1\\b"));
+    finance.button("Pay later").click();
+    finance.confirm("Settle");
+    assertThat(page.locator(".balance")).containsText("To pay€1.00");
+    finance.button("Settle").click();
     finance.confirm("Take payment");
     assertThat(page.locator(".page-header .badge")).hasText("Paid");
 
@@ -765,6 +776,12 @@ class CounterIT {
     page.navigate(fixture.site() + "/" + first + "/exchange");
     page.getByText("Exchange 1 ticket of booking").waitFor();
     barriers.addAll(Chromium.barriers(page));
+
+    // The device has kept the unpaid booking, but only the server can ask for money.
+    page.context().clearCookies();
+    page.waitForResponse("**/GetBooking", () -> page.navigate(fixture.site() + "/bookings"));
+    assertThat(page.locator(".bookings .programme")).containsText("Momo");
+    assertThat(page.locator(".bookings")).not().containsText("Please transfer");
   }
 
   /** At 9.00. */
