@@ -50,6 +50,12 @@ record DayReport(BrowserOffice office) {
         .toList();
   }
 
+  /** Finds a cell by its heading, since the sales of other tests can add columns. */
+  String cell(String table, String name, String heading) {
+    var cells = row(table, name);
+    return cells.get(table(table).locator("thead th").allTextContents().indexOf(heading));
+  }
+
   /** The sentence that names the report's last records. */
   String ends() {
     return office.page().getByText("Up to the records").textContent();

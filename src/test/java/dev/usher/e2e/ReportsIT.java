@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
@@ -331,7 +332,9 @@ class ReportsIT {
     report.by("Production");
     office.page().getByText(TITLE).click();
     office.page().goBack();
-    assertThat(report.row("Sales: Production", TITLE)).startsWith(TITLE, "2", "0", "1");
+    assertThat(List.of("Paid", "Free", "Returned"))
+        .map(heading -> report.cell("Sales: Production", TITLE, heading))
+        .containsExactly("2", "0", "1");
     assertThat(office.field("Period").inputValue()).isEqualTo("all");
   }
 
