@@ -33,7 +33,8 @@ export const titleOf = ({ name = '', number = '' }) => (name.startsWith('orders/
 
 /** @param {Balance} balance */
 function whereOwed(balance) {
-  const parts = Object.entries(b.owedWhere).filter(([key]) => key in balance);
+  const where = { ...b.owedWhere, ...(balance.paidByTransfer && { owedAtCounter: b.byTransfer }) };
+  const parts = Object.entries(where).filter(([key]) => key in balance);
   return parts
     .map(([key, text]) => (parts.length > 1 ? `${exactMoney(Reflect.get(balance, key))} ${text}` : text))
     .join(', ');

@@ -72,6 +72,7 @@ export const b = ownWords({
     promoCode: 'Code',
     balance: 'Balance',
     dueBy: (/** @type {string} */ time) => `by ${time}`,
+    byTransfer: 'by transfer',
     owedWhere: {
       owedAtCounter: 'at the counter',
       owedAfterFailure: 'after a failed refund',
@@ -274,6 +275,7 @@ export const b = ownWords({
     promoCode: 'Code',
     balance: 'Saldo',
     dueBy: (time) => `bis ${time}`,
+    byTransfer: 'per Überweisung',
     owedWhere: {
       owedAtCounter: 'an der Kasse',
       owedAfterFailure: 'nach gescheiterter Erstattung',

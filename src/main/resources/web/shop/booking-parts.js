@@ -134,6 +134,7 @@ export function Downloads({ copy, source, isLive }) {
   return html`
     <div class="actions downloads no-print">
       ${isLive && copy.booking.link && html`<${PdfButton} source=${source} look="primary" content=${content}>${t.download}<//>`}
+      ${isLive && content && html`<${Lazy} module="receipt-buyer.js" component="InvoiceButton" props=${{ source, PdfButton }} />`}
       ${isLive && copy.booking.link && html`<${CalendarButton} source=${source} />`}
       <button class="quiet" onClick=${() => print()}>${w.print}</button>
     </div>`;

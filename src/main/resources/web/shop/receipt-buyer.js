@@ -14,13 +14,16 @@ const LEDGER = 'ledger.LedgerService';
 
 const focus = (/** @type {HTMLElement | null} */ element) => element?.focus();
 
-/** An invoice has the receipts of its whole purchase. @param {{ source: BookingSource, booking: BookingJson, PdfButton: Function }} props */
-export function ReceiptActions({ source, booking, PdfButton }) {
-  const content = booking.balance?.invoiced ? 'CONTENT_INVOICE' : undefined;
-  return html`
-    <${PdfButton} source=${source} look="link" content=${content}>${content ? t.downloadInvoice : t.download}<//>
-    <${ReceiptBuyer} source=${source} />`;
-}
+/** @typedef {{ source: BookingSource, PdfButton: Function }} Props */
+
+/** @param {Props & { look?: string }} props */
+export const InvoiceButton = ({ source, PdfButton, look = 'quiet' }) =>
+  html`<${PdfButton} source=${source} look=${look} content="CONTENT_INVOICE">${t.downloadInvoice}<//>`;
+
+/** An invoice has the receipts of its whole purchase. @param {Props & { booking: BookingJson }} props */
+export const ReceiptActions = ({ source, booking, PdfButton }) => html`
+  ${booking.balance?.invoiced ? html`<${InvoiceButton} ...${{ source, PdfButton }} look="link" />` : html`<${PdfButton} source=${source} look="link">${t.download}<//>`}
+  <${ReceiptBuyer} source=${source} />`;
 
 /** @param {{ source: BookingSource }} props */
 function ReceiptBuyer({ source }) {

@@ -295,7 +295,8 @@ class CounterIT {
     page.getByText(Pattern.compile("Give the reference \\w+-\\d+")).waitFor();
     page.getByText("Our account: IBAN 1").waitFor();
     page.locator(".receipts li").getByText("Invoice").waitFor();
-    var invoice = page.waitForDownload(page.getByText("Download the invoice")::click);
+    var invoice =
+        page.waitForDownload(page.locator(".downloads").getByText("Download the invoice")::click);
     assertThat(TestPdfs.pages(ByteString.copyFrom(Files.readAllBytes(invoice.path()))))
         .hasSizeLessThan(60)
         .first()
