@@ -93,7 +93,7 @@ final class SettleCall {
     parse();
     var open = openOrder();
     if (open.isPresent()) {
-      refuseForgiving();
+      refuseWhatNeedsIssuedTickets();
       refuseSeats();
       return in.getValidateOnly()
           ? preview(Balance.shareOf(open.get()), open.get().record())
@@ -102,7 +102,7 @@ final class SettleCall {
     read();
     requireOneCustomer();
     if (members().stream().anyMatch(member -> member.getCounter().getLapsed())) {
-      refuseForgiving();
+      refuseWhatNeedsIssuedTickets();
       return settleLapsed();
     }
     refuseSeats();
@@ -112,7 +112,7 @@ final class SettleCall {
     var orderId = ResourceIds.orderId(call.userId(), in.getRequestId());
     if (members().stream().allMatch(Reservations::isOpen)
         || members().stream().anyMatch(member -> Orders.isPartOf(member, orderId))) {
-      refuseForgiving();
+      refuseWhatNeedsIssuedTickets();
       return payReservations(
           members().stream()
               .filter(member -> BookingRefs.of(member).equals(Orders.ref(orderId)))
@@ -144,9 +144,12 @@ final class SettleCall {
     return !in.getForgiveReason().isEmpty() && !in.getValidateOnly();
   }
 
-  private void refuseForgiving() {
+  private void refuseWhatNeedsIssuedTickets() {
     if (forgives()) {
       call.fields().add("forgive_reason", "is only for tickets that are issued");
+    }
+    if (onlySetsOff() && !in.getValidateOnly()) {
+      call.fields().add("received", "can be 0 only for tickets that are issued");
     }
     call.check();
   }

@@ -106,6 +106,9 @@ class SettlingWithoutMoneyTest extends AtTheTill {
     assertThat(balance(owing)).endsWith(" 0 0");
     assertThat(things.reason("clerk", "Settle", request(invoice, 90, "received" + eur(0))))
         .isEqualTo("FIELD_INVALID");
+    var reserved = "other_names: '" + reserve(1, 10) + "' received" + eur(0);
+    assertThat(things.reason("clerk", "Settle", request(reserve(1, 20), 30, reserved)))
+        .isEqualTo("FIELD_INVALID");
   }
 
   @Test
