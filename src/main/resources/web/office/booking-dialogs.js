@@ -244,7 +244,8 @@ export function ReissueDialog({ booking, buyer = {}, onDone, onClose }) {
   const once = useRequestId();
   const { values, field } = useValues({ seats: unusedSeats(booking), toBuyer: false });
   const action = async () => {
-    await once({ name: booking.name, ...values }, (request) => api(BOOKINGS, 'ReissueTicket', request));
+    const reissue = { name: booking.name, ...values, endGuestSessions: true };
+    await once(reissue, (request) => api(BOOKINGS, 'ReissueTicket', request));
     onDone(b.reissued);
   };
   return html`

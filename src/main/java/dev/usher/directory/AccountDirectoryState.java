@@ -63,8 +63,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       new ReservationContactTable(users, customers, userChanges);
   private final ContactHandler contacts =
       new ContactHandler(users, guests, sessions, paymentMethods, customers, this::afterErasure);
-  private final LinkCounts linkCounts =
-      new LinkCounts(users, guests, sessions, customers, () -> this.clusterVersion);
+  private final LinkCounts linkCounts = new LinkCounts(users, guests, sessions, customers);
   private final ImportedPersonHandler importedPeople =
       new ImportedPersonHandler(users, contacts, customers, this::saveCustomer, this::setContact);
   private final JournalTable journal = new JournalTable();
@@ -147,7 +146,8 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       case CREATE_RECIPIENT -> contacts.createRecipient(timeMs, command.getCreateRecipient());
       case CREATE_RECIPIENTS -> contacts.createRecipients(timeMs, command.getCreateRecipients());
       case SET_CONTACT -> setContact(command.getSetContact());
-      case END_ALL_LINKS -> linkCounts.endAll(timeMs, command.getEndAllLinks().getUserId());
+      case END_ALL_LINKS ->
+          linkCounts.endAll(timeMs, command.getEndAllLinks().getUserId(), clusterVersion);
       case END_PURCHASE_LINKS -> linkCounts.endPurchase(timeMs, command.getEndPurchaseLinks());
       case SET_BOOKING_ADDRESS -> contacts.setBookingAddress(command.getSetBookingAddress());
       case SET_RECEIPT_BUYER -> receiptBuyers.set(timeMs, command.getSetReceiptBuyer());
@@ -699,7 +699,6 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
         TableSize.estimate("booking_addresses", guests.addresses().count(), 400),
         TableSize.estimate("receipt_buyers", receiptBuyers.count(), 500),
         TableSize.estimate("reservation_contacts", reservationContacts.count(), 600),
-        TableSize.estimate("old_codes", oldCodes.all().size(), 300),
         TableSize.estimate("consents", consents.count(), 600),
         TableSize.estimate("sessions", sessions.count(), 700),
         TableSize.estimate("payment_methods", paymentMethods.count(), 600),

@@ -7,7 +7,6 @@ import dev.usher.directory.proto.EndedLinks;
 import dev.usher.replica.ClusterFeature;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -28,15 +27,8 @@ public final class LinkCounts {
   private final GuestTable guests;
   private final SessionTable sessions;
   private final CustomerHandler customers;
-  private final IntSupplier clusterVersion;
 
-  LinkCounts(
-      UserTable users,
-      GuestTable guests,
-      SessionTable sessions,
-      CustomerHandler customers,
-      IntSupplier clusterVersion) {
-    this.clusterVersion = clusterVersion;
+  LinkCounts(UserTable users, GuestTable guests, SessionTable sessions, CustomerHandler customers) {
     this.customers = customers;
     this.users = users;
     this.guests = guests;
@@ -59,13 +51,13 @@ public final class LinkCounts {
    * Ends all links of a customer and its duplicates. It also ends the links of other users with an
    * address of them or of their purchases, since those were mailed to the same mailbox.
    */
-  DirectoryResult endAll(long timeMs, String userId) {
+  DirectoryResult endAll(long timeMs, String userId, int clusterVersion) {
     var person = personOf(userId);
     if (person.isEmpty()) {
       return DirectoryResults.notFound("users/" + userId);
     }
     var emails = new LinkedHashSet<String>();
-    boolean keepsProof = ClusterFeature.KEPT_ADDRESSES.isOn(clusterVersion.getAsInt());
+    boolean keepsProof = ClusterFeature.KEPT_ADDRESSES.isOn(clusterVersion);
     for (var user : person) {
       emails.add(user.email());
       if (keepsProof) {
@@ -123,15 +115,17 @@ public final class LinkCounts {
       return DirectoryResults.malformed("bookings: too long");
     }
     for (var each : command.getUsersList()) {
-      users
-          .find(each.getUserId())
-          .ifPresent(
-              user ->
-                  store(
-                      timeMs,
-                      user,
-                      withEnded(user, each.getBookingsList()),
-                      command.getKeptSessionId()));
+      var found = users.find(each.getUserId());
+      found.ifPresent(
+          user ->
+              store(
+                  timeMs,
+                  user,
+                  withEnded(user, each.getBookingsList()),
+                  command.getKeptSessionId()));
+      if (command.getEndsGuestSessions() && found.filter(User::guest).isPresent()) {
+        sessions.endAll(each.getUserId(), command.getKeptSessionId());
+      }
     }
     return DirectoryResults.done();
   }
@@ -184,17 +178,15 @@ public final class LinkCounts {
   }
 
   /**
-   * Stores the user's new counts. A guest's session reads all that its links have opened, and the
-   * guest has no password to end it with. So it ends with the links. Before cluster version 10,
-   * only a session that a link had given ended.
+   * Stores the user's new counts. A session that a link has given to a guest would be given the new
+   * links, and therefore ends with the old.
    */
   private void store(long timeMs, User user, EndedLinks.Builder ended, String keptSessionId) {
     users.put(
         user.withAccount(user.account().toBuilder().setEndedLinks(ended.setTimeMillis(timeMs))));
     if (user.guest()
-        && (ClusterFeature.MAIL_MOVES.isOn(clusterVersion.getAsInt())
-            || sessions.sessionsOf(user.userId()).stream()
-                .anyMatch(session -> session.isByLink(user)))) {
+        && sessions.sessionsOf(user.userId()).stream()
+            .anyMatch(session -> session.isByLink(user))) {
       sessions.endAll(user.userId(), keptSessionId);
     }
   }

@@ -209,6 +209,9 @@ final class MailMoveHandler {
             && user.account().getLinkVersion() != before.user().account().getLinkVersion());
     if (row.getAtOwnAddress() || row.getBookingsCount() > 0) {
       oldCodes.add(row.build());
+      if (user.guest() && move.getReplacesCodes() && !move.getStaffUserId().isEmpty()) {
+        sessions.endAll(user.userId(), ""); // It would read the new codes.
+      }
     }
   }
 

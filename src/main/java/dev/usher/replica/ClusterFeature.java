@@ -199,10 +199,7 @@ public enum ClusterFeature {
   NOTICES(ClusterVersion.V10),
   /** The subscriptions of a deleted series stay while another series renews it. */
   RENEWALS_OF_DELETED_SERIES(ClusterVersion.V10),
-  /**
-   * A new address takes a person's other records along, and can replace their codes. A guest's
-   * sessions end with its links.
-   */
+  /** A new address takes a person's other records along, and can replace their codes. */
   MAIL_MOVES(ClusterVersion.V10),
   /** A purchase has one due date and its buyer's order number, and can get a customer later. */
   PURCHASE_TERMS(ClusterVersion.V10),

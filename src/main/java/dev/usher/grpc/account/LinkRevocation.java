@@ -62,9 +62,9 @@ public final class LinkRevocation {
     return Empty.getDefaultInstance();
   }
 
-  /** As {@link #endLinks(BookingRecord, Collection, CallContext)}, for the buyer's mail. */
+  /** Ends the links in the buyer's mail, and leaves a guest logged in. */
   public static List<BookingRecord> endLinks(BookingRecord named, CallContext call) {
-    return endLinks(named, List.of(named.getUserId()), call);
+    return endLinks(named, List.of(named.getUserId()), false, call);
   }
 
   /**
@@ -73,10 +73,14 @@ public final class LinkRevocation {
    * nodes run an older version.
    *
    * @param readerIds whose links end: the buyer, or users to whom tickets were sent
+   * @param endsGuestSessions whether those of them who are guests are logged out
    * @return the bookings and orders whose buyers' links have ended
    */
   public static List<BookingRecord> endLinks(
-      BookingRecord named, Collection<String> readerIds, CallContext call) {
+      BookingRecord named,
+      Collection<String> readerIds,
+      boolean endsGuestSessions,
+      CallContext call) {
     if (!isOn(call)) {
       return List.of();
     }
@@ -88,6 +92,8 @@ public final class LinkRevocation {
         .forEach(buyer -> ended.addAll(purchaseOf(named, buyer, call)));
     var command = DirectoryCommand.newBuilder();
     var links = command.getEndPurchaseLinksBuilder().setKeptSessionId(call.principal().sessionId());
+    links.setEndsGuestSessions(
+        endsGuestSessions && ClusterFeature.MAIL_MOVES.isOn(call.directory().replica()));
     for (var user : users) {
       var ofUser = links.addUsersBuilder().setUserId(user.userId());
       ended.stream()

@@ -111,11 +111,11 @@ record TransferRpcHandler(LinkMailer mails, BuyerRules buyers) {
     var preview = call.read(name.eventId(), view -> view.previewReissue(command.build()));
     List<BookingRecord> ended = List.of();
     if (preview.hasDone()) {
-      ended = endLinks(preview.getDone().getBooking(), command.build(), call);
+      ended = endLinks(preview.getDone().getBooking(), command.build(), in, call);
     }
     var done = call.propose(SeatCommand.newBuilder().setReissueTickets(command).build());
     if (!preview.hasDone()) {
-      ended = endLinks(done.getBooking(), command.build(), call);
+      ended = endLinks(done.getBooking(), command.build(), in, call);
     }
     // Recovery makes this step if it is not made in time.
     var passed =
@@ -127,14 +127,14 @@ record TransferRpcHandler(LinkMailer mails, BuyerRules buyers) {
   }
 
   private static List<BookingRecord> endLinks(
-      BookingRecord booking, ReissueTickets command, CallContext call) {
+      BookingRecord booking, ReissueTickets command, ReissueTicketRequest in, CallContext call) {
     var holders =
         command.getToBuyer()
             ? List.of(booking.getUserId())
             : command.getSeatIdsList().stream()
                 .map(id -> TicketHolders.holderOf(booking, id))
                 .toList();
-    return LinkRevocation.endLinks(booking, holders, call);
+    return LinkRevocation.endLinks(booking, holders, in.getEndGuestSessions(), call);
   }
 
   /** Sorted, so that a repeated request may name them in another order. */

@@ -184,19 +184,15 @@ class MailMoveTest {
 
   @ParameterizedTest
   @CsvSource({
-    "EndCustomerLinks, name: '$guest',",
-    "EndCustomerLinks, name: '$customer',",
-    "EndCustomerLinks, name: '$guest' move { replace_codes: true }, online",
-    "UpdateContact, name: '$guest' email: '$next',",
-    "UpdateContact, name: '$guest' email: '$next' move { replace_codes: true }, online",
-    "RedirectBooking, name: '$online' email: '$next', online",
-    "ReissueTicket, name: '$online' seats: '$event/seats/A-3' request_id: 'again$n', online"
+    "EndCustomerLinks, name: '$guest' move { replace_codes: true }",
+    "UpdateContact, name: '$guest' email: '$next' move { replace_codes: true }",
+    "RedirectBooking, name: '$online' email: '$next' move { replace_codes: true }",
+    "ReissueTicket, name: '$online' seats: '$event/seats/A-3' request_id: 'again$n' end_guest_sessions: true"
   })
-  void aGuestsLostPhoneIsLoggedOutWhenStaffEndItsLinks(
-      String method, String request, String replaced) {
+  void aGuestsLostPhoneGetsNoNewCodes(String method, String request) {
     scene.call("clerk", method, request);
 
-    assertThat(withNewCodes()).isEqualTo(words(replaced, " "));
+    assertThat(withNewCodes()).containsExactly("online");
     scene.put("$token", scene.get("$guestToken"));
     assertThat(scene.reason("owner", "GetBooking", "name: '$online'")).startsWith("SESSION_");
   }

@@ -535,12 +535,12 @@ final class Circumstances {
             .anyMatch(buyer -> buyer != null && recovered.contains(buyer.caller.name));
   }
 
-  /** A guest gets its only session before it buys, and so before any report of theft. */
-  boolean mayHaveLostItsSessionWithItsLinks(Call call) {
+  /** A waiting list's guest gets its only session before it buys, and so before any report. */
+  boolean mayHaveLostTheSessionOfALink(Call call) {
     return house.customers.values().stream()
         .anyMatch(
             each ->
-                each.isGuest
+                each.hasSessionByLink
                     && each.caller.equals(call.caller)
                     && linksAreNewMs.containsKey(each.user));
   }

@@ -21,7 +21,7 @@ final class Patron {
   boolean isConfirmed;
   boolean isErased;
 
-  /** The link of a waiting list has given it its session. */
+  /** The link of a waiting list has given it its session, which a report of theft ends. */
   boolean hasSessionByLink;
 
   /** Such as {@code paymentMethods/pm_1}; empty for none. */

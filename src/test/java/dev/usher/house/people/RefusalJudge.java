@@ -473,7 +473,7 @@ final class RefusalJudge {
                 .today(call, "ChangePassword RecoverAccount")
                 .anyMatch(other -> other.caller.name.equals(call.caller.name)));
     allow("LINK_INVALID", ANY, known::mayHaveAnEndedLink);
-    allow("SESSION_INVALID", ANY, known::mayHaveLostItsSessionWithItsLinks);
+    allow("SESSION_INVALID", ANY, known::mayHaveLostTheSessionOfALink);
     allow(
         "LINK_INVALID|RESOURCE_NOT_FOUND|CREDENTIALS_INVALID|EMAIL_REQUIRED",
         ANY,

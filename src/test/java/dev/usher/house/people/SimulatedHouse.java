@@ -190,7 +190,7 @@ final class SimulatedHouse {
     if (others.stream().anyMatch(ModelBooking::isTaken)
         || users.stream()
             .map(customers::get)
-            .anyMatch(each -> each != null && each.isGuest && each.isOccupied)) {
+            .anyMatch(each -> each != null && each.hasSessionByLink && each.isOccupied)) {
       return;
     }
     var errands = others.stream().map(ModelBooking::take).toList();
