@@ -187,7 +187,8 @@ class MailMoveTest {
     "EndCustomerLinks, name: '$guest' move { replace_codes: true }",
     "UpdateContact, name: '$guest' email: '$next' move { replace_codes: true }",
     "RedirectBooking, name: '$online' email: '$next' move { replace_codes: true }",
-    "ReissueTicket, name: '$online' seats: '$event/seats/A-3' request_id: 'again$n' end_guest_sessions: true"
+    "ReissueTicket, name: '$online' seats: '$event/seats/A-3' request_id: 'again$n'"
+        + " end_guest_sessions: true"
   })
   void aGuestsLostPhoneGetsNoNewCodes(String method, String request) {
     scene.call("clerk", method, request);
