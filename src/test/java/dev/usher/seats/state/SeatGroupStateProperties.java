@@ -416,12 +416,13 @@ class SeatGroupStateProperties {
     assertThat(booking.getCapturePending()).isEqualTo(booking.getState() == State.STATE_COMMITTED);
     boolean kept = booking.getState() == State.STATE_CONFIRMED;
     // G9: captured money is the price of a confirmed booking, was refunded or exchanged, or is
-    // to be refunded.
+    // to be refunded. It does not pay for the part of the price that an invoice asks for.
     long pending = BookingMoney.sum(booking, ReversalRecord.State.STATE_REFUND_PENDING);
     long lost = BookingMoney.sum(booking, ReversalRecord.State.STATE_DISPUTE_LOST);
     assertThat(refunded + pending).isLessThanOrEqualTo(mostRefunded);
     long explained =
         BookingMoney.value(booking)
+            - Invoices.open(booking)
             + refunded
             + pending
             + lost
@@ -430,10 +431,10 @@ class SeatGroupStateProperties {
             + Orders.giftsMinor(booking)
             + CounterMoney.payoutDue(booking);
     if (captured > explained) {
-      assertThat(booking.getRefundPending()).isTrue();
+      assertThat(booking.getRefundPending()).as(booking::toString).isTrue();
     } else if (booking.getRefundPending()) {
       // A refund that may have been sent stays due while the payment covers it.
-      assertThat(booking.getReversalsCount() > 0 || refunded > 0).isTrue();
+      assertThat(booking.getReversalsCount() > 0 || refunded > 0).as(booking::toString).isTrue();
     }
     if (booking.getVoidPending()) {
       assertThat(captured).as("a void is pending only when nothing was captured").isZero();
