@@ -246,6 +246,7 @@ public final class RandomDirectoryCommands {
           command(
               c ->
                   c.getEndPurchaseLinksBuilder()
+                      .setEndsGuestSessions(random.nextBoolean())
                       .addUsersBuilder()
                       .setUserId(userId)
                       .addBookings("e/b" + random.nextInt(3)));
