@@ -74,7 +74,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       new AccountAddresses(users, consents, linkCounts);
   private final OldCodeTable oldCodes = new OldCodeTable();
   private final MailMoveHandler mailMoves =
-      new MailMoveHandler(users, sessions, customers, linkCounts, oldCodes);
+      new MailMoveHandler(users, customers, linkCounts, oldCodes);
   private final ShiftTable shifts = new ShiftTable();
   private final ApiKeyTable apiKeys = new ApiKeyTable();
   private final WebhookTable webhooks = new WebhookTable();
@@ -699,6 +699,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
         TableSize.estimate("booking_addresses", guests.addresses().count(), 400),
         TableSize.estimate("receipt_buyers", receiptBuyers.count(), 500),
         TableSize.estimate("reservation_contacts", reservationContacts.count(), 600),
+        TableSize.estimate("old_codes", oldCodes.all().size(), 300),
         TableSize.estimate("consents", consents.count(), 600),
         TableSize.estimate("sessions", sessions.count(), 700),
         TableSize.estimate("payment_methods", paymentMethods.count(), 600),

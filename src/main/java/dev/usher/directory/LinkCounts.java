@@ -115,16 +115,13 @@ public final class LinkCounts {
       return DirectoryResults.malformed("bookings: too long");
     }
     for (var each : command.getUsersList()) {
-      var found = users.find(each.getUserId());
-      found.ifPresent(
-          user ->
-              store(
-                  timeMs,
-                  user,
-                  withEnded(user, each.getBookingsList()),
-                  command.getKeptSessionId()));
-      if (command.getEndsGuestSessions() && found.filter(User::guest).isPresent()) {
-        sessions.endAll(each.getUserId(), command.getKeptSessionId());
+      var user = users.find(each.getUserId()).orElse(null);
+      if (user == null) {
+        continue;
+      }
+      store(timeMs, user, withEnded(user, each.getBookingsList()), command.getKeptSessionId());
+      if (command.getEndsGuestSessions()) {
+        logOutGuest(user, command.getKeptSessionId());
       }
     }
     return DirectoryResults.done();
@@ -149,6 +146,16 @@ public final class LinkCounts {
   void endPayLinks(long timeMs, String userId) {
     var user = users.find(userId).orElseThrow();
     store(timeMs, user, withEnded(user, List.of()), "");
+  }
+
+  /**
+   * Ends a guest's sessions. They may be a stranger's or on a lost phone, and would read the new
+   * address, links and codes. An account stays logged in.
+   */
+  void logOutGuest(User user, String keptSessionId) {
+    if (user.guest()) {
+      sessions.endAll(user.userId(), keptSessionId);
+    }
   }
 
   private List<User> personOf(String userId) {
@@ -184,10 +191,8 @@ public final class LinkCounts {
   private void store(long timeMs, User user, EndedLinks.Builder ended, String keptSessionId) {
     users.put(
         user.withAccount(user.account().toBuilder().setEndedLinks(ended.setTimeMillis(timeMs))));
-    if (user.guest()
-        && sessions.sessionsOf(user.userId()).stream()
-            .anyMatch(session -> session.isByLink(user))) {
-      sessions.endAll(user.userId(), keptSessionId);
+    if (sessions.sessionsOf(user.userId()).stream().anyMatch(session -> session.isByLink(user))) {
+      logOutGuest(user, keptSessionId);
     }
   }
 }

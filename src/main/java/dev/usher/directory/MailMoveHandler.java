@@ -33,19 +33,13 @@ final class MailMoveHandler {
   private record Before(User user, boolean hadMailbox) {}
 
   private final UserTable users;
-  private final SessionTable sessions;
   private final CustomerHandler customers;
   private final LinkCounts links;
   private final OldCodeTable oldCodes;
 
   MailMoveHandler(
-      UserTable users,
-      SessionTable sessions,
-      CustomerHandler customers,
-      LinkCounts links,
-      OldCodeTable oldCodes) {
+      UserTable users, CustomerHandler customers, LinkCounts links, OldCodeTable oldCodes) {
     this.users = users;
-    this.sessions = sessions;
     this.customers = customers;
     this.links = links;
     this.oldCodes = oldCodes;
@@ -141,11 +135,7 @@ final class MailMoveHandler {
     if (movesItself || borrows) {
       links.endPayLinks(timeMs, user.userId());
     }
-    if (user.guest()) {
-      // Its session may be a stranger's or on a lost phone, and would read the new address and
-      // codes.
-      sessions.endAll(user.userId(), "");
-    }
+    links.logOutGuest(user, "");
     if (user.guest() && byStaff && !from.equals(to)) {
       customers.noteCorrection(timeMs, user.userId());
     }
@@ -209,8 +199,8 @@ final class MailMoveHandler {
             && user.account().getLinkVersion() != before.user().account().getLinkVersion());
     if (row.getAtOwnAddress() || row.getBookingsCount() > 0) {
       oldCodes.add(row.build());
-      if (user.guest() && move.getReplacesCodes() && !move.getStaffUserId().isEmpty()) {
-        sessions.endAll(user.userId(), ""); // It would read the new codes.
+      if (move.getReplacesCodes() && !move.getStaffUserId().isEmpty()) {
+        links.logOutGuest(user, "");
       }
     }
   }
