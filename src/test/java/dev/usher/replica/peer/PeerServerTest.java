@@ -30,7 +30,6 @@ import io.grpc.ManagedChannel;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -86,42 +85,37 @@ class PeerServerTest {
               Optional.of(new NodeStatus.Vitals(1, 2, 3, 4, 5))),
           new DataDirectoryId("id-1"));
 
-  private static final LinkedBlockingQueue<Frame> RECEIVED = new LinkedBlockingQueue<>();
-  private static final TestLogs LOGS = member("1");
   private static final PeerEventLoop LOOP = new PeerEventLoop(Optional.empty());
-  private static final PeerServer SERVER = listen();
-  private static final PeerAddress ADDRESS = new PeerAddress("127.0.0.1", SERVER.port());
 
+  private final LinkedBlockingQueue<Frame> received = new LinkedBlockingQueue<>();
+  private final TestLogs logs = member("1");
   private final Queue<ManagedChannel> channels = new ConcurrentLinkedQueue<>();
+  private PeerServer server;
+  private PeerAddress address;
 
-  private static PeerServer listen() {
-    try {
-      return PeerServer.listen(
-          LOOP,
-          LOGS.identity,
-          new Receiver(),
-          new Control(),
-          TimeSource.system(),
-          new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
+  /** Each test has its own node, because a node remembers what its callers have told it. */
   @BeforeEach
-  void reset() {
-    RECEIVED.clear();
-    LOGS.committed(5, "1 2 3").nodes.clusterVersionRaised(2);
+  void listen() throws IOException {
+    logs.nodes.clusterVersionRaised(2);
+    server =
+        PeerServer.listen(
+            LOOP,
+            logs.identity,
+            new Receiver(received),
+            new Control(),
+            TimeSource.system(),
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+    address = new PeerAddress("127.0.0.1", server.port());
   }
 
   @AfterEach
   void disconnect() {
     channels.forEach(ManagedChannel::shutdownNow);
+    server.close();
   }
 
   @AfterAll
   static void shutdown() {
-    SERVER.close();
     LOOP.close();
   }
 
@@ -132,8 +126,8 @@ class PeerServerTest {
     List<ExchangeResponse> responses = get(exchange(hello(), PeerCodec.encode(frame), keepAlive()));
 
     assertThat(responses.getLast().getReceived()).isEqualTo(2);
-    assertThat(RECEIVED.take()).isEqualTo(frame);
-    assertThat(LOGS.nodes.clientAddress(TWO)).isEqualTo("own-2:7101");
+    assertThat(received.take()).isEqualTo(frame);
+    assertThat(logs.nodes.clientAddress(TWO)).isEqualTo("own-2:7101");
   }
 
   @Test
@@ -148,7 +142,7 @@ class PeerServerTest {
   void aPeerLearnsThatTheLogNamesAnotherDirectoryForIt() {
     assertThat(get(exchange(hello(), keepAlive())).getLast().getOtherDisk()).isFalse();
 
-    Hello other = new TestLogs("2b").helloTo(LOGS);
+    Hello other = new TestLogs("2b").helloTo(logs);
 
     assertThat(get(exchange(other, keepAlive())).getLast().getOtherDisk()).isTrue();
   }
@@ -177,7 +171,7 @@ class PeerServerTest {
   void theStatusTellsARemovedNodeFromAStranger(String history, long index, String code) {
     Hello hello =
         new TestLogs("9")
-            .committed(index, "1b 9").helloTo(LOGS).toBuilder().setHistoryId(history).build();
+            .committed(index, "1b 9").helloTo(logs).toBuilder().setHistoryId(history).build();
 
     assertThatThrownBy(() -> get(exchange(hello, keepAlive())))
         .hasMessageContaining(code)
@@ -188,30 +182,30 @@ class PeerServerTest {
   @Test
   void aNewClusterWithoutIdentityIsNotHeard() {
     Frame frame = new Frame.RaftMessage(SYSTEM, new Message.TimeoutNow(7), Optional.empty());
-    Hello emptied = new TestLogs("2b").helloTo(LOGS);
-    Hello replaced = new TestLogs("2b").committed(9, "1 2b 3").withHistory().helloTo(LOGS);
+    Hello emptied = new TestLogs("2b").helloTo(logs);
+    Hello replaced = new TestLogs("2b").committed(9, "1 2b 3").withHistory().helloTo(logs);
 
     List<ExchangeResponse> responses = get(exchange(emptied, PeerCodec.encode(frame), keepAlive()));
 
     assertThat(responses.getLast().getOtherDisk()).isTrue();
-    assertThat(RECEIVED).isEmpty();
+    assertThat(received).isEmpty();
     get(exchange(replaced, PeerCodec.encode(frame), keepAlive()));
-    assertThat(RECEIVED).as("a member that was added again").containsExactly(frame);
+    assertThat(received).as("a member that was added again").containsExactly(frame);
   }
 
   @Test
   void aHandshakeNeedsNoMembership() {
     NodeHandshake.HandshakeClient client = NodeHandshake.overGrpc(LOOP, member("9").identity);
 
-    assertThat(get(client.handshake(ONE, ADDRESS, TIMEOUT)))
+    assertThat(get(client.handshake(ONE, address, TIMEOUT)))
         .isEqualTo(
             new NodeHandshake(
                 ONE,
                 new DataDirectoryId("id-1"),
                 TestLogs.address("own-1"),
-                LOGS.identity.groups(),
+                logs.identity.groups(),
                 2));
-    assertThatThrownBy(() -> get(client.handshake(TWO, ADDRESS, TIMEOUT)))
+    assertThatThrownBy(() -> get(client.handshake(TWO, address, TIMEOUT)))
         .hasMessageContaining("the call is for 'node-2', this node is 'node-1'");
   }
 
@@ -270,13 +264,13 @@ class PeerServerTest {
     assertThatThrownBy(() -> get(control(hello).getStatus()))
         .hasMessageContaining(code)
         .hasMessageContaining(reason);
-    assertThat(LOGS.nodes.clientAddress(new NodeId(from))).isNotEqualTo("refused:7101");
+    assertThat(logs.nodes.clientAddress(new NodeId(from))).isNotEqualTo("refused:7101");
   }
 
   @Test
   void aCallWithoutAHelloIsRejected() {
     ManagedChannel channel =
-        NettyChannelBuilder.forAddress("127.0.0.1", SERVER.port()).usePlaintext().build();
+        NettyChannelBuilder.forAddress("127.0.0.1", server.port()).usePlaintext().build();
     channels.add(channel);
 
     assertThatThrownBy(
@@ -287,10 +281,10 @@ class PeerServerTest {
   @Test
   void theStreamOfARemovedMemberEnds() {
     Responses responses = new Responses();
-    StreamObserver<ExchangeRequest> stream = stub(member("3").helloTo(LOGS)).exchange(responses);
+    StreamObserver<ExchangeRequest> stream = stub(member("3").helloTo(logs)).exchange(responses);
     stream.onNext(keepAlive());
     get(responses.first);
-    LOGS.committed(9, "1 2");
+    logs.committed(9, "1 2");
 
     stream.onNext(keepAlive());
 
@@ -306,7 +300,7 @@ class PeerServerTest {
 
     assertThatThrownBy(() -> get(exchange(hello(), malformed)))
         .hasMessageContaining("unknown raft message");
-    assertThat(RECEIVED).isEmpty();
+    assertThat(received).isEmpty();
   }
 
   @Test
@@ -319,8 +313,8 @@ class PeerServerTest {
     return new TestLogs(machine).committed(5, "1 2 3").withHistory();
   }
 
-  private static Hello hello() {
-    return member("2").helloTo(LOGS);
+  private Hello hello() {
+    return member("2").helloTo(logs);
   }
 
   private static ExchangeRequest keepAlive() {
@@ -328,7 +322,7 @@ class PeerServerTest {
   }
 
   private PeerServiceGrpc.PeerServiceStub stub(Hello hello) {
-    ManagedChannel channel = LOOP.channel(ADDRESS, hello);
+    ManagedChannel channel = LOOP.channel(address, hello);
     channels.add(channel);
     return PeerServiceGrpc.newStub(channel);
   }
@@ -371,10 +365,10 @@ class PeerServerTest {
     }
   }
 
-  static final class Receiver implements PeerTransport.Receiver {
+  record Receiver(Queue<Frame> frames) implements PeerTransport.Receiver {
     @Override
     public void received(NodeId from, DataDirectoryId directory, Frame frame) {
-      RECEIVED.add(frame);
+      frames.add(frame);
     }
 
     @Override
@@ -411,7 +405,7 @@ class PeerServerTest {
 
     @Override
     public CompletableFuture<Optional<Bytes>> getDigest(GroupId group, long index) {
-      if (!LOGS.identity.groups().contains(group)) {
+      if (!member("1").identity.groups().contains(group)) {
         throw new IllegalArgumentException("no group " + group);
       }
       return CompletableFuture.completedFuture(

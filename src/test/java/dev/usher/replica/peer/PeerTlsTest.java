@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.AfterEach;
@@ -44,7 +45,7 @@ class PeerTlsTest {
         PeerServer.listen(
             loop,
             PeerServerTest.member("1").identity,
-            new PeerServerTest.Receiver(),
+            new PeerServerTest.Receiver(new ConcurrentLinkedQueue<>()),
             new PeerServerTest.Control(),
             TimeSource.system(),
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
