@@ -5,6 +5,9 @@ const QUESTION_MS = 10_000;
 
 let nodes = [globalThis.location?.origin ?? ''];
 
+/** @param {Response} response */
+export const tellsOfLoad = (response) => ['crowd', 'rush'].includes(response.headers.get('usher-load') ?? '');
+
 /** A node's address, with the number by which a proxy at that address chooses the node. */
 export class Route {
   #left = new AbortController();
@@ -61,7 +64,7 @@ export class Route {
       // As for a call, so that the browser takes the same connection.
       credentials: 'include',
     });
-    asker.watch.isBusy ||= response.headers.has('usher-load');
+    asker.watch.isBusy ||= tellsOfLoad(response);
     return (await response.text()).includes('"SERVING"');
   }
 }

@@ -17,7 +17,7 @@
  */
 import { readDetails } from './error-details.js';
 import { grace, inLine, placeOf } from './line.js';
-import { Route, currentRoute, hasSeveralNodes, returnToFirstNode, setNodes } from './route.js';
+import { Route, currentRoute, hasSeveralNodes, returnToFirstNode, setNodes, tellsOfLoad } from './route.js';
 
 export { returnToFirstNode, setNodes };
 
@@ -116,7 +116,7 @@ async function post(route, service, method, contentType, body, timeoutMs, signal
   // A crowd opens its streams at once, before any page has heard that the house is busy. So only calls are watched.
   const wait = body.length > LARGE_REQUEST_LENGTH ? 'transfer' : 'call';
   const response = await (timeoutMs ? route.watch.during(wait, fromNetwork(sent)) : fromNetwork(sent));
-  route.watch.isBusy = response.headers.has('usher-load');
+  route.watch.isBusy = tellsOfLoad(response);
   route.watch.heard();
   readClock(response, sentMs);
   grace.reset();
@@ -219,6 +219,8 @@ export async function readCached(path, cache) {
     const sent = fetch(route.node + path, { credentials: 'omit', cache, signal: attempt.signal });
     // With one address, a question would find no better node: a proxy does that by itself.
     const response = await (hasSeveralNodes() ? route.watch.during('call', sent) : sent);
+    // The response may be another node's, so it cannot tell that this one is calm.
+    route.watch.isBusy ||= tellsOfLoad(response);
     grace.reset();
     if (response.ok) return await route.watch.during('transfer', response.json());
   } catch {

@@ -95,12 +95,12 @@ public final class RequestRouter {
             });
   }
 
-  /** Tells pages to spare this node their questions: "rush" while calls wait, or "crowd". */
-  public Optional<String> load() {
+  /** "rush" while calls wait, "crowd" or "calm". Pages ask questions only of a calm node. */
+  public String load() {
     if (lines.admission().isRush()) {
-      return Optional.of("rush");
+      return "rush";
     }
-    return limits.crowd().isThere() ? Optional.of("crowd") : Optional.empty();
+    return limits.crowd().isThere() || limits.callers().areMany() ? "crowd" : "calm";
   }
 
   public ClientAddress clientOf(HttpRequest request) {

@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.apache.pekko.http.javadsl.model.ContentTypes;
 import org.apache.pekko.http.javadsl.model.HttpEntity;
+import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class SharedResponses {
   static final int MAX_BYTES = 32 << 20;
   private static final int BYTES_PER_ENTRY = 1 << 10;
+  private static final String KEEP_FOR = "public, max-age=";
 
   /** What was deleted is served for no longer than this. */
   private static final Duration MAX_LIFETIME = Duration.ofMinutes(10);
@@ -100,7 +102,16 @@ final class SharedResponses {
   }
 
   private static HttpResponse respond(Call call, HttpRequest request, EncodedText text) {
-    var caching = WebRouter.isRead(request) ? "public, max-age=" + call.cacheSeconds() : "no-store";
+    var caching = WebRouter.isRead(request) ? KEEP_FOR + call.cacheSeconds() : "no-store";
     return text.respond(request, StatusCodes.OK, caching);
+  }
+
+  /** Whether browsers and proxies may keep the response to a call for more than a second. */
+  static boolean isKeptLong(HttpResponse response) {
+    return response
+        .getHeader("cache-control")
+        .map(HttpHeader::value)
+        .filter(caching -> caching.startsWith(KEEP_FOR) && !caching.equals(KEEP_FOR + 1))
+        .isPresent();
   }
 }

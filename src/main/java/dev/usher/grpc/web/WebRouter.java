@@ -173,15 +173,23 @@ public final class WebRouter implements RequestGuard.Routes {
    * they may. Then its CORS headers must fit the caller.
    */
   private HttpResponse withCallHeaders(HttpResponse response) {
-    var typed = response.addHeader(RawHeader.create("X-Content-Type-Options", "nosniff"));
+    var typed = withLoad(response).addHeader(RawHeader.create("X-Content-Type-Options", "nosniff"));
     if (response.getHeader("cache-control").isPresent()) {
       return typed.addHeader(RawHeader.create("Vary", "Origin"));
     }
-    var own =
-        typed
-            .addHeader(RawHeader.create("Cache-Control", "no-store"))
-            .addHeader(RawHeader.create("X-Accel-Buffering", "no"));
-    return grpc.load().map(load -> own.addHeader(RawHeader.create(LOAD_HEADER, load))).orElse(own);
+    return typed
+        .addHeader(RawHeader.create("Cache-Control", "no-store"))
+        .addHeader(RawHeader.create("X-Accel-Buffering", "no"));
+  }
+
+  /**
+   * A cached read tells a page of the load before its first call. A calm node says so, since a
+   * browser that revalidates a response keeps each header that is not sent again.
+   */
+  private HttpResponse withLoad(HttpResponse response) {
+    return SharedResponses.isKeptLong(response)
+        ? response
+        : response.addHeader(RawHeader.create(LOAD_HEADER, grpc.load()));
   }
 
   /** A page that has left its first node reads the programme at another. */

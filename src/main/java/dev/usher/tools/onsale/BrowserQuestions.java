@@ -73,8 +73,20 @@ final class BrowserQuestions {
   }
 
   void heard(Received response) {
-    setBusy(response.headers().contains("usher-load"));
+    setBusy(tellsOfLoad(response));
     watch.heard();
+  }
+
+  /** A question or a cached read can tell of a load, but not of its end. */
+  void noteLoad(Received response) {
+    if (tellsOfLoad(response)) {
+      setBusy(true);
+    }
+  }
+
+  private static boolean tellsOfLoad(Received response) {
+    var load = response.headers().get("usher-load");
+    return "crowd".equals(load) || "rush".equals(load);
   }
 
   /** How many places further the next node is. */
@@ -123,9 +135,7 @@ final class BrowserQuestions {
             })
         .thenApply(
             response -> {
-              if (response.headers().contains("usher-load")) {
-                setBusy(true);
-              }
+              noteLoad(response);
               return response.body().toString().contains("\"SERVING\"");
             });
   }

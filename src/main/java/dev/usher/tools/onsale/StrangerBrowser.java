@@ -178,6 +178,7 @@ final class StrangerBrowser implements AutoCloseable {
 
   private Received sendGet(String path, long timeoutMs) throws IOException, ShownError {
     var response = calls.send(request(path), new byte[0], timeoutMs);
+    questions.noteLoad(response);
     requireOk(response.status());
     return response;
   }

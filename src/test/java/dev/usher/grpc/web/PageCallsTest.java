@@ -263,15 +263,20 @@ class PageCallsTest {
       delimiter = '|',
       textBlock =
           """
-          opens a stream           | stream(service, "WatchSeats", () => ({}), {})
-          has hung up on a call    | await once(1); once(600_000)
-          has heard of a crowd     | answer = { "usher-load": "crowd" }; await once(600_000); once(600_000)
+          opens a stream        | false | stream(service, "WatchSeats", () => ({}), {})
+          has hung up on a call | false | await once(1); once(600_000)
+          has heard of a crowd  | false | answer = { "usher-load": "crowd" }; await once(600_000); once(600_000)
+          has read of a crowd   | false | answer = { "usher-load": "crowd" }; await readCached("/"); once(600_000)
+          has read of a rush    | false | answer = { "usher-load": "rush" }; await readCached("/"); once(600_000)
+          has heard of calm     | true  | answer = { "usher-load": "calm" }; await once(600_000); once(600_000)
+          has read of calm      | true  | answer = { "usher-load": "calm" }; await readCached("/"); once(600_000)
           """)
-  void aPageThatMayBeOneOfACrowdAsksNoQuestions(String who, String does) throws Exception {
+  void aPageThatMayBeOneOfACrowdAsksNoQuestions(String who, boolean asks, String does)
+      throws Exception {
     var questions =
         run(
             """
-            const { stream } = await import('./rpc.js');
+            const { readCached, stream } = await import('./rpc.js');
             const service = 'booking.BookingService';
             const once = (attemptMs) =>
               call(service, 'ListSeats', {}, { attemptMs, timeoutMs: attemptMs, graceMs: 0, isOnce: true }).catch(() => {});
@@ -295,7 +300,7 @@ class PageCallsTest {
             """
                 .formatted(does));
 
-    assertThat(questions.asInt()).as("a page that %s", who).isZero();
+    assertThat(questions.asInt() > 0).as("a page that %s asks", who).isEqualTo(asks);
   }
 
   @Test

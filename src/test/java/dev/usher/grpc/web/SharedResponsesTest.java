@@ -6,11 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.api.booking.v1.BookingService;
 import dev.usher.api.catalog.v1.CatalogService;
+import dev.usher.grpc.limit.RecentCallers;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.TestAccounts;
 import dev.usher.grpc.web.SharedResponses.Call;
 import io.micrometer.core.instrument.Timer;
 import java.net.URLEncoder;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -55,6 +58,37 @@ class SharedResponsesTest {
     assertThat(edge.metrics.get("usher.grpc.requests").tag("method", PLAN).timers())
         .extracting(Timer::count)
         .containsExactly(1L);
+  }
+
+  @Test
+  void aCrowdIsReportedByEveryResponseThatIsKeptForAtMostASecond() throws Exception {
+    try (var own = EdgeFixture.withEvent("hamlet");
+        var page = new Browser(own.server)) {
+      var seats = BookingService.name + "/ListSeats";
+      var map = "{\"parent\":\"events/hamlet\",\"mapOnly\":true}";
+      var calm = page.get(address(seats, map));
+      var plan = "{\"name\":\"" + json(calm).at("/map/seatingPlan").asText() + "\"}";
+      var event = address(EVENT, "{\"name\":\"events/hamlet\"}");
+      var tag = page.get(event).headers().firstValue("etag").orElseThrow();
+      var calmAgain = page.get(event, "if-none-match", tag);
+
+      var visits = new ArrayList<String>();
+      for (int i = 0; i < RecentCallers.MANY; i++) {
+        visits.addAll(load(page.get(event, "x-forwarded-for", "198.51.100." + i)));
+      }
+
+      assertThat(load(calm)).containsExactly("calm");
+      assertThat(calmAgain.statusCode()).isEqualTo(304);
+      assertThat(load(calmAgain)).containsExactly("calm");
+      assertThat(visits).startsWith("calm").endsWith("crowd");
+      assertThat(load(page.call(seats, map))).containsExactly("crowd");
+      assertThat(load(page.call(PLAN, plan))).containsExactly("crowd");
+      assertThat(load(page.get(address(PLAN, plan)))).isEmpty();
+    }
+  }
+
+  private static List<String> load(java.net.http.HttpResponse<String> response) {
+    return response.headers().allValues(WebRouter.LOAD_HEADER);
   }
 
   @Test
