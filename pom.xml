@@ -495,6 +495,13 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- ChangedSignatures reads class files with it -->
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm-util</artifactId>
+      <version>9.11.1</version>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>com.google.googlejavaformat</groupId>
       <artifactId>google-java-format</artifactId>
@@ -917,14 +924,23 @@
             </goals>
             <configuration>
               <executable>java</executable>
+              <classpathScope>test</classpathScope>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-XX:+UseSerialGC</argument>
+                <argument>-classpath</argument>
+                <classpath>
+                  <dependency>org.ow2.asm:asm</dependency>
+                  <dependency>org.ow2.asm:asm-tree</dependency>
+                  <dependency>org.ow2.asm:asm-util</dependency>
+                </classpath>
                 <argument>src/build/java/ChangedSignatures.java</argument>
                 <argument>src/main/java</argument>
                 <argument>${project.build.outputDirectory}</argument>
                 <argument>${project.build.directory}/previous/classes</argument>
+                <argument>src/test/java</argument>
                 <argument>${project.build.testOutputDirectory}</argument>
+                <argument>${project.build.directory}/previous/test-classes</argument>
               </arguments>
             </configuration>
           </execution>
@@ -936,9 +952,16 @@
             </goals>
             <configuration>
               <executable>java</executable>
+              <classpathScope>test</classpathScope>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-XX:+UseSerialGC</argument>
+                <argument>-classpath</argument>
+                <classpath>
+                  <dependency>org.ow2.asm:asm</dependency>
+                  <dependency>org.ow2.asm:asm-tree</dependency>
+                  <dependency>org.ow2.asm:asm-util</dependency>
+                </classpath>
                 <argument>src/build/java/ChangedSignatures.java</argument>
                 <argument>src/test/java</argument>
                 <argument>${project.build.testOutputDirectory}</argument>
