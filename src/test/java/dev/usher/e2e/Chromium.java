@@ -67,7 +67,22 @@ final class Chromium implements AutoCloseable {
 
   /** Skips the test on a machine without Chromium or Node.js. */
   static Chromium launch(String... moreFlags) {
-    var chromium = program("chromium").or(() -> program("chromium-browser"));
+    return launch(wholeBrowser(), moreFlags);
+  }
+
+  /**
+   * Launches the headless shell, where it is installed. It has Chromium's engine and opens a window
+   * much faster, but has no PDF viewer.
+   */
+  static Chromium launchShell() {
+    return launch(program("chromium-headless-shell").or(Chromium::wholeBrowser));
+  }
+
+  private static Optional<Path> wholeBrowser() {
+    return program("chromium").or(() -> program("chromium-browser"));
+  }
+
+  private static Chromium launch(Optional<Path> chromium, String... moreFlags) {
     var node = program("node");
     assumeTrue(
         chromium.isPresent() && node.isPresent(),
@@ -118,7 +133,9 @@ final class Chromium implements AutoCloseable {
       var file = Path.of(directory, "%03d.png".formatted(PICTURES.incrementAndGet()));
       page.screenshot(new Page.ScreenshotOptions().setFullPage(true).setPath(file));
     }
-    page.evaluate(Axe.SCRIPT);
+    if (!(Boolean) page.evaluate("'axe' in window")) {
+      page.evaluate(Axe.SCRIPT);
+    }
     return (List<String>)
         page.evaluate(
             """

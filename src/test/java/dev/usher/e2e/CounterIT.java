@@ -95,7 +95,7 @@ class CounterIT {
 
   @Test
   void ticketsAreExchangedForMoreAndThenForFewer(EndToEndFixture fixture) throws IOException {
-    var browser = fixture.browser();
+    var browser = fixture.printingBrowser();
     var site = fixture.site();
     var counter = new BrowserCounter(browser, site, prepare(fixture, "exchange", "Tartuffe"));
     counter.openShift("Exchange test", "100");
@@ -159,7 +159,9 @@ class CounterIT {
     prepare(fixture, "first-part", "Agamemnon");
     var counter =
         new BrowserCounter(
-            fixture.browser(), fixture.site(), prepare(fixture, "second-part", "Eumenides"));
+            fixture.printingBrowser(),
+            fixture.site(),
+            prepare(fixture, "second-part", "Eumenides"));
     var page = counter.page;
     counter.openShift("Order test", "0");
     page.navigate(fixture.site() + "/counter/order");
@@ -223,7 +225,8 @@ class CounterIT {
   @Test
   void keysTypedAheadSellAndAScanNeverDoes(EndToEndFixture fixture) throws IOException {
     var counter =
-        new BrowserCounter(fixture.browser(), fixture.site(), prepare(fixture, "scans", "Elektra"));
+        new BrowserCounter(
+            fixture.printingBrowser(), fixture.site(), prepare(fixture, "scans", "Elektra"));
     var page = counter.page;
     counter.openShift("Abendkasse Süd", "0");
     page.getByText("Abendkasse Süd, shift 1").waitFor();
@@ -330,7 +333,8 @@ class CounterIT {
       throws IOException {
     prepare(fixture, "second-call", "Orpheus");
     var counter =
-        new BrowserCounter(fixture.browser(), fixture.site(), prepare(fixture, "call", "Eurydike"));
+        new BrowserCounter(
+            fixture.printingBrowser(), fixture.site(), prepare(fixture, "call", "Eurydike"));
     var page = counter.page;
     counter.openShift("Telephone test", "0");
     counter.chooseEvent("eurydike");

@@ -51,6 +51,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -83,6 +84,7 @@ public final class EndToEndFixture implements SharedFixture.Reusable {
   private final TestMailServer mail;
   private final List<Buyer> sharedBuyers = new ArrayList<>();
   private @Nullable Chromium browser;
+  private @Nullable Chromium printingBrowser;
   private int eventCount;
   private @Nullable Event ownEvent;
   private int nextSeat;
@@ -108,7 +110,7 @@ public final class EndToEndFixture implements SharedFixture.Reusable {
       ownEvent = null;
       nextSeat = 0;
     }
-    Optional.ofNullable(browser).ifPresent(Chromium::closeWindows);
+    browsers().forEach(Chromium::closeWindows);
     sale.sandbox().enableFault("none", Map.of());
   }
 
@@ -173,9 +175,21 @@ public final class EndToEndFixture implements SharedFixture.Reusable {
   /** Skips the test on a machine without Chromium or Node.js. */
   Chromium browser() {
     if (browser == null) {
-      browser = Chromium.launch();
+      browser = Chromium.launchShell();
     }
     return browser;
+  }
+
+  /** Returns a browser with a PDF viewer, which the counter needs to print. */
+  Chromium printingBrowser() {
+    if (printingBrowser == null) {
+      printingBrowser = Chromium.launch();
+    }
+    return printingBrowser;
+  }
+
+  private Stream<Chromium> browsers() {
+    return Stream.concat(Stream.ofNullable(browser), Stream.ofNullable(printingBrowser));
   }
 
   /** Where the last node serves the pages. */
@@ -365,7 +379,7 @@ public final class EndToEndFixture implements SharedFixture.Reusable {
   /** Stops the cluster and deletes its files. */
   @Override
   public void close() {
-    Optional.ofNullable(browser).ifPresent(Chromium::close);
+    browsers().forEach(Chromium::close);
     sale.close();
     cluster.killAll();
     mail.close();

@@ -547,7 +547,7 @@ class OrdersIT {
         "items { holds: %s } customer { display_name: 'Wilma Whole' } pay_by_time { seconds: %d }",
         held.findValues("hold"),
         Instant.now().plus(Duration.ofDays(1)).getEpochSecond());
-    var counter = new BrowserCounter(fixture.browser(), fixture.site(), token);
+    var counter = new BrowserCounter(fixture.printingBrowser(), fixture.site(), token);
     var page = counter.page;
     try {
       counter.openShift("whole", "100");

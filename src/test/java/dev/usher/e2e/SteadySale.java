@@ -39,7 +39,6 @@ final class SteadySale implements AutoCloseable {
   private final SaleClusterFixture scenario;
   private final UsherClient operator;
   private final Duration limit;
-  private final Duration pause;
   private final SeatSupply seats;
   private final int capturesBefore;
   private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -48,6 +47,7 @@ final class SteadySale implements AutoCloseable {
   private final Queue<String> failures = new ConcurrentLinkedQueue<>();
   private final AtomicInteger bookings = new AtomicInteger();
   private final AtomicLong longestWaitNanos = new AtomicLong();
+  private volatile Duration pause;
 
   /**
    * @param operator calls with the operator's session
@@ -83,6 +83,17 @@ final class SteadySale implements AutoCloseable {
         failures.add(target.seat() + ": " + e);
       }
       longestWaitNanos.accumulateAndGet(System.nanoTime() - begin, Math::max);
+    }
+  }
+
+  /** Runs a step of a test while the buyers make another pause. */
+  void withPause(Duration other, Runnable step) {
+    var usual = pause;
+    pause = other;
+    try {
+      step.run();
+    } finally {
+      pause = usual;
     }
   }
 

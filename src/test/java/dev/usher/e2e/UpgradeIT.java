@@ -72,8 +72,11 @@ class UpgradeIT {
   private static final String GROUP = "groups/seats-0";
   private static final int BUYERS = 3;
 
-  /** Between two bookings of a buyer, so that they leave the machine time for the nodes. */
-  private static final Duration PAUSE = Duration.ofMillis(50);
+  /** Between two bookings of a buyer, so that they leave the machine time to start a JVM. */
+  private static final Duration PAUSE = Duration.ofSeconds(1);
+
+  /** The buyers hurry while a node stops, and while the test waits for log entries. */
+  private static final Duration SHORT_PAUSE = Duration.ofMillis(50);
 
   /** The log of this many bookings is longer than the interval between two snapshots. */
   private static final int ENTRIES_OF_A_SNAPSHOT = 500;
@@ -168,9 +171,9 @@ class UpgradeIT {
               .map(UpgradedSubscribers::new);
       subscribers.ifPresent(UpgradedSubscribers::add);
       // A new node installs the snapshot of an old leader, and an old node that of a new one.
-      restartBehind(one, newRelease);
-      restart(two, newRelease);
-      restartBehind(three, oldRelease);
+      restartBehind(sales, one, newRelease);
+      restart(sales, two, newRelease);
+      restartBehind(sales, three, oldRelease);
       bookWithTheOldCommandLine(sales);
       // Started while both releases run, and finished when only the new one does.
       Authentication mixedAuthentication = new Authentication(sales);
@@ -182,7 +185,7 @@ class UpgradeIT {
       sales.assertReplicasAgree();
       assertThat(versions()).hasSize(1).isEqualTo(oldVersions);
 
-      restart(three, newRelease);
+      restart(sales, three, newRelease);
 
       assertThat(Poll.untilTrue(LIMIT, () -> versions().equals(Set.of(ClusterVersion.NEWEST))))
           .as("all groups have the newest cluster version")
@@ -193,7 +196,7 @@ class UpgradeIT {
       mixedChat.confirm();
       subscribers.ifPresent(UpgradedSubscribers::add);
       bookWithTheOldCommandLine(sales);
-      awaitEntries(ENTRIES_OF_A_SNAPSHOT);
+      sales.withPause(SHORT_PAUSE, () -> awaitEntries(ENTRIES_OF_A_SNAPSHOT));
       subscribers.ifPresent(all -> all.awaitRows(one));
       changing.ifPresent(UpgradedSubscribers::changeSeat);
       sales.assertReplicasAgree();
@@ -213,23 +216,30 @@ class UpgradeIT {
     sales.sold(target.event(), List.of(target.seat()));
   }
 
-  private void restart(ProcessSpec node, LocalCluster release) {
-    drainAndStop(node);
+  private void restart(SteadySale sales, ProcessSpec node, LocalCluster release) {
+    sales.withPause(SHORT_PAUSE, () -> drainAndStop(sales, node));
     release.restart(node, progress -> {});
     awaitCaughtUp(node);
   }
 
   /** Keeps the node down until its followers need a snapshot to catch up. */
-  private void restartBehind(ProcessSpec node, LocalCluster release) throws IOException {
+  private void restartBehind(SteadySale sales, ProcessSpec node, LocalCluster release)
+      throws IOException {
     long before = installedSnapshots(node);
-    drainAndStop(node);
-    awaitEntries(2 * ENTRIES_OF_A_SNAPSHOT);
+    sales.withPause(
+        SHORT_PAUSE,
+        () -> {
+          drainAndStop(sales, node);
+          awaitEntries(2 * ENTRIES_OF_A_SNAPSHOT);
+        });
     release.restart(node, progress -> {});
     awaitCaughtUp(node);
     assertThat(installedSnapshots(node)).isGreaterThan(before);
   }
 
-  private void drainAndStop(ProcessSpec node) {
+  private void drainAndStop(SteadySale sales, ProcessSpec node) {
+    // The buyers need some bookings to reach their new pace.
+    sales.awaitBookings(10 * BUYERS);
     operator.call(
         ClusterServiceGrpc.getDrainMemberMethod(),
         DrainMemberRequest.newBuilder()

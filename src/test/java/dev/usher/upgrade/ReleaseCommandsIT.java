@@ -25,12 +25,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import picocli.CommandLine;
 
 /**
@@ -47,7 +46,7 @@ import picocli.CommandLine;
     named = "usher.last.jar",
     matches = ".+",
     disabledReason = "bin/check-upgrade runs it")
-@Execution(ExecutionMode.CONCURRENT)
+@Order(1) // Before the shared cluster starts.
 @Tag("old-jars")
 class ReleaseCommandsIT {
   private static final String STAFF = "staff@example.org";
