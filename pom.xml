@@ -34,16 +34,18 @@
     <nullaway.version>0.14.3</nullaway.version>
     <googlejavaformat.version>1.28.0</googlejavaformat.version>
 
-    <!-- Tags: `mvn test` runs the tests without one, `mvn verify` also "slow", and bin/check-release these. -->
+    <!-- Tags: `mvn test` leaves out "slow", `mvn verify` runs that too, and only bin/check-release runs these. -->
     <usher.excluded>release-raft,release-install,release-old,release-long</usher.excluded>
     <usher.fast.excluded>slow,${usher.excluded}</usher.fast.excluded>
+    <!-- The tests with the tag "smoke" have run before the slow and end-to-end tests. -->
+    <usher.slow.excluded>smoke,${usher.excluded}</usher.slow.excluded>
     <maven.test.skip>false</maven.test.skip>
     <usher.fast.skip>${maven.test.skip}</usher.fast.skip>
     <usher.slow.skip>${maven.test.skip}</usher.slow.skip>
     <!-- In place of Maven's two lines for each class of the fast tests, TestProgress prints twenty in all. -->
     <usher.fast.quiet>true</usher.fast.quiet>
     <!-- These slow tests only compute. Each line has a JVM of its own, which keeps the optimizing compiler. -->
-    <usher.computing>**/CrashMatrixTest.java, **/IntentModelTest.java, **/ArchitectureTest.java</usher.computing>
+    <usher.computing>**/CrashMatrixTest.java, **/IntentModelTest.java, **/*Properties.java</usher.computing>
     <usher.seasons>**/HouseSimulationTest.java</usher.seasons>
     <!-- Error Prone and NullAway; "none" leaves them out. -->
     <usher.lint.phase>pre-integration-test</usher.lint.phase>
@@ -701,6 +703,7 @@
             <configuration>
               <!-- What was compiled is up to date, but not yet checked: take every source for changed. -->
               <staleMillis>-2147483648</staleMillis>
+              <failOnWarning>true</failOnWarning>
               <compileSourceRoots>
                 <compileSourceRoot>src/main/java</compileSourceRoot>
                 <compileSourceRoot>src/test/java</compileSourceRoot>
@@ -758,6 +761,26 @@
             </configuration>
           </execution>
           <execution>
+            <id>smoke-tests</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <skip>${usher.slow.skip}</skip>
+              <argLine>${usher.test.jvm}</argLine>
+              <includes>
+                <include>**/*Test.java</include>
+                <include>**/*IT.java</include>
+              </includes>
+              <groups>smoke</groups>
+              <excludedGroups>${usher.excluded}</excludedGroups>
+              <systemPropertyVariables>
+                <usher.phase>smoke tests</usher.phase>
+              </systemPropertyVariables>
+            </configuration>
+          </execution>
+          <execution>
             <id>slow-tests</id>
             <phase>pre-integration-test</phase>
             <goals>
@@ -778,7 +801,7 @@
                 <usher.phase>slow tests</usher.phase>
               </systemPropertyVariables>
               <groups>slow</groups>
-              <excludedGroups>${usher.excluded}</excludedGroups>
+              <excludedGroups>${usher.slow.excluded}</excludedGroups>
               <excludes>
                 <exclude>${usher.computing}</exclude>
                 <exclude>${usher.seasons}</exclude>
@@ -797,6 +820,7 @@
               <includes>
                 <include>${usher.computing}</include>
               </includes>
+              <groups>slow</groups>
               <excludedGroups>${usher.excluded}</excludedGroups>
               <systemPropertyVariables>
                 <usher.phase>computing tests</usher.phase>
@@ -833,7 +857,7 @@
           <includes>
             <include>**/*IT.java</include>
           </includes>
-          <excludedGroups>${usher.excluded}</excludedGroups>
+          <excludedGroups>${usher.slow.excluded}</excludedGroups>
           <!-- Not the jar, which contains all dependencies a second time. -->
           <classesDirectory>${project.build.outputDirectory}</classesDirectory>
           <trimStackTrace>false</trimStackTrace>
@@ -1062,16 +1086,11 @@
       </build>
     </profile>
     <profile>
-      <!-- .ci/run compiles everything anew, and lints in the same pass instead of in the execution "lint". -->
+      <!--
+        .ci/run lints in the same pass that compiles. Findings are warnings here, so that the classes are written and
+        the other checks can run; .ci/run fails for each warning.
+      -->
       <id>lint-while-compiling</id>
-      <activation>
-        <property>
-          <name>env.USHER_LINT</name>
-        </property>
-      </activation>
-      <properties>
-        <usher.lint.phase>none</usher.lint.phase>
-      </properties>
       <build>
         <plugins>
           <plugin>
@@ -1117,14 +1136,13 @@
                 </configuration>
               </execution>
               <execution>
-                <!-- No other execution compiles these sources. It runs with the slow tests, and writes no classes. -->
+                <!-- No other execution compiles these sources. It writes no classes. -->
                 <id>lint-build-and-example</id>
-                <phase>pre-integration-test</phase>
+                <phase>prepare-package</phase>
                 <goals>
                   <goal>testCompile</goal>
                 </goals>
                 <configuration>
-                  <skip>${usher.slow.skip}</skip>
                   <compileSourceRoots>
                     <compileSourceRoot>src/build/java</compileSourceRoot>
                     <compileSourceRoot>docs/examples/java/src/main/java</compileSourceRoot>
@@ -1161,7 +1179,7 @@
         </property>
       </activation>
       <properties>
-        <usher.excluded/>
+        <usher.slow.excluded/>
         <usher.fast.skip>true</usher.fast.skip>
         <usher.slow.skip>true</usher.slow.skip>
         <usher.lint.phase>none</usher.lint.phase>

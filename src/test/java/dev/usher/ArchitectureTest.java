@@ -37,6 +37,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** Dependencies between the packages of the production code. */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("slow")
+@Tag("smoke")
 class ArchitectureTest {
   private static final String ROOT = "dev.usher";
 

@@ -8,12 +8,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
 
 /** The command line accepts what the documents tell people to type. */
+@Tag("smoke")
 class DocumentedCommandsTest {
   private final CommandLine usher = CommandReference.allCommands();
 

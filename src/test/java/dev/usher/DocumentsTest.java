@@ -19,12 +19,14 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The files, headings and tests that the Markdown documents refer to exist, and the facts that they
  * repeat agree with the code.
  */
+@Tag("smoke")
 class DocumentsTest {
   private static final Pattern LINK = Pattern.compile("(?:]\\(|<img src=\")([^)\"\\s]+)[)\"]");
   private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.+)$");

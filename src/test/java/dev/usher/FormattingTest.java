@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
  * -Dtest=FormattingTest -Dusher.format=write}.
  */
 @Tag("slow")
+@Tag("smoke")
 class FormattingTest {
   private static final int MAX_LINE_LENGTH = 100;
   private static final boolean WRITE = "write".equals(System.getProperty("usher.format"));

@@ -14,11 +14,13 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The references of commands, methods and settings are current; -Dusher.docs=write makes them so.
  */
+@Tag("smoke")
 class GeneratedReferencesTest {
   private static final Path SETTINGS = Path.of("conf/usher.conf");
 

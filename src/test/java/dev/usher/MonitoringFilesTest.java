@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Alert rules, dashboard, runbook and the list of metrics belong together. */
+@Tag("smoke")
 class MonitoringFilesTest {
   private static final Path ALERTS = Path.of("dist/prometheus/alerts.yml");
   private static final Path DASHBOARD = Path.of("dist/grafana/usher.json");

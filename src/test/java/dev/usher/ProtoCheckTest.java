@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs {@code bin/check-protos}. Skipped without buf, or without the releases' commits. */
 @Tag("slow")
+@Tag("smoke")
 class ProtoCheckTest {
   private static final int CANNOT_CHECK = 127;
 

@@ -18,12 +18,14 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The jar has the licence and the notices of every library in it. They come from the library's own
  * jar, and from {@code src/build/licenses/GROUP.txt}. {@code -Dusher.notices=write} rewrites them.
  */
+@Tag("smoke")
 class ThirdPartyNoticesIT {
   private static final String NOTICES = "META-INF/THIRD-PARTY.txt";
   private static final Path ADDITIONS = Path.of("src/build/licenses");
@@ -41,7 +43,7 @@ class ThirdPartyNoticesIT {
 
   @Test
   void theJarHasTheLicencesAndNoticesOfItsLibraries() throws IOException {
-    try (var usher = new ZipFile(System.getProperty("usher.jar"))) {
+    try (var usher = new ZipFile("target/usher.jar")) {
       var libraries = libraries(usher);
       assertThat(libraries).containsKeys("info.picocli:picocli", "org.webjars.npm:preact");
       assertThat(libraries.entrySet().stream().filter(library -> library.getValue().isEmpty()))

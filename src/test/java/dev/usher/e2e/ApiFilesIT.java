@@ -10,13 +10,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.spi.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** A client needs nothing of Usher but the files in target/api. */
-@Execution(ExecutionMode.CONCURRENT)
+@Tag("smoke")
 class ApiFilesIT {
   private static final Path PROTOS = Path.of("target/api/proto");
 

@@ -12,12 +12,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The page of errors says what {@link ErrorReason} and {@link ViolationCode} say, and no more. The
  * API guide quotes the examples as they are.
  */
+@Tag("smoke")
 class ReferencePagesTest {
   /** A name in the first column of a table, with the heading above and the cell beside it. */
   private record Row(String heading, String name, String secondCell) {}

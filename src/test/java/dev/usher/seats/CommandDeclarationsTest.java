@@ -13,8 +13,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("smoke")
 class CommandDeclarationsTest {
   private static final Path FROZEN =
       Path.of("src/test/resources/dev/usher/seats/frozen-values.txt");

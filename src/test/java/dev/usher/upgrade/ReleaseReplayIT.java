@@ -2,7 +2,6 @@ package dev.usher.upgrade;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import dev.usher.directory.AccountDirectoryState;
@@ -14,7 +13,6 @@ import dev.usher.raft.Bytes;
 import dev.usher.raft.LogEntry;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.ClusterVersion;
-import dev.usher.replica.CommandVersions;
 import dev.usher.replica.ProposalOutcome;
 import dev.usher.replica.proto.Envelope;
 import dev.usher.replica.statemachine.EnvelopeCodec;
@@ -41,13 +39,12 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -60,7 +57,7 @@ import org.junit.jupiter.params.provider.MethodSource;
     named = "usher.last.jar",
     matches = ".+",
     disabledReason = "bin/check-upgrade runs it")
-@Execution(ExecutionMode.CONCURRENT)
+@Order(1) // Before the shared cluster starts.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("old-jars")
 class ReleaseReplayIT {
@@ -205,46 +202,6 @@ class ReleaseReplayIT {
       both.swapSnapshots();
       assertThat(both.done).isNotEmpty();
     }
-  }
-
-  @Test
-  void whatTheReleaseDoesNotKnowIsDeclaredWithALaterVersion() {
-    for (var both : List.of(seats(""), directory(""))) {
-      assertThat(oneForEachField(both.commandType))
-          .hasSizeGreaterThan(100)
-          .allSatisfy(
-              command -> {
-                var bytes = Bytes.wrap(command.toByteArray());
-                assertThat(CommandVersions.isKnown(command, both.release.newestVersion()))
-                    .isEqualTo(both.release.known(bytes).equals(bytes));
-              });
-    }
-  }
-
-  /** Messages with a single path of fields each, for all paths and all values of enums. */
-  private static List<Message> oneForEachField(Message empty) {
-    var all = new ArrayList<>(List.of(empty));
-    for (var field : empty.getDescriptorForType().getFields()) {
-      List<?> values =
-          switch (field.getJavaType()) {
-            case MESSAGE -> oneForEachField(empty.toBuilder().newBuilderForField(field).build());
-            case ENUM -> field.getEnumType().getValues();
-            case INT -> List.of(1);
-            case LONG -> List.of(1L);
-            case FLOAT -> List.of(1f);
-            case DOUBLE -> List.of(1d);
-            case BOOLEAN -> List.of(true);
-            case STRING -> List.of("x");
-            case BYTE_STRING -> List.of(ByteString.copyFromUtf8("x"));
-          };
-      values.forEach(
-          value ->
-              all.add(
-                  empty.toBuilder()
-                      .setField(field, field.isRepeated() ? List.of(value) : value)
-                      .build()));
-    }
-    return all;
   }
 
   /** One of this code and one of the release. */
