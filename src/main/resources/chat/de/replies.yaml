@@ -39,6 +39,7 @@ replies:
   unsure: "Das eilt nicht. Sagen Sie „Was läuft?“, um sich umzusehen, oder „Stopp“, um fallen zu lassen, was gerade läuft."
   repeat: "{text}"
   hand_over: "Das kann ich hier nicht, aber die Theaterkasse hilft Ihnen gern. Siehe auch „{page}“ im Shop."
+  box_office_helps: "Die Theaterkasse hilft Ihnen gern. Siehe auch „{page}“ im Shop."
   not_conversation_owner: "Dieses Gespräch gehört einem anderen Benutzer. Bitte beginnen Sie ein neues."
   too_long: "Diese Nachricht ist zu lang. Bitte verwenden Sie höchstens 1000 Zeichen."
   read_failed: "Ich kann Veranstaltungen und Buchungen im Moment nicht abrufen. Bitte senden Sie das in ein paar Sekunden noch einmal."
@@ -60,7 +61,11 @@ replies:
   event_line: "{event}: {date}, {venue}, {price}"
   event_line_city: "{event}: {date}, {venue}, {city}, {price}"
   more_events: "… und {count} weitere. Mit einem Tag oder einem Monat werden es weniger."
-  one_event: "{lines}\nWie viele Karten möchten Sie?"
+  production: "{event}"
+  minutes: "{minutes} Minuten"
+  from_age: "ab {age} Jahren"
+  like_to_book: "Möchten Sie buchen?"
+  figure_unread: "Ich bin nicht sicher, was Sie mit „{figure}“ meinen."
   which_date: "{lines}\nWelchen Termin möchten Sie?"
   production_line: "{event}: {period}, {price}"
   short_date: "{weekday}, {day}. {month}, {time}"
@@ -79,7 +84,6 @@ replies:
   listed_paused: "der Verkauf ist unterbrochen"
   listed_ended: "der Verkauf ist beendet"
   listed_sold_out: "ausverkauft"
-  listed_age: "{price}, ab {age} Jahren"
 
   visitor_answer: "{lines}"
   visitor_length: "{event} dauert {minutes} Minuten, von {start} bis etwa {end} Uhr."
@@ -128,8 +132,7 @@ replies:
   many_free: "{count} freie Plätze"
   one_ticket: "1 Karte"
   many_tickets: "{count} Karten"
-  prices: "Karten für {event} kosten:\n{lines}\nMöchten Sie buchen?"
-  prices_without_sale: "Die Karten kosten:\n{lines}"
+  prices_of_date: "Die Preise hängen vom Termin ab. Am {date}, gelten diese:\n{lines}"
   kind_line: "{kind} (`--kind {kind_id}`): {prices} {proof}"
   kind_proof: "(Nachweis am Einlass)"
   kind_prices: "Neben dem vollen Preis gibt es:\n{lines}\nSagen Sie mir, wie viele Sie von welcher Art brauchen."
@@ -502,7 +505,7 @@ suggestions:
   unavailable: ["Ja", "Meine Buchungen"]
   not_enough: ["Was läuft?"]
   booking_ended: ["Meine Buchungen"]
-  prices: ["Gibt es noch Karten für {event}?", "Zwei Karten für {event}"]
+  production: ["Gibt es noch Karten für {event}?", "Zwei Karten für {event}"]
   confirm_booking: ["Ja", "Nein"]
   confirm_free_booking: ["Ja", "Nein"]
   no_payment_method: ["Buche das", "Vergiss es"]
@@ -532,7 +535,6 @@ suggestions:
   payment_status: ["Meine Buchungen"]
   payment_ended: ["Buche das", "Vergiss es"]
   booked_free: ["Meine Buchungen"]
-  one_event: ["1 Karte", "2 Karten"]
   cancellation_policy: ["Meine Buchungen"]
   change_booking: ["Meine Buchungen"]
   delivery_by_mail: ["Meine Buchungen"]

@@ -39,6 +39,7 @@ replies:
   unsure: "No hurry. Say \"what's on\" to look around, or \"stop\" to drop what we are doing."
   repeat: "{text}"
   hand_over: "I can't do that here, but the people at the box office will gladly help. See also \"{page}\" in the shop."
+  box_office_helps: "The people at the box office will gladly help. See also \"{page}\" in the shop."
   not_conversation_owner: "This conversation belongs to another user. Please start a new one."
   too_long: "That message is too long. Please use at most 1000 characters."
   read_failed: "I can't look up events and bookings at the moment. Please send that again in a few seconds."
@@ -60,7 +61,11 @@ replies:
   event_line: "{event}: {date}, {venue}, {price}"
   event_line_city: "{event}: {date}, {venue}, {city}, {price}"
   more_events: "… and {count} more. A day or a month narrows it down."
-  one_event: "{lines}\nHow many tickets would you like?"
+  production: "{event}"
+  minutes: "{minutes} minutes"
+  from_age: "ages {age}+"
+  like_to_book: "Would you like to book?"
+  figure_unread: "I'm not sure what you mean by \"{figure}\"."
   which_date: "{lines}\nWhich date would you like?"
   production_line: "{event}: {period}, {price}"
   short_date: "{weekday} {day} {month}, {time}"
@@ -79,7 +84,6 @@ replies:
   listed_paused: "the sale is paused"
   listed_ended: "the sale has ended"
   listed_sold_out: "sold out"
-  listed_age: "{price}, ages {age}+"
 
   visitor_answer: "{lines}"
   visitor_length: "{event} lasts {minutes} minutes, from {start} until about {end}."
@@ -128,8 +132,7 @@ replies:
   many_free: "{count} free seats"
   one_ticket: "1 ticket"
   many_tickets: "{count} tickets"
-  prices: "Tickets for {event} cost:\n{lines}\nWould you like to book?"
-  prices_without_sale: "Tickets cost:\n{lines}"
+  prices_of_date: "Prices differ by date. On {date} they are:\n{lines}"
   kind_line: "{kind} (`--kind {kind_id}`): {prices} {proof}"
   kind_proof: "(show proof at the entrance)"
   kind_prices: "Besides the full price there are:\n{lines}\nTell me how many of which kind you need."
@@ -502,7 +505,7 @@ suggestions:
   unavailable: ["Yes", "My bookings"]
   not_enough: ["What's on?"]
   booking_ended: ["My bookings"]
-  prices: ["Are there any seats left for {event}?", "Two tickets for {event}"]
+  production: ["Are there any seats left for {event}?", "Two tickets for {event}"]
   confirm_booking: ["Yes", "No"]
   confirm_free_booking: ["Yes", "No"]
   no_payment_method: ["Book it", "Never mind"]
@@ -532,7 +535,6 @@ suggestions:
   payment_status: ["My bookings"]
   payment_ended: ["Book it", "Never mind"]
   booked_free: ["My bookings"]
-  one_event: ["1 ticket", "2 tickets"]
   cancellation_policy: ["My bookings"]
   change_booking: ["My bookings"]
   delivery_by_mail: ["My bookings"]

@@ -7,7 +7,7 @@ what is on in a city:
   - { say: "What is on in Leeds?", hear: ["Jazz", "Tempest"], never: ["Hamlet"], slots: { city: Leeds } }
 
 what is on at a weekend, then another day:
-  - { say: "Which shows are there next Saturday?", hear: ["Hamlet: Saturday 10 January"], never: ["Friday"] }
+  - { say: "Which shows are there next Saturday?", hear: ["Hamlet", "Saturday 10 January"], never: ["Friday"] }
   - { say: "What about 16 January?", hear: ["Jazz"], never: ["Hamlet"], intent: inform }
 
 nothing that day:

@@ -7,7 +7,7 @@ was läuft:
 an einem Wochenende, dann an einem anderen Tag:
   language: de
   steps:
-    - { say: "Welche Stücke gibt es nächsten Samstag?", hear: ["Hamlet: Samstag, 10. Januar"], never: ["Freitag"] }
+    - { say: "Welche Stücke gibt es nächsten Samstag?", hear: ["Hamlet", "Samstag, 10. Januar"], never: ["Freitag"] }
     - { say: "Und am 16. Januar?", hear: ["Jazz"], never: ["Hamlet"], intent: inform }
 
 nichts an diesem Tag:

@@ -15,16 +15,16 @@ a hand-over keeps the open question:
   in_page: true
   steps:
     - { say: "book tickets for the Tempest", suggests: ["1 ticket", "2 tickets"] }
-    - { say: "blorp the frumious", hear: ["can't do that here", "How many tickets"], missing: [quantity], suggests: ["2 tickets"] }
+    - { say: "blorp the frumious", hear: ["The Tempest", "ask the people at the box office", "How many tickets"], missing: [quantity], suggests: ["2 tickets"] }
     - { say: "2 tickets", button: ["Pay £90.00"] }
 
-an answer is not given twice in a row, unless the buyer asks to hear it again:
+an answer that is given twice in a row ends with the box office:
   in_page: true
   steps:
     - { say: "can I pay with a gift voucher?", hear: ["Up to five"] }
-    - { say: "how do I redeem a gift voucher?", hear: ["can't do that here"], never: ["Up to five"], link: /vouchers, rule: hand_over_repeated }
+    - { say: "how do I redeem a gift voucher?", hear: ["Up to five", "0113 496 0000"], never: ["can't do that"], link: /vouchers }
     - { say: "What is your privacy policy?", hear: ["card numbers"] }
-    - { say: "can you repeat that?", hear: ["card numbers"] }
+    - { say: "can you repeat that?", hear: ["card numbers"], never: ["box office"] }
 
 the state of a payment is told as often as it is asked for:
   - { say: "has the payment worked?", hear: ["no unfinished payment"] }
@@ -99,7 +99,7 @@ an order that waits is for the event that was asked about:
   language: de
   steps:
     - { say: "Wir wollen mit einer Schulklasse kommen, 28 Kinder, gibt es da Gruppenpreise?" }
-    - { say: "für Alice", hear: ["Alice in Wonderland kosten"], never: ["Hamlet"] }
+    - { say: "für Alice", hear: ["Alice in Wonderland", "28 Karten (28 × Under 16): Premium 308,00 £"], never: ["Hamlet"] }
 
 the deadline of a renewal is not that of returns:
   in_page: true
@@ -123,7 +123,7 @@ held seats can always be given back:
   steps:
     - { say: "4 seats for the Cherry Orchard on 21 February", as: berta, hear: ["4 tickets"] }
     - { say: "no, I don't want them, release the seats", as: berta, suggests: ["Never mind"], never: ["All right"] }
-    - { say: "can I hire the foyer?", as: berta, suggests: ["Never mind"], hear: ["can't do that here"] }
+    - { say: "can I hire the foyer?", as: berta, suggests: ["Never mind"], hear: ["ask the people at the box office"], link: /contact }
     - { say: "Never mind", as: berta, never: ["holding"] }
 
 a question about the house is no wish for the wheelchair space that is held:

@@ -15,7 +15,7 @@ a question while an event is asked for:
 
 nonsense in the middle of a form:
   - { say: "book tickets for the Tempest", hear: ["How many tickets"] }
-  - { say: "blorp the frumious", hear: ["can't do that here", "How many tickets"] }
+  - { say: "blorp the frumious", hear: ["The Tempest", "ask the people at the box office", "How many tickets"] }
   - { say: "2", hear: ["2 tickets for The Tempest"] }
 
 a look at one's bookings before the yes:

@@ -4,7 +4,7 @@ productions come before dates, and the month is kept:
   in_page: true
   steps:
     - { say: "what's on in March?", hear: ["Swan Lake: 6 March – 14 March"], never: ["Hamlet"], labels: [The Cherry Orchard, Swan Lake, Alice in Wonderland] }
-    - { say: "anything funny?", hear: ["The Cherry Orchard"], never: ["Earnest"], rule: described_event, labels: ["Thursday 5 March, 20:00", "Saturday 7 March, 20:00"] }
+    - { say: "anything funny?", hear: ["The Cherry Orchard"], never: ["Earnest"], rule: described_event, labels: ["Thursday 5 March, 20:00 · from £17.00", "Saturday 7 March, 20:00 · from £17.00"] }
     - { say: "is it a long play", hear: ["150 minutes"] }
 
 a weekday in a month leaves out the other days:

@@ -1,7 +1,7 @@
 what visitors ask is answered, or not known:
   - { say: "how long is the Tempest?", hear: ["150 minutes", "22:00"] }
   - { say: "where can I park for the Tempest?", hear: ["under the market square"] }
-  - { say: "what time do the doors open for the Tempest?", hear: ["can't do that here", "box office"] }
+  - { say: "what time do the doors open for the Tempest?", hear: ["19:30", "ask the people at the box office"], never: ["doors"], rule: hand_over_unknown }
 
 a question during a booking keeps the booking:
   - { say: "two tickets for the Tempest", hear: ["Shall I book"] }
@@ -35,10 +35,10 @@ whether a refund is possible, before anything is paid:
 
 what is not known is not answered with something else:
   - { say: "do you sell gift vouchers?", hear: ["You can buy a gift voucher"] }
-  - { say: "who wrote the Tempest?", hear: ["can't do that here"] }
+  - { say: "who wrote the Tempest?", hear: ["ask the people at the box office"], rule: hand_over_unknown }
 
 complaints go to a person:
-  - { say: "who can I call", hear: ["can't do that here"] }
+  - { say: "who can I call", hear: ["0113 496 0000"], never: ["can't do that"] }
   - { say: "the toilets were filthy", hear: ["can't do that here"] }
   - { say: "the sound was so bad yesterday", hear: ["can't do that here"] }
 

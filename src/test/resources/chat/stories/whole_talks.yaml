@@ -40,7 +40,7 @@ a wish after the prices of a kind is an order:
   in_page: true
   language: de
   steps:
-    - { say: "was kostet hamlet für studenten", offers: [Karten buchen] }
+    - { say: "was kostet hamlet für studenten", offers: ["Samstag, 10. Januar, 19:30 · ab 27,00 £"] }
     - { say: "eine ermäßigte für den 10., die günstigere", hear: ["1 × Reduced", "1 Karte für Hamlet, Samstag, 10. Januar", Widerrufsrecht] }
     - { say: "Ja", press: 1, hear: [Erledigt] }
 
@@ -52,7 +52,7 @@ the prices of a kind lead to an order, in English:
     - { say: "one student for the 10th", hear: ["1 × Reduced", "1 ticket for Hamlet, Saturday 10 January"] }
     - { say: "never mind" }
     - { say: "how much is hamlet for students" }
-    - { choose: Book tickets, hear: ["Which date"], bookings: [] }
+    - { choose: "Saturday 10 January, 19:30 · from £27.00", hear: ["How many"], bookings: [] }
 
 a date without seats together offers the others, and is forgotten:
   in_page: true

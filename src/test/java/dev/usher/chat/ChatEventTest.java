@@ -117,7 +117,8 @@ class ChatEventTest {
             List.of(),
             List.of(),
             "",
-            SeatPreferences.NONE);
+            SeatPreferences.NONE,
+            List.of());
 
     assertThat(Conversation.Request.of(message).intent()).isEqualTo(IntentId.HELP);
   }

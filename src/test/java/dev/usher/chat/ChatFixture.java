@@ -3,6 +3,8 @@ package dev.usher.chat;
 import static com.google.common.collect.Iterables.getOnlyElement;
 import static com.google.common.collect.MoreCollectors.onlyElement;
 
+import dev.usher.TestRandom;
+import dev.usher.auth.AuthActorMessages.Principal;
 import dev.usher.auth.TestPrincipal;
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.BookingTerms;
@@ -42,10 +44,12 @@ import dev.usher.ticket.WayToPay;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 
 /**
  * Four events on a real seat model: Hamlet on Friday 9 and Saturday 10 January 2026, a free jazz
@@ -573,5 +577,40 @@ final class ChatFixture {
                     .toList())
         .toCompletableFuture()
         .join();
+  }
+
+  /** Begins a conversation in a page, sends these messages, and returns the last reply. */
+  static ChatClient.Reply talk(
+      ActorTestKit kit,
+      ChatbotActor.ChatDependencies deps,
+      Principal user,
+      String language,
+      String... messages) {
+    String id = "node-1~talk-" + TestRandom.id();
+    var chat = kit.spawn(ChatbotActor.create(id, deps));
+    var probe = kit.<ChatbotActor.TurnReply>createTestProbe();
+    var replies = new ArrayList<ChatClient.Reply>();
+    for (var text : messages) {
+      var turn =
+          new ChatClient.Turn(
+              user,
+              id,
+              text,
+              "pm_visa",
+              "",
+              "turn-" + replies.size(),
+              language,
+              true,
+              false,
+              "",
+              "",
+              false,
+              "",
+              null,
+              List.of());
+      chat.tell(new ChatbotActor.ProcessTurn(turn, TIMEOUT, probe.ref()));
+      replies.add(probe.receiveMessage(TIMEOUT.multipliedBy(2)).reply());
+    }
+    return replies.getLast();
   }
 }

@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.junit.jupiter.api.AfterAll;
@@ -39,10 +40,9 @@ class PlainQuestionsTest {
   /** The replies that answer each topic. Among several events, a list with prices asks which. */
   private static final Map<String, List<ReplyId>> ANSWERS =
       Map.of(
-          "programme", List.of(ReplyId.EVENTS_FOUND, ReplyId.ONE_EVENT, ReplyId.NOTHING_THAT_DAY),
+          "programme", List.of(ReplyId.EVENTS_FOUND, ReplyId.NOTHING_THAT_DAY),
           "how_to_book", List.of(ReplyId.HOW_TO_BOOK, ReplyId.SEAT_MAP),
-          "prices",
-              List.of(ReplyId.PRICES, ReplyId.KIND_PRICES, ReplyId.KINDS_VARY, ReplyId.WHICH_EVENT),
+          "prices", List.of(ReplyId.KIND_PRICES, ReplyId.KINDS_VARY, ReplyId.WHICH_EVENT),
           "free_seats", List.of(ReplyId.MANY_FREE, ReplyId.WHICH_EVENT),
           "login",
               List.of(
@@ -73,9 +73,7 @@ class PlainQuestionsTest {
     var season = new ChatFixture(DIRECTORY, true);
     var single = new ChatFixture(DIRECTORY);
     List.of("hamlet-sat", "jazz", "tempest").forEach(id -> cancel(single, id));
-    var rows =
-        Resources.readLines(
-            Resources.getResource("chat/questions/" + file), StandardCharsets.UTF_8);
+    var rows = rows(file);
     var missed = new ArrayList<String>();
 
     for (var row : rows) {
@@ -93,6 +91,41 @@ class PlainQuestionsTest {
     assertThat(rows).hasSize(count);
     assertThat(missed).hasSizeLessThanOrEqualTo(count - leastAnswered);
     assertThat(single.freeSeats("hamlet-fri")).isEqualTo(16);
+  }
+
+  /** Each question follows ten others, which the run's seed chooses. */
+  @Test
+  void aQuestionThatIsAnsweredAloneIsAnsweredAfterAnyOther() throws IOException {
+    var season = new ChatFixture(DIRECTORY, true).deps;
+    var rows = new ArrayList<String[]>();
+    for (var file : List.of("seen.tsv", "unseen.tsv")) {
+      rows(file).forEach(row -> rows.add(row.split("\t", -1)));
+    }
+    var answered =
+        rows.stream()
+            .filter(row -> answers(ask(season, ChatClient.Turn.VISITOR, row[0], row[2]), row[1]))
+            .toList();
+    var random = new Random(TestRandom.id().hashCode());
+    var missed = new ArrayList<String>();
+
+    for (var row : answered) {
+      var others = rows.stream().filter(other -> other[0].equals(row[0])).toList();
+      for (int i = 0; i < Integer.getInteger("pairs", 10); i++) {
+        String first = others.get(random.nextInt(others.size()))[2];
+        var reply = ChatFixture.talk(KIT, season, ChatClient.Turn.VISITOR, row[0], first, row[2]);
+        if (!answers(reply, row[1])) {
+          missed.add(String.join("\n  ", first, row[2], reply.reasons().toString(), reply.text()));
+        }
+      }
+    }
+
+    assertThat(answered).hasSizeGreaterThan(290);
+    assertThat(missed).isEmpty();
+  }
+
+  private static List<String> rows(String file) throws IOException {
+    return Resources.readLines(
+        Resources.getResource("chat/questions/" + file), StandardCharsets.UTF_8);
   }
 
   @Test
@@ -120,8 +153,13 @@ class PlainQuestionsTest {
     house.propose(command.build());
   }
 
-  private static boolean answers(ChatClient.Reply reply, String topic) {
+  static boolean answers(ChatClient.Reply reply, String topic) {
     var language = requireNonNull(LANGUAGES.get(reply.language()));
+    if (reply.reasons().contains("rule shows_production")
+        && List.of("programme", "prices").contains(topic)) {
+      // Only a price list has the dearer category of the house with one event.
+      return topic.equals("programme") || reply.text().contains("Premium");
+    }
     return requireNonNull(ANSWERS.get(topic)).stream()
         .map(id -> language.pageReplies().getOrDefault(id, language.replies().getOrDefault(id, "")))
         .map(sentence -> sentence.split("\\{\\w+}", -1))
@@ -130,14 +168,6 @@ class PlainQuestionsTest {
 
   private static ChatClient.Reply ask(
       ChatbotActor.ChatDependencies deps, Principal user, String language, String question) {
-    String id = "node-1~question-" + TestRandom.id();
-    var chat = KIT.spawn(ChatbotActor.create(id, deps));
-    var turn =
-        new ChatClient.Turn(
-            user, id, question, "pm_visa", "", "first", language, true, false, "", "", false, "",
-            null, List.of());
-    var probe = KIT.<ChatbotActor.TurnReply>createTestProbe();
-    chat.tell(new ChatbotActor.ProcessTurn(turn, ChatFixture.TIMEOUT, probe.ref()));
-    return probe.receiveMessage(ChatFixture.TIMEOUT.multipliedBy(2)).reply();
+    return ChatFixture.talk(KIT, deps, user, language, question);
   }
 }

@@ -82,8 +82,12 @@ public record Conversation(
 
     /**
      * Requests are stored. Older nodes know no intent that explains the shop, so it becomes help.
+     * An order with an unread figure becomes a search without a date, which holds nothing.
      */
     public static Request of(NluResult message) {
+      if (message.is(IntentId.BOOK_TICKETS) && !message.unreadFigures().isEmpty()) {
+        return of(message.without(SlotId.DATE).withIntent(IntentId.FIND_EVENTS));
+      }
       var intent = message.intent().explainsShop() ? IntentId.HELP : message.intent();
       return new Request(intent, message.entities(), message.wishes());
     }
@@ -505,7 +509,10 @@ public record Conversation(
       if (ANYTHING_ELSE.contains(reply)) {
         return SystemAct.ANYTHING_ELSE;
       }
-      return reply == ReplyId.EVENTS_FOUND ? SystemAct.OFFER : SystemAct.ANSWER;
+      boolean lists =
+          reply == ReplyId.EVENTS_FOUND
+              || (reply == ReplyId.PRODUCTION && conversation.choices().size() > 1);
+      return lists ? SystemAct.OFFER : SystemAct.ANSWER;
     }
   }
 }

@@ -143,7 +143,8 @@ record AfterSaleRule(
     if (ended.isEmpty()
         || !isAfterSale()
         || !before.isIdle()
-        || response.reply().id() != ReplyId.HAND_OVER
+        || !(response.reply().id() == ReplyId.HAND_OVER
+            || HandOverRule.hasApplied(response.reply()))
         || read.message().is(IntentId.HUMAN_AGENT)) {
       return response;
     }

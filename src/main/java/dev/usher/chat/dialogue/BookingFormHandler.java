@@ -91,7 +91,10 @@ record BookingFormHandler(
   DialogueAction order(Conversation conversation, Press press, TurnInput input) {
     var slots = conversation.slots();
     if (!press.values().isEmpty()) {
-      var wishes = slots.eventIds().contains(press.value(0)) ? slots : Form.SlotValues.EMPTY;
+      boolean offered =
+          slots.eventIds().contains(press.value(0))
+              || conversation.listedEvents().contains(press.value(0));
+      var wishes = offered ? slots : Form.SlotValues.EMPTY;
       slots = wishes.withoutEvent().withEvent(press.value(0)).withQuantity(press.number(1));
     }
     if (press.value(2).equals(Press.ANY_DATE)) {
@@ -101,12 +104,20 @@ record BookingFormHandler(
     return continueForm(conversation, slots, input);
   }
 
-  /** Asks for a missing slot, or proposes seats. */
+  /**
+   * Asks for a missing slot, or proposes seats. Every order in words passes here. If its message
+   * has an unread figure, nothing is held and no date is settled.
+   */
   DialogueAction continueForm(Conversation conversation, Form.SlotValues known, TurnInput input) {
     var slots = kinds.merge(known, input);
     var next = conversation.withoutConfirmation();
     var dates = eventResolver.candidates(slots, input.catalog());
     var hold = conversation.hold();
+    if (!input.nluResult().unreadFigures().isEmpty()) {
+      boolean instead = hold != null && replaces(conversation, hold.eventId(), input);
+      return eventResolver.askAboutFigure(
+          instead ? next.withHoldAtCheckout(false) : next, Form.booking(slots), input);
+    }
     // The answer that settles the new date no longer says "instead", so the seats go back now.
     if (hold != null
         && conversation.isAtCheckout()

@@ -14,7 +14,6 @@ import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.rules.KindWishes;
-import dev.usher.chat.understanding.EventCatalog;
 import dev.usher.chat.understanding.SeatPreferences.Wish;
 import dev.usher.seats.SeatGroupView.Event;
 import dev.usher.seats.SeatGroupView.Seat;
@@ -34,9 +33,9 @@ record CatalogHandler(ReplyFormatter formatter, EventResolver eventResolver) {
   DialogueAction listEvents(Conversation conversation, Form.SlotValues slots, TurnInput input) {
     var search = Form.of(IntentId.FIND_EVENTS, slots);
     var matching = eventResolver.candidates(slots, input.catalog());
-    var none = new Respond(conversation, formatter.reply(ReplyId.NO_EVENTS_MATCH));
+
     if (matching.isEmpty()) {
-      return eventResolver.resolve(conversation, search, input, event -> none);
+      return eventResolver.askWhich(conversation, search, input);
     }
 
     boolean byPrice = slots.wishes().has(Wish.CHEAPEST);
@@ -54,42 +53,23 @@ record CatalogHandler(ReplyFormatter formatter, EventResolver eventResolver) {
                     : Comparator.comparingLong(Event::startTimeMs))
             .toList();
     if (found.isEmpty()) {
-      return none;
+      return new Respond(conversation, formatter.reply(ReplyId.NO_EVENTS_MATCH));
+    }
+    var card = ProductionCard.of(formatter, conversation, input, search, found);
+    if (card.isPresent()) {
+      return card.get().show();
     }
     var list = EventList.of(formatter, found, input.nowMs());
     boolean hasButtons =
         formatter.inPage()
             && conversation.confirmation() == null
             && !(conversation.concernsBooking() && conversation.requestedSlot() != null);
-    var first = found.getFirst();
-    var reply =
+    return new Respond(
+        keepBookingForm(conversation, search).withList(list.choices()),
         formatter
             .reply(ReplyId.EVENTS_FOUND, list.text(false, hasButtons))
-            .withPrefix(byPrice && found.size() > 1 ? formatter.text(ReplyId.CHEAPEST_FIRST) : "")
-            .withSuggestions(hasButtons ? list.buttons() : seatsFor(found, input.nowMs()));
-    var next = keepBookingForm(conversation, search);
-    if (found.size() > 1) {
-      return new Respond(next.withList(list.choices()), reply);
-    }
-    var notice = formatter.saleNotice(first, input.nowMs());
-    if (notice.isPresent()) {
-      reply = notice.get();
-    } else if (first.availability().seats() == 0) {
-      reply = formatter.soldOut(first);
-    } else if (hasButtons
-        && conversation.hold() == null
-        && !input.nluResult().is(IntentId.EVENT_INFO)) {
-      var offer = formatter.reply(ReplyId.ONE_EVENT, list.text(false, true));
-      reply = formatter.withLink(offer, ReplyId.LINK_EVENT, "events/" + first.eventId());
-    }
-    // After "the first", "no, the second" still refers to the longer list.
-    boolean chosen =
-        !slots.eventIds().isEmpty() && conversation.choices().contains(first.eventId());
-    return new Respond(
-        next.withList(chosen ? conversation.choices() : list.choices()),
-        reply.id() == ReplyId.EVENTS_FOUND && hasButtons
-            ? reply.withSuggestions(List.of())
-            : reply);
+            .withPrefix(byPrice ? formatter.text(ReplyId.CHEAPEST_FIRST) : "")
+            .withSuggestions(hasButtons ? list.buttons() : seatsFor(found, input.nowMs())));
   }
 
   private List<SuggestedAction> seatsFor(List<Event> events, long nowMs) {
@@ -97,18 +77,24 @@ record CatalogHandler(ReplyFormatter formatter, EventResolver eventResolver) {
     events.stream()
         .filter(event -> event.saleState(nowMs) == SaleState.OPEN)
         .forEach(event -> titles.putIfAbsent(event.displayName(), event));
-    return titles.values().stream().limit(MAX_SUGGESTIONS).map(this::seatsFor).toList();
+    return titles.values().stream()
+        .limit(MAX_SUGGESTIONS)
+        .map(event -> seatsFor(formatter, event))
+        .toList();
   }
 
-  private SuggestedAction seatsFor(Event event) {
+  static SuggestedAction seatsFor(ReplyFormatter formatter, Event event) {
     return SuggestedAction.ofText(formatter.text(ReplyId.ASK_AVAILABILITY, event.displayName()))
         .withRpc(LIST_SEATS, Map.of("parent", "events/" + event.eventId()));
   }
 
-  /** Asks for the date only if the prices depend on it. */
   DialogueAction showPrices(Conversation conversation, Form.SlotValues slots, TurnInput input) {
     var form = Form.of(IntentId.ASK_PRICE, slots);
     var events = eventResolver.candidates(slots, input.catalog());
+    var card = ProductionCard.of(formatter, conversation, input, form, events);
+    if (card.isPresent()) {
+      return card.get().show();
+    }
     var kinds =
         events.stream()
             .flatMap(event -> KindWishes.of(event).stream())
@@ -128,49 +114,15 @@ record CatalogHandler(ReplyFormatter formatter, EventResolver eventResolver) {
           keepBookingForm(conversation, form),
           conversation.concernsBooking() ? reply : reply.withFirstSuggestion(order));
     }
-    var offers = events.stream().map(event -> priceLines(event) + event.saleState(input.nowMs()));
-    return EventCatalog.isOneProduction(events) && offers.distinct().count() == 1
-        ? showPrices(conversation, form, events, input.nowMs())
-        : eventResolver.resolve(
-            conversation,
-            form,
-            input,
-            event -> showPrices(conversation, form, List.of(event), input.nowMs()));
-  }
-
-  private Respond showPrices(Conversation conversation, Form form, List<Event> events, long nowMs) {
-    var event = events.getFirst();
-    var notice = formatter.saleNotice(event, nowMs);
-    if (notice.isEmpty() && events.stream().anyMatch(date -> date.availability().seats() > 0)) {
-      var id = conversation.hold() == null ? ReplyId.PRICES : ReplyId.PRICES_WITHOUT_SALE;
-      var reply = formatter.reply(id, event.displayName(), priceLines(event));
-      var order = SuggestedAction.ofText(formatter.tickets(form.slots().quantity()));
-      boolean counted = form.slots().quantity() > 0 && id == ReplyId.PRICES;
-      return new Respond(
-          suggestBooking(conversation, form, events),
-          counted ? reply.withSuggestions(List.of(order)) : reply);
-    }
-    String prices =
-        event.saleState(nowMs) == SaleState.ENDED
-            ? ""
-            : formatter.text(ReplyId.PRICES_WITHOUT_SALE, event.displayName(), priceLines(event));
-    return new Respond(
-        keepBookingForm(conversation, form),
-        notice.orElseGet(() -> formatter.soldOut(event)).withSuffix(prices));
-  }
-
-  private String priceLines(Event event) {
-    var lines = new StringJoiner("\n");
-    for (var price : event.prices()) {
-      String amount = formatter.price(price.priceMinor(), event.currency());
-      lines.add(formatter.text(ReplyId.CATEGORY_PRICE, price.category(), amount));
-    }
-    return lines.add(formatter.kindLines(event)).toString().strip();
+    return eventResolver.askWhich(conversation, form, input);
   }
 
   DialogueAction showAvailability(
       Conversation conversation, Form.SlotValues slots, TurnInput input) {
     var form = Form.of(IntentId.CHECK_AVAILABILITY, slots);
+    if (!input.nluResult().unreadFigures().isEmpty()) {
+      return eventResolver.askAboutFigure(conversation, form, input);
+    }
     return eventResolver.resolve(
         conversation,
         form,
@@ -210,7 +162,7 @@ record CatalogHandler(ReplyFormatter formatter, EventResolver eventResolver) {
               : formatter.soldOut(event);
       return otherDates.offer(new Respond(keepBookingForm(conversation, form), none), form, 0);
     }
-    var next = suggestBooking(conversation, form, List.of(event));
+    var next = suggestBooking(conversation, form, event);
     if (!slots.seats().isEmpty()) {
       return new Respond(
           next,
@@ -318,12 +270,11 @@ record CatalogHandler(ReplyFormatter formatter, EventResolver eventResolver) {
     return conversation.withForm(conversation.concernsBooking() ? conversation.form() : form);
   }
 
-  private static Conversation suggestBooking(
-      Conversation conversation, Form form, List<Event> events) {
+  private static Conversation suggestBooking(Conversation conversation, Form form, Event event) {
     if (conversation.outcomePending()) {
       return conversation; // the next yes repeats the pending action
     }
-    var settled = form.slots().withAnyOf(EventCatalog.ids(events));
+    var settled = form.slots().withEvent(event.eventId());
     if (conversation.isAtCheckout() && settled.eventIds().equals(conversation.slots().eventIds())) {
       return conversation;
     }

@@ -8,7 +8,6 @@ import dev.usher.chat.conversation.DialogueAction;
 import dev.usher.chat.conversation.DialogueAction.Respond;
 import dev.usher.chat.conversation.DialogueReply;
 import dev.usher.chat.conversation.EventFilter;
-import dev.usher.chat.conversation.Form;
 import dev.usher.chat.conversation.Form.SlotValues;
 import dev.usher.chat.conversation.Press;
 import dev.usher.chat.conversation.TurnFacts;
@@ -18,15 +17,13 @@ import dev.usher.chat.language.Language;
 import dev.usher.chat.language.Lexicon;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
-import dev.usher.chat.language.SystemAct;
-import dev.usher.chat.rules.AfterSaleTopic;
-import dev.usher.chat.rules.AgeGrammar;
 import dev.usher.chat.rules.ConsentRule;
 import dev.usher.chat.rules.KindWishes;
 import dev.usher.chat.rules.MessageInterpreter;
 import dev.usher.chat.rules.RuleContext;
 import dev.usher.chat.rules.ShopTopic;
 import dev.usher.chat.rules.SubjectRules;
+import dev.usher.chat.understanding.AgeGrammar;
 import dev.usher.chat.understanding.Entity;
 import dev.usher.chat.understanding.EventCatalog;
 import dev.usher.chat.understanding.NluPipeline;
@@ -42,14 +39,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
  * Decides what to do after each message, in one language. A turn is a chain of {@link
  * DialogueAction}s; the caller executes them and passes each result to the next one, until a {@link
- * Respond} ends the turn. Pure, so the same messages and results give the same replies. Safe for
- * any thread.
+ * Respond} ends the turn. {@link IntentDispatcher} answers each request. Pure, so the same messages
+ * and results give the same replies. Safe for any thread.
  */
 public final class DialogueManager {
   /** Maximum number of requests queued after the current one. */
@@ -68,11 +64,10 @@ public final class DialogueManager {
   private final ConfirmationHandler confirmationHandler;
   private final MyBookingsHandler myBookingsHandler;
   private final InterruptionHandler interruptionHandler;
-  private final InformHandler informHandler;
+  private final IntentDispatcher intents;
   private final OutcomeHandler outcomes;
   private final AnswerHandler answers;
 
-  private final KindWishes kinds;
   private final PartialReturnRule partialReturns;
   private final AfterSaleHandler afterSale;
   private final RemarkHandler remarks;
@@ -92,7 +87,7 @@ public final class DialogueManager {
     this.eventFilter = new EventFilter(zone);
     this.visitorQuestions = new VisitorQuestionHandler(formatter, lexicon, lexicon.visitors());
     this.consentRule = new ConsentRule(language.consent(), eventFilter);
-    this.kinds = new KindWishes(lexicon);
+    var kinds = new KindWishes(lexicon);
     this.partialReturns = new PartialReturnRule(formatter, lexicon);
     this.language = language;
     var eventResolver = new EventResolver(formatter, eventFilter);
@@ -116,8 +111,15 @@ public final class DialogueManager {
     this.remarks = new RemarkHandler(formatter, lexicon, eventResolver, interruptionHandler);
     this.shop = new ShopHandler(formatter, lexicon);
     this.answers = new AnswerHandler(formatter, confirmationPrompt, interruptionHandler, outcomes);
-    this.informHandler =
-        new InformHandler(formatter, catalogHandler, bookingHandler, myBookingsHandler);
+    this.intents =
+        new IntentDispatcher(
+            formatter,
+            catalogHandler,
+            bookingHandler,
+            myBookingsHandler,
+            afterSale,
+            answers,
+            remarks);
   }
 
   /** A reply that is not a turn of a conversation, for example to a message that is too long. */
@@ -136,7 +138,7 @@ public final class DialogueManager {
       List<String> shown,
       EventCatalog catalog,
       Instant now) {
-    var slots = slotsWithKnownEvent(conversation, message.without(SlotId.DATE));
+    var slots = EventResolver.subject(conversation, message.without(SlotId.DATE));
     var about = slots.equals(SlotValues.EMPTY) ? slots.withEvents(shown) : slots;
     return eventFilter.today(eventFilter.matching(about, catalog), now);
   }
@@ -170,7 +172,7 @@ public final class DialogueManager {
   public DialogueAction press(Conversation before, Press press, TurnInput input) {
     var conversation = before.nextTurn().withTopic("");
     if (conversation.outcomePending()) {
-      return finishTurn(respond(conversation, ReplyId.OUTCOME_PENDING), input);
+      return finishTurn(new Respond(conversation, formatter.reply(ReplyId.OUTCOME_PENDING)), input);
     }
     return finishTurn(
         switch (press.kind()) {
@@ -226,14 +228,15 @@ public final class DialogueManager {
     boolean ends = intent == IntentId.ABORT || intent == IntentId.CANCEL_BOOKING;
     var hold = conversation.hold();
     if (hold != null && input.purchases().isBeingPaid()) {
-      var events = slotsOf(message).eventIds();
+      var events = SlotValues.EMPTY.merge(message).eventIds();
       if (ends
           && message.decision() == NluResult.Decision.ACCEPT
           && (events.isEmpty() || events.contains(hold.eventId()))) {
         return outcomes.stop(conversation, hold, input);
       }
       return asks
-          ? dispatch(conversation, input, read)
+          ? intents
+              .dispatch(conversation, input, read)
               .mapResponse(
                   answer -> new Respond(conversation, answer.reply().followedBy("", news.reply())))
           : news;
@@ -242,14 +245,16 @@ public final class DialogueManager {
     // Whoever repeats an order that has just been booked may not have known that.
     boolean otherEvent =
         message.has(SlotId.EVENT)
-            && Collections.disjoint(slotsOf(message).eventIds(), conversation.recentEvent());
+            && Collections.disjoint(
+                SlotValues.EMPTY.merge(message).eventIds(), conversation.recentEvent());
     boolean orders =
         intent == IntentId.BOOK_TICKETS && (otherEvent || (failed && !conversation.isAtCheckout()));
     return new AfterSaleRule(formatter, myBookingsHandler, conversation, input, read)
         .apply(
             () ->
                 asks || ends || orders
-                    ? dispatch(conversation, input, read)
+                    ? intents
+                        .dispatch(conversation, input, read)
                         .mapResponse(
                             response -> partialReturns.apply(conversation, input, asks, response))
                     : news)
@@ -308,7 +313,7 @@ public final class DialogueManager {
         read.rules().contains(MessageInterpreter.SEAT_LOCATION)
             ? visitorQuestions.answerAboutSeats(conversation, input, myBookingsHandler)
             : queueAddition(conversation, resolved)
-                .orElseGet(() -> dispatch(conversation, input, read));
+                .orElseGet(() -> intents.dispatch(conversation, input, read));
     return action
         .mapResponse(done -> remarks.aboutUnmetWishes(resolved, done))
         .mapResponse(done -> partialReturns.apply(conversation, input, asks, done))
@@ -325,7 +330,8 @@ public final class DialogueManager {
         wording.has(cues.also())
             || (wording.beginsWith(lexicon.joiners()) && message.has(SlotId.QUANTITY));
     var ordered = conversation.slots().eventIds();
-    var named = EventCatalog.ids(eventFilter.matching(slotsOf(message), input.catalog()));
+    var named =
+        EventCatalog.ids(eventFilter.matching(SlotValues.EMPTY.merge(message), input.catalog()));
     var readBack = conversation.confirmation();
     // At the checkout the first seats stay held, so the next can follow at once.
     if (!conversation.concernsBooking()
@@ -385,7 +391,7 @@ public final class DialogueManager {
    */
   public DialogueAction confirm(Conversation before, TurnInput input, boolean button) {
     var conversation = before.nextTurn();
-    if (isOutdated(conversation, input)) {
+    if (IntentDispatcher.isOutdated(conversation, input)) {
       return finishTurn(answers.rejectOutdated(conversation, input), input);
     }
     var readBack = requireNonNull(conversation.confirmation());
@@ -509,7 +515,10 @@ public final class DialogueManager {
     }
     var hold = conversation.hold();
     if (hold != null && hold.atCheckout()) {
-      boolean offersRelease = reply.id() == ReplyId.HAND_OVER && !input.purchases().isBeingPaid();
+      boolean offersRelease =
+          HandOverRule.hasApplied(reply)
+              && reply.suggestions().stream().noneMatch(DialogueReply.SuggestedAction::isPress)
+              && !input.purchases().isBeingPaid();
       var stays = formatter.reply(ReplyId.HOLD_STAYS);
       return formatter.withLink(
           offersRelease ? reply.withSuffix(stays.text()).withButtons(stays.suggestions()) : reply,
@@ -530,8 +539,10 @@ public final class DialogueManager {
       return reply;
     }
     var usual =
-        conversation.requestedSlot() == SlotId.QUANTITY ? ReplyId.ONE_EVENT : ReplyId.HAND_OVER;
-    return reply.withButtons(open ? list.buttons() : formatter.reply(usual, "").suggestions());
+        conversation.requestedSlot() == SlotId.QUANTITY
+            ? formatter.usualNumbers()
+            : formatter.handOver().suggestions();
+    return reply.withButtons(open ? list.buttons() : usual);
   }
 
   /** Starts the next request of a message that had several, if nothing else is pending. */
@@ -550,7 +561,8 @@ public final class DialogueManager {
             .withForm(sameEvent ? conversation.form() : null)
             .withLater(later.subList(1, later.size()));
     var action =
-        dispatch(next, request)
+        intents
+            .dispatch(next, request)
             .mapResponse(first -> partialReturns.apply(next, request, false, first));
     return finishTurn(action, input).after(response.reply(), formatter.text(ReplyId.NEXT_REQUEST));
   }
@@ -571,283 +583,5 @@ public final class DialogueManager {
     return hold == null || needed || hold.atCheckout() || hold.isFor(conversation.confirmation())
         ? new Respond(conversation, reply)
         : new DialogueAction.Release(hold, () -> new Respond(conversation.withHold(null), reply));
-  }
-
-  private DialogueAction dispatch(
-      Conversation conversation, TurnInput input, MessageInterpreter.Interpretation read) {
-    var resolved = input.withNluResult(read.message());
-    boolean ofTopic = read.rules().contains(MessageInterpreter.SHOP_TOPIC);
-    return new HandOverRule(formatter, lexicon, conversation, resolved)
-        .apply(
-            () ->
-                ofTopic
-                    ? new Respond(conversation, shop.answer(conversation, input))
-                    : dispatch(conversation, resolved));
-  }
-
-  private DialogueAction dispatch(Conversation conversation, TurnInput input) {
-    var message = input.nluResult();
-    return switch (message.intent()) {
-      case GREET -> answers.respondPolitely(conversation, ReplyId.GREETING, input);
-      case THANK -> answers.respondPolitely(conversation, ReplyId.THANKS, input);
-      case GOODBYE -> answers.respondPolitely(conversation, ReplyId.GOODBYE, input);
-      case HELP -> respond(conversation, ReplyId.HELP);
-      case SMALLTALK -> respond(conversation, ReplyId.SMALLTALK);
-      case UNSURE ->
-          outcomes
-              .openPayment(conversation, input)
-              .orElseGet(() -> respond(conversation, ReplyId.UNSURE));
-      case REFUND_POLICY, CANCELLATION_POLICY ->
-          withOwnEvent(conversation, input, about -> explainReturns(conversation, input, about));
-
-      case CHANGE_BOOKING ->
-          afterSale.withBooking(conversation, input, formatter.reply(ReplyId.CHANGE_BOOKING));
-      case TRANSFER_OR_SELL -> afterSale.answer(conversation, input, AfterSaleTopic.PASS_ON);
-      case PAY ->
-          outcomes
-              .openPayment(conversation, input)
-              .orElseGet(() -> respond(conversation, ReplyId.PAY));
-      case PAYMENT_METHODS -> new Respond(conversation, shop.waysToPay(conversation, input));
-      case PAYMENT_ISSUE ->
-          outcomes
-              .openPayment(conversation, input)
-              .orElseGet(() -> myBookingsHandler.describeNewest(conversation, input));
-      case DELIVERY -> afterSale.answer(conversation, input, AfterSaleTopic.TICKETS);
-      case HOW_TO_BOOK -> explainBooking(conversation, input);
-      case LOG_IN -> new Respond(conversation, shop.logIn());
-      case SEAT_GUARANTEE -> respond(conversation, ReplyId.SEAT_GUARANTEE);
-      case CHOOSE_SEATS ->
-          new Respond(
-              conversation, afterSale.withSeatMap(conversation, formatter.reply(ReplyId.SEAT_MAP)));
-      case LOG_OUT -> respond(conversation, ReplyId.LOG_OUT);
-      case CARD_CHARGE ->
-          outcomes
-              .openPayment(conversation, input)
-              .orElseGet(() -> respond(conversation, ReplyId.CARD_CHARGE));
-      case REFUND_TIME -> respond(conversation, ReplyId.REFUND_TIME);
-      case PRIVACY_POLICY -> respond(conversation, ReplyId.PRIVACY_POLICY);
-      case REPEAT ->
-          interruptionHandler
-              .expired(conversation, input)
-              .orElseGet(() -> repeat(conversation, input.lastReplyText()));
-      case FIND_EVENTS -> catalogHandler.listEvents(conversation, slotsOf(message), input);
-      case EVENT_INFO ->
-          withOwnEvent(conversation, input, about -> answerAboutEvent(conversation, about));
-      case REQUEST_ALTERNATIVES -> offerAlternatives(conversation, input);
-      case CHECK_AVAILABILITY, ASK_PRICE ->
-          conversation.knowsBooking() && !message.has(SlotId.EVENT)
-              ? withOwnEvent(conversation, input, about -> answerQuestion(conversation, about))
-              : answerQuestion(conversation, input);
-      case BOOK_TICKETS ->
-          conversation.outcomePending()
-              ? respond(conversation, ReplyId.OUTCOME_PENDING)
-              : afterSale.bookBeside(conversation, input, () -> book(conversation, input));
-      case MY_BOOKINGS -> myBookingsHandler.list(conversation, input);
-      case REFUND_STATUS -> describeRefunds(conversation, input);
-      case CANCEL_BOOKING, REFUND_REQUEST ->
-          conversation.outcomePending()
-              ? respond(conversation, ReplyId.OUTCOME_PENDING)
-              : cancel(conversation, input);
-      case AFFIRM -> affirm(conversation, input);
-      case DENY ->
-          changesForm(conversation, message)
-              ? informHandler.handle(conversation, input)
-              : answers.deny(conversation, input);
-      case ABORT -> answers.abort(conversation, input);
-      case INFORM -> informHandler.handle(conversation, input);
-      case HUMAN_AGENT, OUT_OF_SCOPE -> new Respond(conversation, formatter.handOver());
-    };
-  }
-
-  /** Where there is no booking, the buyer may only be asking how long a refund takes. */
-  private DialogueAction describeRefunds(Conversation conversation, TurnInput input) {
-    var listed =
-        formatter.facts().caller() == TurnFacts.Caller.VISITOR
-            ? respond(conversation, ReplyId.BOOKINGS_NEED_SESSION)
-            : myBookingsHandler.list(conversation, input);
-    return formatter.facts().bookings().isEmpty()
-        ? listed.mapResponse(none -> none.withPrefix(formatter.text(ReplyId.REFUND_TIME)))
-        : listed;
-  }
-
-  /** Holds nothing. If the question names a production, a button begins its order. */
-  private Respond explainBooking(Conversation conversation, TurnInput input) {
-    var reply = formatter.reply(ReplyId.HOW_TO_BOOK);
-    var slots = slotsOf(input.nluResult());
-    var dates = eventFilter.matching(slots, input.catalog());
-    if (slots.eventIds().isEmpty() || dates.isEmpty() || !conversation.isIdle()) {
-      return new Respond(conversation, reply);
-    }
-    var order = Press.Kind.ORDER.button(formatter.text(ReplyId.BUTTON_ORDER));
-    return new Respond(
-        conversation.withForm(Form.of(IntentId.FIND_EVENTS, slots)),
-        reply.withFirstSuggestion(order));
-  }
-
-  /** Without another subject, "when does it start?" is about the event of the user's booking. */
-  private DialogueAction withOwnEvent(
-      Conversation conversation, TurnInput input, Function<TurnInput, DialogueAction> answer) {
-    var message = input.nluResult();
-    if (conversation.form() != null
-        || message.has(SlotId.DATE)
-        || slotsOf(message).eventIds().size() == 1) {
-      return answer.apply(input);
-    }
-    var own = myBookingsHandler.meant(conversation, formatter.facts().bookings(), input);
-    String id = own.map(one -> one.booking().getEventId()).orElse("");
-    var about = input.withNluResult(message.with(SlotId.EVENT, List.of(id)));
-    return answer.apply(input.catalog().event(id).isPresent() ? about : input);
-  }
-
-  /** The rule for returns, with its deadline if it is clear which event is meant. */
-  private DialogueAction explainReturns(
-      Conversation conversation, TurnInput input, TurnInput about) {
-    var slots = slotsWithKnownEvent(conversation, about.nluResult());
-    var events = eventFilter.matching(slots, input.catalog());
-    var reply = formatter.reply(ReplyId.CANCELLATION_POLICY);
-    if (!slots.eventIds().isEmpty() && events.size() == 1) {
-      var event = events.getFirst();
-      String date = formatter.date(event.refundEndMs(), formatter.zoneOf(event));
-      String deadline = formatter.text(ReplyId.CANCELLATION_DEADLINE, event.displayName(), date);
-      reply =
-          event.row().hasCancellation()
-              ? formatter.saleNotice(event, input.nowMs()).orElseThrow()
-              : reply.withSuffix(deadline);
-    }
-    return afterSale.withBooking(conversation, input, reply);
-  }
-
-  private DialogueAction cancel(Conversation conversation, TurnInput input) {
-    var message = input.nluResult();
-    if (message.has(SlotId.CHOICE) && conversation.concerns(IntentId.CANCEL_BOOKING)) {
-      return informHandler.handle(conversation, input);
-    }
-    // "Keep Hamlet, but cancel Swan Lake" asks which, since the first title may be either.
-    var titles = MyBookingsHandler.titles(input);
-    var slots =
-        titles.size() > 1
-            ? slotsOf(message).withAnyOf(titles.stream().flatMap(List::stream).toList())
-            : slotsOf(message);
-    return message.has(SlotId.CHOICE)
-            && !message.has(SlotId.EVENT)
-            && conversation.lastAct() == SystemAct.ANSWER
-        ? myBookingsHandler.cancelListed(
-            conversation.changeSubject(), message.entitiesOf(SlotId.CHOICE).getFirst().value())
-        : myBookingsHandler.cancel(conversation.changeSubject(), slots);
-  }
-
-  private static boolean changesForm(Conversation conversation, NluResult message) {
-    return message.hasValues() && conversation.form() != null;
-  }
-
-  private Respond repeat(Conversation conversation, String lastReplyText) {
-    return lastReplyText.isEmpty()
-        ? respond(conversation, ReplyId.HELP)
-        : new Respond(conversation, formatter.reply(ReplyId.REPEAT, lastReplyText));
-  }
-
-  private DialogueAction offerAlternatives(Conversation conversation, TurnInput input) {
-    if (conversation.outcomePending()) {
-      return respond(conversation, ReplyId.OUTCOME_PENDING);
-    }
-    if (changesForm(conversation, input.nluResult())) {
-      return informHandler.handle(conversation, input);
-    }
-    var hold = conversation.hold();
-    return hold != null && conversation.concernsBooking() && conversation.slots().quantity() > 0
-        ? bookingHandler.proposeOtherSeats(conversation, hold, input)
-        : catalogHandler.listEvents(conversation, slotsOf(input.nluResult()), input);
-  }
-
-  private Respond respond(Conversation conversation, ReplyId reply) {
-    return new Respond(conversation, formatter.reply(reply));
-  }
-
-  private static SlotValues slotsOf(NluResult message) {
-    return SlotValues.EMPTY.merge(message);
-  }
-
-  /** "When does it start?" is about the event of the current task, or the only one listed. */
-  private static SlotValues slotsWithKnownEvent(Conversation conversation, NluResult message) {
-    var slots = slotsOf(message);
-    if (!slots.eventIds().isEmpty()) {
-      return slots;
-    }
-    var known = conversation.slots().eventIds();
-    if (conversation.confirmation() instanceof ConfirmationRequest.OfCancellation booking) {
-      known = List.of(booking.eventId());
-    } else if (known.isEmpty() && !message.hasValues()) {
-      known = conversation.listedEvents();
-    }
-    return (message.hasValues() ? slots : slots.withDate(conversation.slots().date()))
-        .withAnyOf(known);
-  }
-
-  private DialogueAction answerAboutEvent(Conversation conversation, TurnInput input) {
-    var slots = slotsWithKnownEvent(conversation, input.nluResult());
-    // From now on "it" is this event. The last list can still be chosen from.
-    var next =
-        (conversation.isIdle() || conversation.concerns(IntentId.FIND_EVENTS))
-                && (!slots.eventIds().equals(conversation.slots().eventIds())
-                    || input.nluResult().has(SlotId.SECTION))
-            ? conversation.withForm(
-                Form.of(IntentId.FIND_EVENTS, slots.withQuantity(0))
-                    .withList(conversation.choices()))
-            : conversation;
-    return visitorQuestions
-        .answer(input, eventFilter.matching(slots, input.catalog()))
-        .<DialogueAction>map(reply -> new Respond(next, reply))
-        .orElseGet(() -> catalogHandler.listEvents(conversation, slots, input));
-  }
-
-  private DialogueAction answerQuestion(Conversation conversation, TurnInput input) {
-    var before = conversation.slots().withoutSeats();
-    var merged = before.merge(input.nluResult());
-    // "what is a ticket?" does not ask for a number of tickets
-    boolean one = merged.seats().isEmpty() && merged.quantity() == 1;
-    var slots =
-        one
-            ? merged.withQuantity(before.quantity())
-            : input.nluResult().has(SlotId.QUANTITY) ? kinds.merge(merged, input) : merged;
-    return input.nluResult().intent() == IntentId.ASK_PRICE
-        ? catalogHandler.showPrices(conversation, slots, input)
-        : catalogHandler.showAvailability(conversation, slots, input);
-  }
-
-  private DialogueAction book(Conversation conversation, TurnInput input) {
-    var before = conversation.slots();
-    var slots = kinds.merge(conversation.merge(before, input.nluResult()), input);
-    var action =
-        conversation.confirmation() instanceof ConfirmationRequest.OfBooking booking
-                && slots.equals(before)
-            ? answers.askAgain(conversation, booking, input)
-            : bookingHandler.continueForm(conversation, slots, input);
-    return action.mapResponse(response -> remarks.aboutSameSeats(input, response));
-  }
-
-  private DialogueAction affirm(Conversation conversation, TurnInput input) {
-    if (changesForm(conversation, input.nluResult())) {
-      // "yes, two" begins the suggested booking; "yes, but for three" changes what was read back
-      return conversation.bookingSuggested()
-          ? book(conversation, input)
-          : informHandler.handle(conversation, input);
-    }
-    if (isOutdated(conversation, input)) {
-      return answers.rejectOutdated(conversation, input);
-    }
-    if (conversation.confirmation() != null) {
-      return answers.askAgain(conversation, conversation.confirmation(), input);
-    }
-    return conversation.bookingSuggested()
-            || conversation.concernsBooking()
-            || !conversation.slots().eventIds().isEmpty()
-        ? bookingHandler.continueForm(conversation, conversation.slots(), input)
-        : respond(conversation, ReplyId.NOTHING_TO_CONFIRM);
-  }
-
-  /** Whether the client's yes is for an action that no longer awaits confirmation. */
-  private static boolean isOutdated(Conversation conversation, TurnInput input) {
-    var token = input.confirmationToken();
-    return !token.isEmpty() && !token.equals(conversation.confirmationToken());
   }
 }

@@ -99,7 +99,7 @@ record EventList(ReplyFormatter formatter, List<List<Event>> options, long nowMs
     String offer =
         age == 0
             ? offer(dates)
-            : formatter.text(ReplyId.LISTED_AGE, offer(dates), Integer.toString(age));
+            : offer(dates) + ", " + formatter.text(ReplyId.FROM_AGE, Integer.toString(age));
     if (dates.size() == 1) {
       var line = first.city().isEmpty() ? ReplyId.EVENT_LINE : ReplyId.EVENT_LINE_CITY;
       return formatter.text(
@@ -110,22 +110,25 @@ record EventList(ReplyFormatter formatter, List<List<Event>> options, long nowMs
           offer,
           first.city());
     }
+    return formatter.text(ReplyId.PRODUCTION_LINE, first.displayName(), period(dates), offer);
+  }
+
+  String period(List<Event> dates) {
     var days =
         dates.stream()
             .sorted(Comparator.comparingLong(Event::startTimeMs))
             .map(date -> formatter.shortStart(ReplyId.SHORT_DAY, date))
             .distinct()
             .toList();
-    String period = days.size() == 1 ? days.getFirst() : days.getFirst() + " – " + days.getLast();
-    return formatter.text(ReplyId.PRODUCTION_LINE, first.displayName(), period, offer);
+    return days.size() == 1 ? days.getFirst() : days.getFirst() + " – " + days.getLast();
   }
 
-  private boolean isOnSale(Event event) {
+  boolean isOnSale(Event event) {
     return event.saleState(nowMs) == SaleState.OPEN && event.availability().seats() > 0;
   }
 
   /** The lowest price, or why there is no sale. */
-  private String offer(List<Event> dates) {
+  String offer(List<Event> dates) {
     var event =
         dates.stream()
             .filter(this::isOnSale)

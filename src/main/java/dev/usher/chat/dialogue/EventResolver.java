@@ -1,5 +1,6 @@
 package dev.usher.chat.dialogue;
 
+import dev.usher.chat.conversation.ConfirmationRequest;
 import dev.usher.chat.conversation.Conversation;
 import dev.usher.chat.conversation.DialogueAction;
 import dev.usher.chat.conversation.DialogueAction.Respond;
@@ -11,8 +12,10 @@ import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.understanding.EventCatalog;
+import dev.usher.chat.understanding.NluResult;
 import dev.usher.seats.SeatGroupView.Event;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 
 /** Finds the one event that a form is about, or asks which. */
@@ -23,11 +26,14 @@ record EventResolver(ReplyFormatter formatter, EventFilter eventFilter) {
   /** Continues with the event when exactly one matches the form. */
   DialogueAction resolve(
       Conversation conversation, Form form, TurnInput input, Function<Event, DialogueAction> then) {
+    var events = candidates(form.slots(), input.catalog());
+    return events.size() == 1 ? then.apply(events.getFirst()) : askWhich(conversation, form, input);
+  }
+
+  /** Asks which of the matching events is meant. If none matches, offers the nearest. */
+  DialogueAction askWhich(Conversation conversation, Form form, TurnInput input) {
     var catalog = input.catalog();
     var events = candidates(form.slots(), catalog);
-    if (events.size() == 1) {
-      return then.apply(events.getFirst());
-    }
     if (!events.isEmpty()) {
       return askWhich(conversation, form, events, ReplyId.WHICH_EVENT, input.nowMs());
     }
@@ -46,6 +52,53 @@ record EventResolver(ReplyFormatter formatter, EventFilter eventFilter) {
             others,
             named ? ReplyId.OTHER_DAYS : ReplyId.NOTHING_THAT_DAY,
             input.nowMs());
+  }
+
+  /** Names an unread figure, and asks for the event or date in place of a guess. */
+  DialogueAction askAboutFigure(Conversation conversation, Form form, TurnInput input) {
+    var anyDay = Form.of(form.intent(), form.slots().withDate(""));
+    var slots = form.slots().eventIds().isEmpty() ? anyDay.slots() : form.slots();
+    String remark = formatter.unreadFigure(input.nluResult());
+    return card(conversation, Form.of(form.intent(), slots), input)
+        .map(ProductionCard::show)
+        .orElseGet(
+            () ->
+                askWhich(conversation.changeSubject(), anyDay, input)
+                    .mapResponse(asked -> asked.withPrefix(remark)));
+  }
+
+  /** The card of the form's one production. It has all dates if none matches the form's. */
+  Optional<ProductionCard> card(Conversation conversation, Form form, TurnInput input) {
+    boolean matches = !candidates(form.slots(), input.catalog()).isEmpty();
+    var slots =
+        matches
+            ? form.slots()
+            : withOtherDates(form.slots().withoutPlaceAndDate(), input.catalog());
+    return ProductionCard.of(
+        formatter,
+        conversation,
+        input,
+        Form.of(form.intent(), slots),
+        candidates(slots, input.catalog()));
+  }
+
+  /**
+   * The slots of a message, with the events that it is about: those that it names, or else those of
+   * the current task or the last list.
+   */
+  static SlotValues subject(Conversation conversation, NluResult message) {
+    var slots = SlotValues.EMPTY.merge(message);
+    if (!slots.eventIds().isEmpty()) {
+      return slots;
+    }
+    var known = conversation.slots().eventIds();
+    if (conversation.confirmation() instanceof ConfirmationRequest.OfCancellation booking) {
+      known = List.of(booking.eventId());
+    } else if (known.isEmpty() && !message.hasValues()) {
+      known = conversation.listedEvents();
+    }
+    return (message.hasValues() ? slots : slots.withDate(conversation.slots().date()))
+        .withAnyOf(known);
   }
 
   /** The events that match, or else other dates of their productions that do. */

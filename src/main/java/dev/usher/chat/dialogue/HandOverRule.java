@@ -3,6 +3,8 @@ package dev.usher.chat.dialogue;
 import dev.usher.chat.conversation.Conversation;
 import dev.usher.chat.conversation.DialogueAction;
 import dev.usher.chat.conversation.DialogueAction.Respond;
+import dev.usher.chat.conversation.DialogueReply;
+import dev.usher.chat.conversation.Form;
 import dev.usher.chat.conversation.TurnInput;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.Lexicon;
@@ -23,15 +25,20 @@ import java.util.stream.Stream;
 
 /**
  * Decides when the assistant says "I can't do that here" instead of answering, and which page it
- * names. A hand-over leaves the conversation as it was, with its hold and its open question.
+ * names. If the message or the conversation is about one production, its {@link ProductionCard}
+ * takes the place of that sentence. The hold and the open question stay.
  *
  * @param before the conversation before the message
  * @param input the message as the rules have interpreted it
  */
 record HandOverRule(
-    ReplyFormatter formatter, Lexicon lexicon, Conversation before, TurnInput input) {
+    ReplyFormatter formatter,
+    Lexicon lexicon,
+    EventResolver events,
+    Conversation before,
+    TurnInput input) {
   /** The name of each hand-over in the reasons of a reply begins like this. */
-  static final String RULE = "hand_over_";
+  private static final String RULE = "hand_over_";
 
   static final String UNMATCHED = RULE + "unmatched";
 
@@ -63,25 +70,56 @@ record HandOverRule(
   DialogueAction apply(Supplier<DialogueAction> answer) {
     return isMatched(input.nluResult())
         ? answer.get().mapResponse(this::review)
-        : handOver("unmatched", page(ReplyId.LINK_CONTACT));
+        : cardOrHandOver("unmatched");
   }
 
-  private Respond review(Respond response) {
+  /** Whether the reply is a hand-over, or the card in its place. */
+  static boolean hasApplied(DialogueReply reply) {
+    return reply.rules().stream().anyMatch(rule -> rule.startsWith(RULE));
+  }
+
+  private DialogueAction review(Respond response) {
     var reply = response.reply();
     if (reply.id() == ReplyId.HAND_OVER) {
-      return handOver("unknown", page(ReplyId.LINK_CONTACT));
+      return cardOrHandOver("unknown");
     }
     if (!PromoCodeMention.hadVoucherCode(input.text()) && missesThePoint(reply.id())) {
       return handOver(
           "particular",
           page(reply.id() == ReplyId.PAY ? ReplyId.LINK_BOOKINGS : ReplyId.LINK_CONTACT));
     }
-    boolean ofBooking =
-        reply.suggestions().stream()
-            .anyMatch(link -> String.valueOf(link.page()).contains("/bookings"));
-    return isRepetition(response)
-        ? handOver("repeated", ofBooking ? ReplyId.LINK_BOOKINGS : page(ReplyId.LINK_CONTACT))
+    // Whoever gets the same answer again may have meant something else.
+    return isRepetition(response) && !reply.rules().contains(ProductionCard.RULE)
+        ? new Respond(
+            response.conversation(),
+            reply.withText(reply.text() + "\n" + formatter.text(ReplyId.ASK_BOX_OFFICE)))
         : response;
+  }
+
+  private DialogueAction cardOrHandOver(String reason) {
+    var message = input.nluResult();
+    var page = page(ReplyId.LINK_CONTACT);
+    // Without a title, the values of an unmatched message may be of anything.
+    var slots =
+        EventResolver.subject(
+            before, message.has(SlotId.EVENT) ? message : message.asOnly(message.intent()));
+    boolean needsStaff =
+        page != ReplyId.LINK_CONTACT
+            || message.is(IntentId.HUMAN_AGENT)
+            || ShopTopic.named(input, lexicon).isPresent()
+            || (says(lexicon.cues().elsewhere()) && !message.has(SlotId.EVENT))
+            || (says(lexicon.cues().trade()) && isAboutOwnThing());
+    return events
+        .card(before, Form.of(IntentId.FIND_EVENTS, slots), input)
+        .filter(card -> !needsStaff && !slots.eventIds().isEmpty())
+        .map(
+            card ->
+                card.show(formatter.text(ReplyId.VISITOR_MORE))
+                    .mapResponse(
+                        shown ->
+                            new Respond(
+                                shown.conversation(), withPage(shown.reply(), reason, page))))
+        .orElseGet(() -> handOver(reason, page));
   }
 
   static boolean isSure(NluResult message) {
@@ -186,10 +224,23 @@ record HandOverRule(
 
   private Respond handOver(String reason, ReplyId page) {
     var reply = formatter.reply(ReplyId.HAND_OVER, formatter.text(page));
+    // The box office's hours and telephone follow, and answer a question about it.
+    boolean isAnswered =
+        page == ReplyId.LINK_CONTACT
+            && input.nluResult().is(IntentId.HUMAN_AGENT)
+            && input.wording().isQuestion(lexicon);
+    String text =
+        isAnswered ? formatter.text(ReplyId.BOX_OFFICE_HELPS, formatter.text(page)) : reply.text();
+    return new Respond(before, withPage(reply.withText(text), reason, page));
+  }
+
+  private DialogueReply withPage(DialogueReply reply, String reason, ReplyId page) {
     // The label LINK_ORDERS belongs to the page /orders.
     String path = page.label().substring("link_".length());
-    return new Respond(
-        before, formatter.withLink(reply, page, path).withRules(List.of(RULE + reason)));
+    return formatter
+        .withLink(reply, page, path)
+        .withButtons(reply.suggestions())
+        .withRules(List.of(RULE + reason));
   }
 
   /** Returns the label of the topic's page, else of the buyer's bookings, else the usual one. */

@@ -25,7 +25,9 @@ record InterruptionHandler(ReplyFormatter formatter, ConfirmationPrompt confirma
    * @param before the conversation before the message
    */
   Respond resume(Conversation before, TurnInput input, Respond response) {
-    if (response.reply().id() != ReplyId.HAND_OVER && !interrupts(input.nluResult())) {
+    boolean handedOver =
+        response.reply().id() == ReplyId.HAND_OVER || HandOverRule.hasApplied(response.reply());
+    if (!handedOver && !interrupts(input.nluResult())) {
       return response;
     }
     if (before.confirmation() != null || expired(before, input).isPresent()) {

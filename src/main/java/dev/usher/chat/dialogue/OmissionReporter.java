@@ -47,8 +47,11 @@ record OmissionReporter(
         Objects.equals(before.form(), after.form()) && input.wording().isQuestion(shop.lexicon());
     var queued = after.task().later().stream().filter(one -> !before.task().later().contains(one));
     queued.map(this::queued).forEach(notes::add);
-    boolean handedOver =
-        response.reply().rules().stream().anyMatch(rule -> rule.startsWith(HandOverRule.RULE));
+    String unread = formatter.unreadFigure(input.nluResult());
+    if (!notes.isEmpty() && !response.reply().text().contains(unread)) {
+      notes.add(formatter.reply(ReplyId.REFUSED, unread));
+    }
+    boolean handedOver = HandOverRule.hasApplied(response.reply());
     if (goesOn && !onlyAsks && !(handedOver && Objects.equals(before.form(), after.form()))) {
       if (notes.isEmpty() && after.concernsBooking()) {
         notes.addAll(otherValues(after));

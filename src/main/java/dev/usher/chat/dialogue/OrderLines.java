@@ -8,11 +8,8 @@ import dev.usher.chat.conversation.Press;
 import dev.usher.chat.conversation.Press.Kind;
 import dev.usher.chat.conversation.TurnInput;
 import dev.usher.chat.language.ReplyId;
-import dev.usher.chat.rules.KindWishes;
 import dev.usher.seats.proto.HoldRecord;
 import java.time.ZoneId;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -85,15 +82,12 @@ record OrderLines(ReplyFormatter formatter, Respond response, TurnInput input) {
 
   /** "3 tickets (1 × Under 16), besides the 2 that you have". */
   private String tickets(String eventId, int count, List<String> kindIds) {
-    var kinds = new ArrayList<String>();
-    for (var kind : input.catalog().event(eventId).map(KindWishes::of).orElse(List.of())) {
-      int ofKind = Collections.frequency(kindIds, kind.getKindId());
-      if (ofKind > 0) {
-        kinds.add(ofKind + " × " + formatter.translated(KindWishes.name(kind)));
-      }
-    }
     String tickets =
-        formatter.tickets(count) + (kinds.isEmpty() ? "" : " (" + String.join(", ", kinds) + ")");
+        input
+            .catalog()
+            .event(eventId)
+            .map(event -> formatter.tickets(count, event, kindIds))
+            .orElseGet(() -> formatter.tickets(count));
     var booked =
         MyBookingsHandler.ofProductions(formatter.facts().bookings(), List.of(eventId), input);
     return booked.isEmpty()

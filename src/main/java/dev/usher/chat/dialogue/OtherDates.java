@@ -1,7 +1,8 @@
 package dev.usher.chat.dialogue;
 
+import static java.util.Objects.requireNonNull;
+
 import dev.usher.chat.conversation.DialogueAction;
-import dev.usher.chat.conversation.DialogueAction.ReadSeats;
 import dev.usher.chat.conversation.DialogueAction.Respond;
 import dev.usher.chat.conversation.DialogueReply.SuggestedAction;
 import dev.usher.chat.conversation.Form;
@@ -12,15 +13,11 @@ import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.understanding.EventCatalog;
 import dev.usher.chat.understanding.SeatPreferences.Wish;
-import dev.usher.seats.EventSeatList;
 import dev.usher.seats.SeatGroupView.Event;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BiPredicate;
-import java.util.function.Function;
-import java.util.stream.Stream;
 
 /** Finds the other dates of a production, and offers them when one date cannot serve a wish. */
 record OtherDates(ReplyFormatter formatter, Event event, TurnInput input) {
@@ -55,14 +52,19 @@ record OtherDates(ReplyFormatter formatter, Event event, TurnInput input) {
       return response;
     }
     boolean isApart = response.reply().id() == ReplyId.AVAILABLE_APART;
-    return filter(
-        withSeats(count),
-        (date, seats) -> {
-          var room = Room.of(date, seats, slots);
-          return isApart ? room.hasTogether(count) : room.has(count);
-        },
-        List.of(),
-        dates -> dates.isEmpty() ? response : withButtons(response, form, dates, free));
+    var others = withSeats(count);
+    return Room.readPlans(
+        others,
+        plans -> {
+          var dates = new ArrayList<Event>();
+          for (var date : others) {
+            var room = Room.of(date, requireNonNull(plans.get(date.eventId())), slots);
+            if (isApart ? room.hasTogether(count) : room.has(count)) {
+              dates.add(date);
+            }
+          }
+          return dates.isEmpty() ? response : withButtons(response, form, dates, free);
+        });
   }
 
   private Respond withButtons(Respond response, Form form, List<Event> dates, int free) {
@@ -95,27 +97,5 @@ record OtherDates(ReplyFormatter formatter, Event event, TurnInput input) {
 
   private static SuggestedAction order(String label, Event date, int count) {
     return Kind.ORDER.button(label, date.eventId(), Integer.toString(count));
-  }
-
-  /** Reads the seats of one date after the other, and goes on with the dates that pass. */
-  private static DialogueAction filter(
-      List<Event> dates,
-      BiPredicate<Event, EventSeatList> test,
-      List<Event> passed,
-      Function<List<Event>, DialogueAction> then) {
-    if (dates.isEmpty()) {
-      return then.apply(passed);
-    }
-    var date = dates.getFirst();
-    return new ReadSeats(
-        date.eventId(),
-        read ->
-            filter(
-                dates.subList(1, dates.size()),
-                test,
-                test.test(date, read.seats())
-                    ? Stream.concat(passed.stream(), Stream.of(date)).toList()
-                    : passed,
-                then));
   }
 }

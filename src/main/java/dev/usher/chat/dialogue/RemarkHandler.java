@@ -8,10 +8,10 @@ import dev.usher.chat.conversation.TurnInput;
 import dev.usher.chat.language.Lexicon;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
-import dev.usher.chat.rules.AgeGrammar;
 import dev.usher.chat.rules.ShopTopic;
 import dev.usher.chat.rules.SubjectRules;
 import dev.usher.chat.rules.TimeWindow;
+import dev.usher.chat.understanding.AgeGrammar;
 import dev.usher.chat.understanding.EventCatalog;
 import dev.usher.seats.SeatGroupView.HoldStatus;
 import java.util.Set;
@@ -25,7 +25,7 @@ record RemarkHandler(
     InterruptionHandler interruptions) {
 
   private static final Set<ReplyId> LISTS =
-      Set.of(ReplyId.EVENTS_FOUND, ReplyId.ONE_EVENT, ReplyId.WHICH_EVENT);
+      Set.of(ReplyId.EVENTS_FOUND, ReplyId.PRODUCTION, ReplyId.WHICH_EVENT);
 
   /** Names a title that is not on sale. No other event takes its place. */
   DialogueAction aboutUnknownEvent(Conversation conversation, TurnInput input) {

@@ -1,5 +1,6 @@
 package dev.usher.chat.dialogue;
 
+import com.google.common.base.Ascii;
 import dev.usher.chat.conversation.ConfirmationRequest;
 import dev.usher.chat.conversation.DialogueAction;
 import dev.usher.chat.conversation.DialogueReply;
@@ -10,6 +11,7 @@ import dev.usher.chat.language.Language.Placeholders;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
 import dev.usher.chat.rules.KindWishes;
+import dev.usher.chat.understanding.NluResult;
 import dev.usher.chat.understanding.PhraseMatcher;
 import dev.usher.error.ErrorReason;
 import dev.usher.seats.SeatGroupView.Event;
@@ -21,6 +23,7 @@ import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +43,7 @@ import java.util.stream.IntStream;
  */
 record ReplyFormatter(Language language, ZoneId zone, boolean inPage, TurnFacts facts) {
   private static final int MAX_EARLIER = 3;
+  private static final int MAX_FIGURE_LENGTH = 6;
   private static final Pattern THOUSANDS = Pattern.compile("(?<=\\d)(?=(\\d{3})+$)");
 
   private static final Set<ErrorReason> WITHOUT_OUTCOME =
@@ -340,6 +344,33 @@ record ReplyFormatter(Language language, ZoneId zone, boolean inPage, TurnFacts 
 
   String tickets(long count) {
     return count == 1 ? text(ReplyId.ONE_TICKET) : text(ReplyId.MANY_TICKETS, Long.toString(count));
+  }
+
+  /** "3 tickets (1 × Under 16)". */
+  String tickets(int count, Event event, List<String> kindIds) {
+    var kinds = new ArrayList<String>();
+    for (var kind : KindWishes.of(event)) {
+      int ofKind = Collections.frequency(kindIds, kind.getKindId());
+      if (ofKind > 0) {
+        kinds.add(ofKind + " × " + translated(KindWishes.name(kind)));
+      }
+    }
+    return tickets(count) + (kinds.isEmpty() ? "" : " (" + String.join(", ", kinds) + ")");
+  }
+
+  List<SuggestedAction> usualNumbers() {
+    return List.of(SuggestedAction.ofText(tickets(1)), SuggestedAction.ofText(tickets(2)));
+  }
+
+  /**
+   * Names the message's first unread figure; empty if it has none. Replies are stored, so a long
+   * figure is cut: it may be the number of a card.
+   */
+  String unreadFigure(NluResult message) {
+    return message.unreadFigures().stream()
+        .findFirst()
+        .map(figure -> text(ReplyId.FIGURE_UNREAD, Ascii.truncate(figure, MAX_FIGURE_LENGTH, "…")))
+        .orElse("");
   }
 
   /** Why no seats of the event can be held; empty while its sale is open. */

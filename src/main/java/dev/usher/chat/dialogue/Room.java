@@ -1,5 +1,7 @@
 package dev.usher.chat.dialogue;
 
+import com.google.common.collect.ImmutableMap;
+import dev.usher.chat.conversation.DialogueAction;
 import dev.usher.chat.conversation.Form.SlotValues;
 import dev.usher.chat.understanding.SeatPreferences.Wish;
 import dev.usher.seats.EventSeatList;
@@ -9,6 +11,8 @@ import dev.usher.seats.SeatOffers;
 import dev.usher.seats.proto.BestSeats;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
 
 /**
  * The free seats of one date that fit a wish. The shop's search says which are side by side.
@@ -25,6 +29,26 @@ record Room(EventSeatList plan, List<Seat> free, long limitMinor) {
             .filter(seat -> slots.wishes().has(Wish.ACCESSIBLE) == SeatMatcher.isAccessible(seat))
             .toList();
     return new Room(plan, free, limitMinor);
+  }
+
+  /** Reads the seats of one date after the other, and goes on with all of them by event id. */
+  static DialogueAction readPlans(
+      List<Event> dates, Function<Map<String, EventSeatList>, DialogueAction> then) {
+    if (dates.isEmpty()) {
+      return then.apply(Map.of());
+    }
+    String id = dates.getFirst().eventId();
+    return new DialogueAction.ReadSeats(
+        id,
+        read ->
+            readPlans(
+                dates.subList(1, dates.size()),
+                rest ->
+                    then.apply(
+                        ImmutableMap.<String, EventSeatList>builder()
+                            .putAll(rest)
+                            .put(id, read.seats())
+                            .buildOrThrow())));
   }
 
   boolean has(int count) {

@@ -9,7 +9,7 @@ import dev.usher.chat.conversation.TurnInput;
 import dev.usher.chat.language.Lexicon;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
-import dev.usher.chat.rules.AgeGrammar;
+import dev.usher.chat.understanding.AgeGrammar;
 import dev.usher.chat.understanding.PhraseMatcher;
 import dev.usher.chat.understanding.SeatPreferences.Wish;
 import dev.usher.seats.EventSeatList;

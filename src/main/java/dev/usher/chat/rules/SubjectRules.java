@@ -3,6 +3,7 @@ package dev.usher.chat.rules;
 import dev.usher.chat.conversation.Form;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.SlotId;
+import dev.usher.chat.understanding.AgeGrammar;
 import dev.usher.chat.understanding.EventCatalog;
 import dev.usher.chat.understanding.NluResult;
 import dev.usher.chat.understanding.SeatPreferences.Wish;
@@ -189,7 +190,8 @@ public record SubjectRules(RuleContext turn) {
   private List<Event> subject() {
     var listed = turn.conversation().listedEvents();
     var named = turn.conversation().slots().eventIds();
-    var known = named.isEmpty() && listed.size() == 1 ? listed : named;
+    boolean ofOne = EventCatalog.isOneProduction(turn.input().catalog().performances(listed));
+    var known = named.isEmpty() && ofOne ? listed : named;
     return turn.input()
         .catalog()
         .performances(turn.conversation().form() == null ? List.of(turn.shownEventId()) : known);

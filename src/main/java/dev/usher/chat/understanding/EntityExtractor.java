@@ -65,6 +65,11 @@ final class EntityExtractor {
     return found;
   }
 
+  /** Whether the number at this token is an age, a duration or a rate. */
+  boolean isMeasure(TokenizedMessage words, int at) {
+    return quantityGrammar.isMeasure(words, at);
+  }
+
   /** In "March 7 in the evening" the figure is the day, and not the hour. */
   private static boolean endsWithFigureOf(TokenizedMessage words, Entity date, Entity time) {
     return date.tokenCount() == 2

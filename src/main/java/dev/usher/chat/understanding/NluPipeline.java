@@ -81,7 +81,8 @@ public final class NluPipeline {
         template >= 0
             ? fromTemplate(template, wanted)
             : fromClassifier(words, items, wanted, context);
-    return result.withWishes(wishGrammar.wishes(words, found));
+    var unread = new UnreadFigures(language.lexicon(), extractor).in(words, found, catalog);
+    return result.withValues(result.entities(), wishGrammar.wishes(words, found), unread);
   }
 
   /** Drops the number of "in 2 cars", but not that of "2 cushioned seats" or of a named event. */
@@ -195,7 +196,8 @@ public final class NluPipeline {
         relevantEntities(found, template.intent()),
         List.of("template " + template.id()),
         model.hash(),
-        SeatPreferences.NONE);
+        SeatPreferences.NONE,
+        List.of());
   }
 
   private NluResult fromClassifier(
@@ -233,7 +235,8 @@ public final class NluPipeline {
         decision == Decision.ACCEPT && !unsureChoice ? relevantEntities(found, topIntent) : found,
         prediction.reasons(meant, meant == topIntent ? second : topIntent),
         model.hash(),
-        SeatPreferences.NONE);
+        SeatPreferences.NONE,
+        List.of());
   }
 
   /** "3 pizzas" */

@@ -18,6 +18,7 @@ import java.util.List;
  * @param reasons the template, or the words with the most weight
  * @param model hash of the model
  * @param wishes about the seats
+ * @param unreadFigures the tokens with a digit that nothing has read, as they were typed
  */
 public record NluResult(
     IntentId intent,
@@ -30,7 +31,8 @@ public record NluResult(
     List<Entity> entities,
     List<String> reasons,
     String model,
-    SeatPreferences wishes) {
+    SeatPreferences wishes,
+    List<String> unreadFigures) {
 
   /** Below this, rules may prefer what the conversation suggests. */
   static final double MIN_CLEAR = 0.7;
@@ -46,6 +48,7 @@ public record NluResult(
   public NluResult {
     entities = List.copyOf(entities);
     reasons = List.copyOf(reasons);
+    unreadFigures = List.copyOf(unreadFigures);
   }
 
   /** The result for a message that is known word for word, whatever the model's result. */
@@ -61,7 +64,8 @@ public record NluResult(
         List.of(),
         List.of(reason),
         model,
-        SeatPreferences.NONE);
+        SeatPreferences.NONE,
+        List.of());
   }
 
   /** The same message, interpreted as this intent. */
@@ -77,23 +81,24 @@ public record NluResult(
         entities,
         reasons,
         model,
-        wishes);
+        wishes,
+        unreadFigures);
   }
 
   /** A request of an earlier message, which is done now. */
   public NluResult asRequest(IntentId earlier, List<Entity> values, SeatPreferences earlierWishes) {
-    return withIntent(earlier).withEntities(values).withWishes(earlierWishes);
+    return withIntent(earlier).withValues(values, earlierWishes, List.of());
   }
 
   public NluResult withEntities(List<Entity> others) {
-    return withValues(others, wishes);
+    return withValues(others, wishes, unreadFigures);
   }
 
   public NluResult withWishes(SeatPreferences found) {
-    return withValues(entities, found);
+    return withValues(entities, found, unreadFigures);
   }
 
-  private NluResult withValues(List<Entity> others, SeatPreferences found) {
+  NluResult withValues(List<Entity> others, SeatPreferences found, List<String> unread) {
     return new NluResult(
         intent,
         topIntent,
@@ -105,7 +110,8 @@ public record NluResult(
         others,
         reasons,
         model,
-        found);
+        found,
+        unread);
   }
 
   /** Whether the message has values or wishes that can change a booking. */
@@ -145,10 +151,20 @@ public record NluResult(
     return withEntities(entities.stream().filter(entity -> entity.slot() != slot).toList());
   }
 
-  /** Replaces all values of the slot with one that follows from the conversation. */
+  /**
+   * Replaces all values of the slot with one that follows from the conversation. The new value
+   * keeps the place in the text of the one that it narrows, or else of the last one, since phrases
+   * such as "what is Hamlet about" are matched by that place.
+   */
   public NluResult with(SlotId slot, List<String> values) {
+    var replaced = entitiesOf(slot);
     var all = new ArrayList<>(without(slot).entities);
-    all.add(Entity.implied(slot, values));
+    all.add(
+        replaced.stream()
+            .filter(old -> old.values().containsAll(values))
+            .findFirst()
+            .orElse(replaced.isEmpty() ? Entity.implied(slot, values) : replaced.getLast())
+            .withValues(values));
     return withEntities(all);
   }
 }
