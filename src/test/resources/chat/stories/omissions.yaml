@@ -41,7 +41,7 @@ credit instead of a refund leads to the booking:
     - { say: "two tickets for the Tempest" }
     - { press: 1, say: "yes" }
     - { say: "cancel my booking for credit please", hear: ["I can only cancel for a refund"], link: /events/tempest/bookings/ }
-    - { say: "yes cancel, but I'd prefer a voucher", hear: ["can't do that here", "Cancel The Tempest"], link: /bookings, bookings: ["tempest:A-3,A-4"] }
+    - { say: "yes cancel, but I'd prefer a voucher", hear: ["choose a voucher instead", "box office", "Cancel The Tempest"], link: /bookings, bookings: ["tempest:A-3,A-4"] }
     - { say: "no" }
     - { code: de, say: "Bitte die Buchung stornieren und mir den Betrag gutschreiben", hear: ["nur gegen Erstattung"], link: /events/tempest/bookings/, bookings: ["tempest:A-3,A-4"] }
 
@@ -50,7 +50,7 @@ a follow-up keeps its topic until the subject changes:
   season: true
   steps:
     - { say: "do you have subscriptions?", hear: ["Four Classics, 4 dates", "Swan Lake", "Stalls £185.00", "Reduced: Stalls £139.00"], never: ["Secret"], link: /subscriptions/classics }
-    - { say: "is Hamlet one of them?", hear: ["can't do that here"], link: /subscriptions }
+    - { say: "is Hamlet one of them?", hear: ["Hamlet, Thursday 8 January", "box office"], link: /subscriptions }
     - { say: "can I get a refund for one evening?", hear: ["cannot be returned"], never: ["you can return"] }
     - { say: "do you sell gift cards?" }
     - { say: "does it expire?", hear: ["does not expire"] }

@@ -71,7 +71,7 @@ an order that is read whole reaches its read-back:
     - { new_talk: true, say: "2 tickets for Alice on 28 March, for me and my 5-year-old", hear: ["2 tickets for Alice"], never: ["not sure"] }
 
 an unread figure settles no date for a later answer:
-  - { say: "tickets for hamlet sat 17th", hear: ["\"17th\"", "2. Saturday 10 January"], missing: [event] }
+  - { say: "tickets for hamlet sat 17th circle", hear: ["\"17th\"", "2. Saturday 10 January"], missing: [event] }
   - { say: "two tickets", missing: [event], event: hamlet-sat, free: 16 }
 
 an unread figure withdraws a read-back and keeps its seats:
@@ -80,8 +80,17 @@ an unread figure withdraws a read-back and keeps its seats:
   - { say: "yes", bookings: [], event: hamlet-sat, free: 16 }
 
 a queued order with an unread figure holds nothing:
-  - { say: "two tickets for the Tempest and three tickets for Hamlet sat 17th", hear: ["\"17th\"", "2 tickets for The Tempest"] }
+  - { say: "two tickets for the Tempest and three tickets for Hamlet sat 17th circle", hear: ["\"17th\"", "2 tickets for The Tempest"] }
   - { say: "yes", hear: ["Done", "3 tickets", "Friday 9 January", "Saturday 10 January"], event: hamlet-sat, free: 16 }
 
 a long figure is not repeated whole:
   - { say: "two tickets for the Tempest with 4000056655665556", hear: ["not sure"], never: ["400005"], free: 16 }
+
+a title alone gets the card:
+  in_page: true
+  steps:
+    - { say: "hamlet", rule: shows_production, offers: ["Friday 9 January, 19:30 · from £25.00"] }
+
+a question that the last reply has swayed is read as a first message:
+  - { say: "I forgot my password" }
+  - { say: "what events can I book", hear: ["Hamlet", "The Tempest"], never: ["can't do that"] }

@@ -16,8 +16,10 @@ import dev.usher.chat.dialogue.DialogueManager;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
+import dev.usher.chat.language.SystemAct;
 import dev.usher.chat.model.Sha256;
 import dev.usher.chat.rules.ShopRules;
+import dev.usher.chat.understanding.DialogueContext;
 import dev.usher.chat.understanding.Entity;
 import dev.usher.chat.understanding.NluResult;
 import dev.usher.chat.understanding.PromoCodeMention;
@@ -28,6 +30,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.jspecify.annotations.Nullable;
@@ -208,7 +211,9 @@ final class PendingTurn {
         return dialogue.handleAll(conversation, input, parts);
       }
     }
-    return dialogue.handle(conversation, input);
+    var opening = new DialogueContext(SystemAct.OPENING, Set.of());
+    return dialogue.handle(
+        conversation, input, () -> pipeline.nlu().parse(text, input.catalog(), today, opening));
   }
 
   private Optional<Press> press() {

@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.Resources;
-import dev.usher.TestRandom;
 import dev.usher.auth.AuthActorMessages.Principal;
 import dev.usher.auth.TestPrincipal;
 import dev.usher.chat.language.Language;
@@ -16,7 +15,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.junit.jupiter.api.AfterAll;
@@ -93,7 +91,7 @@ class PlainQuestionsTest {
     assertThat(single.freeSeats("hamlet-fri")).isEqualTo(16);
   }
 
-  /** Each question follows ten others, which the run's seed chooses. */
+  /** Each question follows one of every topic in its language, and the earlier ones take turns. */
   @Test
   void aQuestionThatIsAnsweredAloneIsAnsweredAfterAnyOther() throws IOException {
     var season = new ChatFixture(DIRECTORY, true).deps;
@@ -105,15 +103,20 @@ class PlainQuestionsTest {
         rows.stream()
             .filter(row -> answers(ask(season, ChatClient.Turn.VISITOR, row[0], row[2]), row[1]))
             .toList();
-    var random = new Random(TestRandom.id().hashCode());
     var missed = new ArrayList<String>();
 
     for (var row : answered) {
-      var others = rows.stream().filter(other -> other[0].equals(row[0])).toList();
-      for (int i = 0; i < Integer.getInteger("pairs", 10); i++) {
-        String first = others.get(random.nextInt(others.size()))[2];
+      for (var topic : ANSWERS.keySet()) {
+        var others =
+            rows.stream()
+                .filter(other -> other[0].equals(row[0]) && other[1].equals(topic))
+                .toList();
+        String first = others.get(answered.indexOf(row) % others.size())[2];
         var reply = ChatFixture.talk(KIT, season, ChatClient.Turn.VISITOR, row[0], first, row[2]);
-        if (!answers(reply, row[1])) {
+        // "Any concerts?" also answers the question which event's free seats are meant.
+        boolean chooses =
+            topic.equals("free_seats") && row[1].equals("programme") && answers(reply, topic);
+        if (!answers(reply, row[1]) && !chooses) {
           missed.add(String.join("\n  ", first, row[2], reply.reasons().toString(), reply.text()));
         }
       }
@@ -153,12 +156,13 @@ class PlainQuestionsTest {
     house.propose(command.build());
   }
 
-  static boolean answers(ChatClient.Reply reply, String topic) {
+  private static boolean answers(ChatClient.Reply reply, String topic) {
     var language = requireNonNull(LANGUAGES.get(reply.language()));
     if (reply.reasons().contains("rule shows_production")
         && List.of("programme", "prices").contains(topic)) {
-      // Only a price list has the dearer category of the house with one event.
-      return topic.equals("programme") || reply.text().contains("Premium");
+      // Only a price list names the dearest category.
+      return topic.equals("programme")
+          || Stream.of("Premium", "Stalls").anyMatch(reply.text()::contains);
     }
     return requireNonNull(ANSWERS.get(topic)).stream()
         .map(id -> language.pageReplies().getOrDefault(id, language.replies().getOrDefault(id, "")))

@@ -39,6 +39,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -146,6 +147,31 @@ public final class DialogueManager {
   /** The first action of a turn. */
   public DialogueAction handle(Conversation conversation, TurnInput input) {
     return finishTurn(handleRequest(conversation.nextTurn(), input, true), input);
+  }
+
+  /**
+   * The first action of a turn. The last reply sways the model, so a question that would be handed
+   * over is tried once more as a first message.
+   *
+   * @param alone parses the message as the first of a conversation
+   */
+  public DialogueAction handle(Conversation before, TurnInput input, Supplier<NluResult> alone) {
+    var conversation = before.nextTurn();
+    var action =
+        handleRequest(conversation, input, true)
+            .mapResponse(
+                first -> {
+                  var message =
+                      HandOverRule.hasApplied(first.reply()) ? alone.get() : input.nluResult();
+                  return message.equals(input.nluResult())
+                          || !message.intent().isQuestion()
+                          || message.hasValues()
+                      ? first
+                      : handleRequest(conversation, input.withNluResult(message), true)
+                          .mapResponse(
+                              second -> HandOverRule.hasApplied(second.reply()) ? first : second);
+                });
+    return finishTurn(action, input);
   }
 
   /** The first action of a turn that brings a promo code, which the conversation already has. */

@@ -61,7 +61,8 @@ record InformHandler(
     if (nluResult.has(SlotId.QUANTITY, SlotId.SEAT)) {
       return bookingHandler.continueForm(conversation, slots, input);
     }
-    if (!slots.eventIds().isEmpty() || !slots.section().isEmpty()) {
+    boolean onlyTitle = formatter.inPage() && slots.date().isEmpty();
+    if ((!slots.eventIds().isEmpty() && !onlyTitle) || !slots.section().isEmpty()) {
       return catalogHandler.showAvailability(conversation, slots, input);
     }
     return slots.equals(Form.SlotValues.EMPTY)

@@ -114,7 +114,10 @@ public record SubjectRules(RuleContext turn) {
       return message;
     }
     var named = message.without(SlotId.CHOICE).with(SlotId.EVENT, Form.eventIds(chosen));
-    boolean asks = IntentRules.EVENT_QUESTIONS.contains(message.intent()) && message.isClear();
+    boolean ofShop =
+        turn.isQuestion() && message.intent().isQuestion() && !message.is(IntentId.FIND_EVENTS);
+    boolean asks =
+        (ofShop || IntentRules.EVENT_QUESTIONS.contains(message.intent())) && message.isClear();
     return asks || message.is(IntentId.BOOK_TICKETS) ? named : named.withIntent(IntentId.INFORM);
   }
 

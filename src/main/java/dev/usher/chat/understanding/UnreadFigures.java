@@ -48,10 +48,12 @@ record UnreadFigures(Lexicon lexicon, EntityExtractor extractor) {
         .anyMatch(one -> one.firstToken() <= at && at < one.endToken());
   }
 
-  /** "2 adults and the kids" has no total, and "40 minutes" counts no tickets. */
+  /** "2 adults and the kids" has no total, and neither "40 minutes" nor "a £20 voucher" is one. */
   private boolean isCount(TokenizedMessage words, int at) {
-    return words.number(at, 2).isPresent()
-        && (words.in(at + 1, lexicon.people().counts().keySet()) || extractor.isMeasure(words, at));
+    return words.number(at, 3).isPresent()
+        && (words.in(at + 1, lexicon.people().counts().keySet())
+            || words.at(at - 1).matches("\\p{Sc}")
+            || extractor.isMeasure(words, at));
   }
 
   private boolean isOfKind(TokenizedMessage words, int at, EventCatalog catalog) {
