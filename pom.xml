@@ -281,7 +281,8 @@
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>preact</artifactId>
-      <version>10.28.0</version>
+      <!-- 10.26.5 to 10.28.1 have CVE-2026-22028, and no later version has a WebJar. -->
+      <version>10.26.4</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>
@@ -494,6 +495,13 @@
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
+    </dependency>
+    <!-- ChangedSignatures reads class files with it -->
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm-util</artifactId>
+      <version>9.11.1</version>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>com.google.googlejavaformat</groupId>
@@ -917,14 +925,23 @@
             </goals>
             <configuration>
               <executable>java</executable>
+              <classpathScope>test</classpathScope>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-XX:+UseSerialGC</argument>
+                <argument>-classpath</argument>
+                <classpath>
+                  <dependency>org.ow2.asm:asm</dependency>
+                  <dependency>org.ow2.asm:asm-tree</dependency>
+                  <dependency>org.ow2.asm:asm-util</dependency>
+                </classpath>
                 <argument>src/build/java/ChangedSignatures.java</argument>
                 <argument>src/main/java</argument>
                 <argument>${project.build.outputDirectory}</argument>
                 <argument>${project.build.directory}/previous/classes</argument>
+                <argument>src/test/java</argument>
                 <argument>${project.build.testOutputDirectory}</argument>
+                <argument>${project.build.directory}/previous/test-classes</argument>
               </arguments>
             </configuration>
           </execution>
@@ -936,9 +953,16 @@
             </goals>
             <configuration>
               <executable>java</executable>
+              <classpathScope>test</classpathScope>
               <arguments>
                 <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-XX:+UseSerialGC</argument>
+                <argument>-classpath</argument>
+                <classpath>
+                  <dependency>org.ow2.asm:asm</dependency>
+                  <dependency>org.ow2.asm:asm-tree</dependency>
+                  <dependency>org.ow2.asm:asm-util</dependency>
+                </classpath>
                 <argument>src/build/java/ChangedSignatures.java</argument>
                 <argument>src/test/java</argument>
                 <argument>${project.build.testOutputDirectory}</argument>
