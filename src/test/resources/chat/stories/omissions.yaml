@@ -41,7 +41,7 @@ credit instead of a refund leads to the booking:
     - { say: "two tickets for the Tempest" }
     - { press: 1, say: "yes" }
     - { say: "cancel my booking for credit please", hear: ["I can only cancel for a refund"], link: /events/tempest/bookings/ }
-    - { say: "yes cancel, but I'd prefer a voucher", hear: ["choose a voucher instead", "box office", "Cancel The Tempest"], link: /bookings, bookings: ["tempest:A-3,A-4"] }
+    - { say: "yes cancel, but I'd prefer a voucher", hear: ["choose a voucher instead", "box office", "Cancel The Tempest"], link: /events/tempest/bookings/, bookings: ["tempest:A-3,A-4"] }
     - { say: "no" }
     - { code: de, say: "Bitte die Buchung stornieren und mir den Betrag gutschreiben", hear: ["nur gegen Erstattung"], link: /events/tempest/bookings/, bookings: ["tempest:A-3,A-4"] }
 

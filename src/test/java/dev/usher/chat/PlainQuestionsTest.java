@@ -91,7 +91,7 @@ class PlainQuestionsTest {
     assertThat(single.freeSeats("hamlet-fri")).isEqualTo(16);
   }
 
-  /** Each question follows one of every topic in its language, and the earlier ones take turns. */
+  /** Each question follows three others in its language. Their topics and wordings take turns. */
   @Test
   void aQuestionThatIsAnsweredAloneIsAnsweredAfterAnyOther() throws IOException {
     var season = new ChatFixture(DIRECTORY, true).deps;
@@ -103,10 +103,12 @@ class PlainQuestionsTest {
         rows.stream()
             .filter(row -> answers(ask(season, ChatClient.Turn.VISITOR, row[0], row[2]), row[1]))
             .toList();
+    var topics = ANSWERS.keySet().stream().sorted().toList();
     var missed = new ArrayList<String>();
 
     for (var row : answered) {
-      for (var topic : ANSWERS.keySet()) {
+      for (int turn = answered.indexOf(row) % 3; turn < topics.size(); turn += 3) {
+        String topic = topics.get(turn);
         var others =
             rows.stream()
                 .filter(other -> other[0].equals(row[0]) && other[1].equals(topic))

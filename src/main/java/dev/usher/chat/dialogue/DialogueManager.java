@@ -440,9 +440,20 @@ public final class DialogueManager {
    */
   public DialogueAction handleAll(
       Conversation conversation, TurnInput input, List<RequestSplitter.Part> parts) {
+    // An unread figure that stands in none of the orders may belong to any of them.
+    var unread = input.nluResult().unreadFigures();
+    boolean isPlaced =
+        parts.stream()
+            .map(RequestSplitter.Part::message)
+            .anyMatch(one -> !one.intent().isQuestion() && !one.unreadFigures().isEmpty());
     var requests =
         parts.stream()
             .map(input::withPart)
+            .map(
+                one ->
+                    isPlaced || one.nluResult().intent().isQuestion()
+                        ? one
+                        : one.withNluResult(one.nluResult().withUnreadFigures(unread)))
             .sorted(Comparator.comparing(one -> !one.nluResult().intent().isQuestion()))
             .toList();
     return finishTurn(handleInOrder(conversation.nextTurn(), requests), input);

@@ -82,7 +82,7 @@ public final class NluPipeline {
             ? fromTemplate(template, wanted)
             : fromClassifier(words, items, wanted, context);
     var unread = new UnreadFigures(language.lexicon(), extractor).in(words, found, catalog);
-    return result.withValues(result.entities(), wishGrammar.wishes(words, found), unread);
+    return result.withWishes(wishGrammar.wishes(words, found)).withUnreadFigures(unread);
   }
 
   /** Drops the number of "in 2 cars", but not that of "2 cushioned seats" or of a named event. */

@@ -98,7 +98,11 @@ public record NluResult(
     return withValues(entities, found, unreadFigures);
   }
 
-  NluResult withValues(List<Entity> others, SeatPreferences found, List<String> unread) {
+  public NluResult withUnreadFigures(List<String> figures) {
+    return withValues(entities, wishes, figures);
+  }
+
+  private NluResult withValues(List<Entity> others, SeatPreferences found, List<String> unread) {
     return new NluResult(
         intent,
         topIntent,
