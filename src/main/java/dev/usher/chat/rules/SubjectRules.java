@@ -3,6 +3,7 @@ package dev.usher.chat.rules;
 import dev.usher.chat.conversation.Form;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.SlotId;
+import dev.usher.chat.understanding.AgeGrammar;
 import dev.usher.chat.understanding.EventCatalog;
 import dev.usher.chat.understanding.NluResult;
 import dev.usher.chat.understanding.SeatPreferences.Wish;
@@ -113,7 +114,10 @@ public record SubjectRules(RuleContext turn) {
       return message;
     }
     var named = message.without(SlotId.CHOICE).with(SlotId.EVENT, Form.eventIds(chosen));
-    boolean asks = IntentRules.EVENT_QUESTIONS.contains(message.intent()) && message.isClear();
+    boolean ofShop =
+        turn.isQuestion() && message.intent().isQuestion() && !message.is(IntentId.FIND_EVENTS);
+    boolean asks =
+        (ofShop || IntentRules.EVENT_QUESTIONS.contains(message.intent())) && message.isClear();
     return asks || message.is(IntentId.BOOK_TICKETS) ? named : named.withIntent(IntentId.INFORM);
   }
 
@@ -189,7 +193,8 @@ public record SubjectRules(RuleContext turn) {
   private List<Event> subject() {
     var listed = turn.conversation().listedEvents();
     var named = turn.conversation().slots().eventIds();
-    var known = named.isEmpty() && listed.size() == 1 ? listed : named;
+    boolean ofOne = EventCatalog.isOneProduction(turn.input().catalog().performances(listed));
+    var known = named.isEmpty() && ofOne ? listed : named;
     return turn.input()
         .catalog()
         .performances(turn.conversation().form() == null ? List.of(turn.shownEventId()) : known);
