@@ -110,7 +110,7 @@ final class SampleContacts {
     importTelephone("0113 496 0005");
     assertThat(customer("Una").path("telephone").asText()).isEqualTo("0113 496 0005");
 
-    sale.confirmAddress(email("yan"), email("yan-new"));
+    sale.confirmAddress(email("yan"), email("yan-new"), "");
     var user = sale.logIn(email("yan-new")).getUser();
     assertThat(user.getDisplayName()).isEqualTo("Yan");
     assertThat(user.getPendingEmail()).isEmpty();

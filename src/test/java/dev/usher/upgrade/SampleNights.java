@@ -22,7 +22,7 @@ final class SampleNights {
   private final ObjectNode told;
   private final String id;
   private final String series;
-  private final boolean takesNotices;
+  private final boolean hasVersion10;
 
   /**
    * @param told this season's part of the report, which starts with only an {@code id}
@@ -33,12 +33,13 @@ final class SampleNights {
     manager = sale.client(SampleCustomers.MANAGER);
     id = told.required("id").asText();
     series = "series/mondays-" + id;
-    takesNotices = sale.hasVersion(ClusterVersion.V10);
+    hasVersion10 = sale.hasVersion(ClusterVersion.V10);
   }
 
   /**
    * Ann changes her first night and makes up for the second, which Ben has yet to do. Cem declines
-   * and takes that back, and Dee joins after the cancellation and gives notice.
+   * and takes that back, and Dee joins after the cancellation and gives notice. Eli's changed night
+   * keeps its seat.
    */
   void make() {
     publishSeries();
@@ -54,6 +55,9 @@ final class SampleNights {
         "name: '%s' choice { %s } allow_ended: true pay_later: true",
         booking("Cem", 1),
         seat(date(1), "a-4"));
+    if (hasVersion10) {
+      keepANight(cash);
+    }
     awaitSetOffs(date(1));
     awaitSetOffs(date(2));
 
@@ -64,8 +68,9 @@ final class SampleNights {
     var madeUp = makeUp("Ann", "a-1");
     sellTo("Dee", "a-5", "dates_left: true", cash);
     awaitSetOffs(matinee(2));
-    if (takesNotices) {
-      manager.call("GiveNotice", "name: '%s'", booking("Dee", 1));
+    if (hasVersion10) {
+      giveNotice();
+      orders.read(told, "GetSubscription", "name: '" + booking("Eli", 1) + "'", "/dates");
     }
 
     record("toMakeUp", booking("Ben", 2));
@@ -75,6 +80,37 @@ final class SampleNights {
     for (var name : List.of("Ann", "Ben", "Cem", "Dee")) {
       orders.read(told, "GetSubscription", "name: '" + booking(name, 1) + "'", "");
     }
+  }
+
+  /** Eli changes to two other seats. They are sold at his matinee, so that night keeps its seat. */
+  private void keepANight(String cash) {
+    sellTo("Eli", "b-1", "", cash);
+    takeMatinee("Eli", 1, "b-1", "free_change: true");
+    manager.call(
+        "SellTickets",
+        "parent: '%s' choice { %s %s } %s",
+        matinee(1),
+        seat(matinee(1), "b-2"),
+        seat(matinee(1), "b-3"),
+        cash);
+    var change =
+        manager.call(
+            "ChangeSubscription",
+            "name: '%s' choice { %s %s } allow_kept_nights: true %s",
+            booking("Eli", 2),
+            seat(date(2), "b-2"),
+            seat(date(2), "b-3"),
+            cash);
+    for (var nights : List.of("keptNights", "shortNights")) {
+      assertThat(change.path(nights)).map(JsonNode::asText).containsExactly(matinee(1));
+    }
+  }
+
+  private void giveNotice() {
+    manager.call("GiveNotice", "name: '%s'", booking("Dee", 1));
+    told.put("notice", booking("Dee", 1));
+    var subscription = orders.read(told, "GetSubscription", "name: " + told.get("notice"), "");
+    assertThat(subscription.path("notice").asBoolean()).as(subscription.toString()).isTrue();
   }
 
   /**
@@ -91,6 +127,27 @@ final class SampleNights {
     assertThat(SampleSubscriptions.change(manager, ann, "a-1", "a-6"))
         .containsExactly("a-1=20 a-6=20", "a-1=20 a-6=20");
     assertThat(SampleSubscriptions.change(manager, ann, "a-6")).containsExactly("a-6=20", "a-6=20");
+
+    if (told.has("notice")) {
+      assertRenewalLeavesOutDee();
+    }
+  }
+
+  private void assertRenewalLeavesOutDee() {
+    var next = "after-mondays-" + id;
+    orders.saveSeries("series/" + next, orders.publish(next + "-1"), orders.publish(next + "-2"));
+    manager.call(
+        "RenewSeries",
+        "name: 'series/%s' renewed_series: '%s' renew_end_time { seconds: %s } reserve: true",
+        next,
+        series,
+        SampleCustomers.DEADLINE_SECONDS);
+
+    var listed =
+        manager.call("ListSubscribers", "name: '%s' renewing_series: 'series/%s'", series, next);
+    assertThat(listed.path("subscribers"))
+        .map(each -> each.path("displayName").asText() + " " + each.path("renewal").asText())
+        .contains("Cem RENEWAL_OPEN", "Dee RENEWAL_ENDED");
   }
 
   private void publishSeries() {

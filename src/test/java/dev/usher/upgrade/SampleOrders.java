@@ -173,11 +173,12 @@ final class SampleOrders {
   }
 
   /**
-   * Records an answer once no refund in it is on its way, since a later node would finish that.
+   * Records and returns an answer once no refund in it is on its way, since a later node would
+   * finish that.
    *
    * @param part a JSON pointer into the response
    */
-  void read(ObjectNode told, String method, String request, String part) {
+  JsonNode read(ObjectNode told, String method, String request, String part) {
     var answer =
         Poll.until(
                 ReleaseCluster.LIMIT,
@@ -191,6 +192,7 @@ final class SampleOrders {
         .put("request", request)
         .put("part", part)
         .set("answer", answer);
+    return answer;
   }
 
   private TextClient readerOf(String method) {

@@ -142,14 +142,18 @@ final class SampleSale implements AutoCloseable {
 
   /** Opens the mailed link of an account. The node needs {@link ReleaseCluster#mailSetting}. */
   void confirmAddress(String email) {
-    confirmAddress(email, email);
+    confirmAddress(email, email, "");
   }
 
-  /** Opens the link that is mailed to an account's present or pending address. */
-  void confirmAddress(String account, String email) {
+  /**
+   * Opens the link that is mailed to an account's present or pending address.
+   *
+   * @param moreFields further fields of the {@code ConfirmEmailRequest}
+   */
+  void confirmAddress(String account, String email, String moreFields) {
     client(account).call("SendConfirmationLink", "");
     var token = Poll.until(ReleaseCluster.LIMIT, () -> confirmationToken(email)).orElseThrow();
-    client(account).call("ConfirmEmail", "token: '%s'", token);
+    client(account).call("ConfirmEmail", "token: '%s' %s", token, moreFields);
   }
 
   private Optional<String> confirmationToken(String email) {

@@ -53,6 +53,10 @@ final class SampleSeason {
    * @param timeToPay the time until the season's open order expires
    */
   void finish(SampleSale sale, Duration timeToPay) {
+    if (sale.hasVersion(ClusterVersion.V10)) {
+      new SamplePurchases(sale, part("purchases")).make();
+      new SampleMoves(sale, part("moves")).make();
+    }
     if (sale.hasVersion(ClusterVersion.V9)) {
       new SampleBalances(sale, part("balances")).make();
       new SampleNights(sale, part("nights")).make();

@@ -139,7 +139,8 @@ class StoredReleasesTest {
           reported
               .path("subscriptions")
               .forEach(told -> orders.assertSameAnswers(SampleSubscriptions.asAgreed(told)));
-          for (var part : List.of("corrections", "balances", "nights", "contacts")) {
+          for (var part :
+              List.of("corrections", "balances", "nights", "contacts", "purchases", "moves")) {
             reported.path(part).forEach(orders::assertSameAnswers);
           }
           reported.path("orders").forEach(orders::assertUsable);
@@ -159,6 +160,12 @@ class StoredReleasesTest {
         }
         for (var told : reported.path("contacts")) {
           new SampleContacts(sale, (ObjectNode) told).assertUsable();
+        }
+        for (var told : reported.path("purchases")) {
+          new SamplePurchases(sale, (ObjectNode) told).assertUsable();
+        }
+        for (var told : reported.path("moves")) {
+          new SampleMoves(sale, (ObjectNode) told).assertUsable();
         }
         String card = reported.at("/unfinished/0/paymentMethod").asText();
         Buyer bo = sale.buyer(sale.logIn(SampleSale.BO), card);
