@@ -28,9 +28,10 @@ import java.util.stream.Stream;
 /**
  * The command lines and calls in a release's {@code script.txt}, which are from its manual and
  * help. Each command gets {@code -o json}, unless it writes a workbook. After {@code $x = LINE},
- * {@code $x} is the {@code name} or {@code importName} in that line's answer; {@code $dir} is the
- * cluster's directory, with copies of the CSV and text files beside the script; {@code $soon} is
- * the day in 30 days.
+ * {@code $x} is the {@code name}, {@code importName} or first {@code booking} in that line's
+ * answer, {@code $xId} is the last part of that name, and {@code $xNumber} is the answer's {@code
+ * number}. {@code $dir} is the cluster's directory, with copies of the CSV and text files beside
+ * the script; {@code $soon} is the day in 30 days.
  */
 final class ReleaseScript {
   private static final Pattern WORD = Pattern.compile("'([^']*)'|(\\S+)");
@@ -49,6 +50,17 @@ final class ReleaseScript {
     Files.copy(
         Path.of("conf/venues/playhouse.json"), cluster.directory().resolve("playhouse.json"));
     Files.writeString(cluster.directory().resolve("arguments"), "--list --free\n");
+  }
+
+  /** Configures the node on which a release's script is played. */
+  static ReleaseCluster clusterFor(ReleaseSample sample, Path directory) throws IOException {
+    var cluster = new ReleaseCluster(directory, 1);
+    if (!ReleaseSample.commands()
+        .getStringList("scripts-without-mail")
+        .contains(sample.release())) {
+      cluster.configure(cluster.mailSetting());
+    }
+    return cluster;
   }
 
   /** The shapes of the answers that the release itself gave. */
@@ -110,7 +122,11 @@ final class ReleaseScript {
       var output = run(words(line.replaceFirst("^\\$\\w+ = ", "")));
       var json = PrintedValues.json(output);
       if (line.startsWith("$")) {
-        variables.put(line.substring(0, line.indexOf(' ')), nameIn(json).asText());
+        var variable = line.substring(0, line.indexOf(' '));
+        var name = nameIn(json).asText();
+        variables.put(variable, name);
+        variables.put(variable + "Id", name.substring(name.lastIndexOf('/') + 1));
+        variables.put(variable + "Number", json.path("number").asText());
       }
       System.out.println(line + " -> " + output.code() + " " + output.err());
       assertThat(answers.put(line, new Answer(output.code(), json))).as("lines differ").isNull();
@@ -119,7 +135,11 @@ final class ReleaseScript {
   }
 
   private static JsonNode nameIn(JsonNode answer) {
-    return answer.has("name") ? answer.get("name") : answer.findPath("importName");
+    if (answer.has("name")) {
+      return answer.get("name");
+    }
+    var importName = answer.findPath("importName");
+    return importName.isMissingNode() ? answer.findPath("booking") : importName;
   }
 
   private List<String> words(String line) {

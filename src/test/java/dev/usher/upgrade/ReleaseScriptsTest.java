@@ -80,7 +80,7 @@ class ReleaseScriptsTest {
 
   private Map<String, Answer> playHere(ReleaseSample sample)
       throws IOException, InterruptedException {
-    var cluster = new ReleaseCluster(directory, 1);
+    var cluster = ReleaseScript.clusterFor(sample, directory);
     var cli =
         new TestCli(directory.resolve("cli"))
             .withEnvironment(
@@ -135,7 +135,7 @@ class ReleaseScriptsTest {
   private static Map<String, Answer> playWithRelease(ReleaseSample sample, Path house)
       throws IOException, InterruptedException {
     var jar = Path.of(System.getProperty("usher.old.jar"));
-    var cluster = new ReleaseCluster(house, 1);
+    var cluster = ReleaseScript.clusterFor(sample, house);
     var environment =
         Map.of(
             "USHER_HOME",
