@@ -1,6 +1,7 @@
 package dev.usher.upgrade;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -57,11 +58,12 @@ class DeclaredVersionsTest {
 
     var wrong = new ArrayList<String>();
     for (var command : commands) {
-      boolean isKnown = knows(types.get(command.getDescriptorForType().getFullName()), command);
+      var old = requireNonNull(types.get(command.getDescriptorForType().getFullName()));
+      boolean isKnown = knows(old, command);
       if (isKnown != CommandVersions.isKnown(command, version)) {
         wrong.add(
             TextFormat.printer().emittingSingleLine(true).printToString(command)
-                + (isKnown ? "is declared too late" : "needs a version after " + version));
+                + (isKnown ? " is declared too late" : " needs a version after " + version));
       }
     }
 
