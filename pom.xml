@@ -1100,6 +1100,8 @@
               <compilerArgs>
                 <arg>-J-XX:VMOptionsFile=src/build/javac.options</arg>
                 <arg>-XDcompilePolicy=simple</arg>
+                <arg>-Xmaxwarns</arg>
+                <arg>100000</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
                 <arg>-Xplugin:ErrorProne @src/build/error-prone.options</arg>
