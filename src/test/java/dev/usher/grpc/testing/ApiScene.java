@@ -82,8 +82,8 @@ public final class ApiScene {
   /** Call it once, before the fixture's first scene. */
   public static void prepare(EdgeFixture edge) {
     // Some methods compare a request's times with the node's clock.
-    List.of(edge.system, edge.first, edge.second)
-        .forEach(log -> log.setTime(System.currentTimeMillis()));
+    long nowMs = System.currentTimeMillis();
+    List.of(edge.system, edge.first, edge.second).forEach(log -> log.setTime(nowMs));
     edge.accounts.logInAgain();
     edge.accounts.add("auditor", Role.AUDITOR);
     edge.accounts.add("customer", Role.CUSTOMER);
