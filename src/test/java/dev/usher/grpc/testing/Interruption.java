@@ -16,19 +16,47 @@ import java.util.function.Supplier;
  * that the procedure makes, and a last round in which nothing comes between.
  */
 public final class Interruption {
+  /** How a procedure breaks off at a proposal. */
+  public enum Fault {
+    /** All groups lose their leader before the proposal, so no further step is made. */
+    NO_LEADER,
+    /** The proposal times out, and is not applied. */
+    LOST_PROPOSAL,
+    /** The proposal is applied, but times out. */
+    LOST_ANSWER
+  }
+
   private final int step;
+  private final Fault fault;
   private final AtomicInteger proposals = new AtomicInteger();
 
-  private Interruption(int step) {
+  private Interruption(int step, Fault fault) {
     this.step = step;
+    this.fault = fault;
   }
 
   /**
    * @param round sets a new scene, runs one procedure through its argument, and checks the outcome
    */
   public static void atEachStep(Consumer<Interruption> round) {
+    atEachStep(Fault.NO_LEADER, round);
+  }
+
+  /** Plays all rounds once for each way in which the procedure can break off. */
+  public static void atEachStepWithEachFault(Consumer<Interruption> round) {
+    for (var fault : Fault.values()) {
+      try {
+        atEachStep(fault, round);
+      } catch (AssertionError e) {
+        throw new AssertionError(fault + ", " + e.getMessage(), e);
+      }
+    }
+  }
+
+  /** Plays all rounds for one way in which the procedure can break off. */
+  public static void atEachStep(Fault fault, Consumer<Interruption> round) {
     for (int step = 0; ; step++) {
-      var interruption = new Interruption(step);
+      var interruption = new Interruption(step, fault);
       try {
         round.accept(interruption);
       } catch (AssertionError | RuntimeException e) {
@@ -52,7 +80,7 @@ public final class Interruption {
   public Reasons race(
       List<LocalReplica<?>> groups, Supplier<String> procedure, Supplier<String> rival) {
     var acting = new FutureTask<>(rival::get);
-    var reason = run(groups, procedure, acting);
+    var reason = run(groups, procedure, group -> acting.run());
     acting.run();
     return new Reasons(reason, Futures.getUnchecked(acting));
   }
@@ -64,7 +92,7 @@ public final class Interruption {
     groups.forEach(group -> group.beforeRead(countStep(acting)));
     String reason;
     try {
-      reason = run(groups, procedure, acting);
+      reason = run(groups, procedure, group -> acting.run());
     } finally {
       groups.forEach(group -> group.beforeRead(() -> {}));
     }
@@ -73,16 +101,25 @@ public final class Interruption {
   }
 
   /**
-   * All groups lose their leader before this round's proposal. They get it back when the procedure
-   * has answered, and a procedure that has failed is repeated and must succeed.
+   * This round's proposal meets the fault, which ends when the procedure has answered. Returns that
+   * answer, as by {@link ApiScene#reason}.
    */
-  public void breakOffAndRepeat(List<LocalReplica<?>> groups, Supplier<String> procedure) {
-    String reason;
+  public String breakOff(List<LocalReplica<?>> groups, Supplier<String> procedure) {
+    if (fault != Fault.NO_LEADER) {
+      var reason = run(groups, procedure, group -> group.timeOutNext(fault == Fault.LOST_ANSWER));
+      assertThat(reason).as("the answer after a timeout").isIn("", "OUTCOME_UNKNOWN");
+      return reason;
+    }
     try {
-      reason = run(groups, procedure, () -> groups.forEach(group -> group.setAvailable(false)));
+      return run(groups, procedure, any -> groups.forEach(group -> group.setAvailable(false)));
     } finally {
       groups.forEach(group -> group.setAvailable(true));
     }
+  }
+
+  /** As {@link #breakOff}, but a procedure that has failed is repeated and must succeed. */
+  public void breakOffAndRepeat(List<LocalReplica<?>> groups, Supplier<String> procedure) {
+    var reason = breakOff(groups, procedure);
     assertThat(wasReached() && !reason.isEmpty() ? procedure.get() : reason).isEmpty();
   }
 
@@ -96,8 +133,9 @@ public final class Interruption {
     };
   }
 
-  private String run(List<LocalReplica<?>> groups, Supplier<String> procedure, Runnable between) {
-    groups.forEach(group -> group.beforeProposal(countStep(between)));
+  private String run(
+      List<LocalReplica<?>> groups, Supplier<String> procedure, Consumer<LocalReplica<?>> between) {
+    groups.forEach(group -> group.beforeProposal(countStep(() -> between.accept(group))));
     try {
       return procedure.get();
     } finally {

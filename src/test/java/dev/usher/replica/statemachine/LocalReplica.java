@@ -39,6 +39,8 @@ public final class LocalReplica<V> implements Replica<V> {
   private long wallMs = START_MS;
   private long logTimeMs = START_MS;
   private boolean available = true;
+  private boolean losesProposal;
+  private boolean losesAnswer;
   private Optional<Replica<V>> lagging = Optional.empty();
   private volatile Runnable beforeProposal = () -> {};
   private volatile Runnable beforeRead = () -> {};
@@ -90,10 +92,20 @@ public final class LocalReplica<V> implements Replica<V> {
     if (!proposal.requestKey().isEmpty()) {
       requestKeys.add(proposal.requestKey());
     }
-    return CompletableFuture.completedFuture(
-        available
+    var outcome =
+        available && !losesProposal
             ? append(EnvelopeCodec.encode(proposal))
-            : new ProposalOutcome.Rejected(ProposalOutcome.Reason.NO_LEADER));
+            : new ProposalOutcome.Rejected(ProposalOutcome.Reason.NO_LEADER);
+    boolean timesOut = losesProposal || losesAnswer;
+    losesProposal = false;
+    losesAnswer = false;
+    return CompletableFuture.completedFuture(timesOut ? new ProposalOutcome.Unknown() : outcome);
+  }
+
+  /** The next proposal answers at once that its outcome is unknown. */
+  public synchronized void timeOutNext(boolean isApplied) {
+    losesProposal = !isApplied;
+    losesAnswer = isApplied;
   }
 
   /** The same for each later linearizable read. */
