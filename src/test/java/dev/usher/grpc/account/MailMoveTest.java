@@ -13,17 +13,23 @@ import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.OldCodes;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.grpc.testing.Interruption;
+import dev.usher.grpc.testing.Interruption.Fault;
 import dev.usher.mail.TestInbox;
 import dev.usher.mail.outbox.TestOutbox;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * What follows a person to a new address, and which codes end. At $email the person has bought
@@ -37,8 +43,13 @@ class MailMoveTest {
 
   @AutoClose private static final EdgeFixture edge = prepared();
   private static final TestOutbox outbox = new TestOutbox(edge);
+  private static final CodeReplacement recovery =
+      new CodeReplacement(new AccountDirectoryClient(edge.system), edge.seats, EdgeFixture.TIMEOUT);
 
-  private final ApiScene scene = new ApiScene(edge);
+  /** A house has few tills, so all scenes use one. */
+  private static final String SHIFT = new ApiScene(edge).get("$shift");
+
+  private ApiScene scene;
 
   /** Each thing's code before the move. */
   private final Map<String, String> codes = new LinkedHashMap<>();
@@ -50,7 +61,10 @@ class MailMoveTest {
     return edge;
   }
 
-  MailMoveTest() {
+  @BeforeEach
+  void begin() {
+    scene = new ApiScene(edge).put("$shift", SHIFT);
+    codes.clear();
     scene.put("$next", scene.fill("next-$n@example.org"));
     scene.put("$thief", scene.fill("thief-$n@example.org"));
     var session = scene.field("anonymous", "CreateGuestSession token", "");
@@ -95,6 +109,8 @@ class MailMoveTest {
           confirm unproved | replace | own | own
           give back | | own online counter gift partners |
           give back | replace, except partner | own online counter gift | own online counter gift
+          give back in place | | |
+          give back in place | replace, except partner | | own online counter gift
           give back unproved | replace | own | own
           give back unproved | replace, also guest | own online | own online
           edit | | counter gift |
@@ -135,6 +151,11 @@ class MailMoveTest {
   }
 
   private void move(String way, List<String> choices) {
+    assertThat(callOf(way, choices).get()).isEmpty();
+  }
+
+  /** Prepares a move, and returns the call that makes it. That call can be repeated. */
+  private Supplier<String> callOf(String way, List<String> choices) {
     var move =
         "move { replace_codes: %s %s %s }"
             .formatted(
@@ -144,30 +165,205 @@ class MailMoveTest {
                     ? "except { user: '$partner' email: '$email' }"
                     : "");
     var to = " email: '$next' " + (choices.isEmpty() ? "" : move);
-    switch (way) {
-      case "confirm" -> moveAccount("$next", choices.isEmpty() ? "" : move);
-      case "give back" -> scene.call("OPERATOR", "GiveBackAccount", "name: '$user'" + to);
-      case "edit" -> scene.call("clerk", "UpdateContact", "name: '$customer'" + to);
+    var once = " request_id: 'move$n' ";
+    return switch (way) {
+      case "confirm" -> confirmation("$next", choices.isEmpty() ? "" : move);
+      case "give back" -> call("OPERATOR", "GiveBackAccount", "name: '$user'" + once + to);
+      case "give back in place" ->
+          call("OPERATOR", "GiveBackAccount", "name: '$user' email: '$email' " + move);
+      case "edit" -> call("clerk", "UpdateContact", "name: '$customer'" + to);
       case "correct a booking" ->
-          scene.call("clerk", "RedirectBooking", "name: '$counter' correct_guest: true" + to);
-      case "correct one booking" -> scene.call("clerk", "RedirectBooking", "name: '$counter'" + to);
+          call("clerk", "RedirectBooking", "name: '$counter' correct_guest: true" + to);
+      case "correct one booking" -> call("clerk", "RedirectBooking", "name: '$counter'" + to);
       case "correct a reservation" -> {
         keep(
             "$kept",
             "clerk",
             "ReserveTickets",
             "parent: '$event' $choice customer { user: '$customer' } request_id: 'r$n'");
-        scene.call("clerk", "UpdateReservation", "name: '$kept' request_id: 'u$n'" + to);
+        yield call("clerk", "UpdateReservation", "name: '$kept'" + once + to);
       }
-      case "guest corrects" ->
-          scene
-              .put("$token", scene.get("$guestToken"))
-              .call("owner", "RedirectBooking", "name: '$online' correct_guest: true" + to);
-      case "end links" -> scene.call("clerk", "EndCustomerLinks", "name: '$customer' " + move);
-      case "end account's links" ->
-          scene.call("clerk", "EndCustomerLinks", "name: '$user' " + move);
+      case "guest corrects" -> {
+        scene.put("$token", scene.get("$guestToken"));
+        yield call("owner", "RedirectBooking", "name: '$online' correct_guest: true" + to);
+      }
+      case "end links" -> call("clerk", "EndCustomerLinks", "name: '$customer'" + once + move);
+      case "end account's links" -> call("clerk", "EndCustomerLinks", "name: '$user' " + move);
       default -> throw new AssertionError(way);
-    }
+    };
+  }
+
+  private Supplier<String> call(String caller, String method, String request) {
+    return () -> scene.reason(caller, method, request);
+  }
+
+  @Test
+  void recoveryFinishesAnEditOfWhichAStepHasTimedOut() {
+    aMoveThatBreaksOffReplacesEachCodeOnce("edit", Fault.LOST_PROPOSAL, "recovery", "counter gift");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "edit, NO_LEADER, repetition, counter gift",
+    "confirm, LOST_PROPOSAL, recovery, own online counter gift",
+    "give back, LOST_ANSWER, repetition, own online counter gift",
+    "correct a booking, LOST_PROPOSAL, repetition, counter gift",
+    "correct a reservation, LOST_ANSWER, repetition, counter gift",
+    "end links, LOST_ANSWER, repetition, counter gift"
+  })
+  @Tag("slow")
+  void aMoveThatBreaksOffReplacesEachCodeOnce(String way, Fault fault, String then, String things) {
+    Interruption.atEachStep(
+        fault,
+        at -> {
+          begin();
+          scene.get("$confirmed");
+          var oldLinks = linksMailedTo("$email");
+          var call = callOf(way, List.of("replace", "except partner"));
+          var address = way.equals("end links") ? "$email" : "$next";
+
+          if (then.equals("repetition")) {
+            at.breakOffAndRepeat(edge.groups(), call);
+          } else if (!at.breakOff(edge.groups(), call).isEmpty()) {
+            recover();
+          }
+
+          assertThat(oldCodes()).isEmpty();
+          boolean hasMoved = then.equals("repetition") || !mailedAt(address).isEmpty();
+          var replaced = hasMoved ? words(things, " ") : List.<String>of();
+          assertThat(withNewCodes()).isEqualTo(replaced);
+          assertThat(reissueCount("$counter")).isEqualTo(hasMoved ? 1 : 0);
+          assertThat(openedBy(linksMailedTo(address))).containsAll(replaced);
+          assertThat(openedBy(oldLinks)).noneMatch(replaced::contains);
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  @Tag("slow")
+  void aSecondMoveEndsTheCodesThatTheUnfinishedFirstHasMade(boolean secondCallDies) {
+    Interruption.atEachStep(
+        at -> {
+          begin();
+          var reasons =
+              at.race(
+                  edge.groups(),
+                  call("clerk", "UpdateContact", "name: '$customer' email: '$thief' " + NEW_CODES),
+                  () -> {
+                    outbox.send();
+                    codes.replaceAll((thing, any) -> codeOf(thing));
+                    if (!secondCallDies) {
+                      return callOf("edit", List.of("replace")).get();
+                    }
+                    moveCustomerInTheLog();
+                    return "";
+                  });
+          recover();
+
+          assertThat(reasons.procedure() + reasons.rival()).isEmpty();
+          assertThat(withNewCodes()).containsExactly("counter", "gift");
+          // Before the first proposal, the two moves change places.
+          boolean isAtNext = !mailedAt("$next").isEmpty();
+          assertThat(openedBy(linksMailedTo(isAtNext ? "$next" : "$thief")))
+              .containsExactly("counter", "gift");
+          assertThat(openedBy(linksMailedTo(isAtNext ? "$thief" : "$next"))).isEmpty();
+          assertThat(oldCodes()).isEmpty();
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"confirm", "edit", "correct a booking", "correct one booking", "end links"})
+  void aBookingThatWasExchangedLosesItsLinkTooAndGetsNoTicketAgain(String way) {
+    scene.get("$confirmed");
+    scene.put("$earlier", scene.get("$counter"));
+    var earlierCode = codeOf("earlier");
+    keep(
+        "$counter",
+        "clerk",
+        "ExchangeTickets new_booking.name",
+        "name: '$earlier' new_event: '$event' $choice request_id: 'x$n'");
+    codes.put("counter", codeOf("counter"));
+    var oldLinks = linksMailedTo("$email");
+    assertThat(oldLinks).anyMatch(link -> opens(link, "$earlier"));
+
+    move(way, List.of("replace"));
+
+    assertThat(oldLinks).noneMatch(link -> opens(link, "$earlier") || opens(link, "$counter"));
+    assertThat(withNewCodes()).contains("counter");
+    assertThat(reissueCount("$earlier")).isZero();
+    assertThat(scene.reason("clerk", "RedeemTicket", "code: '" + earlierCode + "'")).isNotEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theVoucherForAReturnedBookingGetsANewCodeOnRequest(boolean replacesCodes) {
+    scene.get("$confirmed");
+    scene.call("clerk", "ReturnTickets", "name: '$counter' reason: 'Ill' as_credit: true");
+    var before = scene.field("owner", "ListCredit vouchers.code", "");
+    outbox.send();
+
+    moveAccount("$next", replacesCodes ? NEW_CODES : "");
+    outbox.send();
+
+    var after = scene.field("owner", "ListCredit vouchers.code", "");
+    assertThat(scene.reason("anonymous", "CheckVoucher", "code: '" + before + "'").isEmpty())
+        .isNotEqualTo(replacesCodes);
+    assertThat(edge.inbox.to(scene.get("$next")))
+        .filteredOn(mail -> mail.text().contains(after))
+        .hasSize(replacesCodes ? 1 : 0);
+  }
+
+  @Test
+  void usedTicketsAndThoseThatWereSentOnKeepTheirCodes() {
+    scene.get("$confirmed");
+    scene.put("$friend", scene.fill("friend-$n@example.org"));
+    scene.call(
+        "owner", "TransferTicket", "name: '$own' seats: '$event/seats/A-4' email: '$friend'");
+    codes.put("own", codeOf("own"));
+    scene.call("clerk", "RedeemTicket", "code: '" + codes.get("online") + "'");
+    var friendsLinks = linksMailedTo("$friend");
+
+    moveAccount("$next", NEW_CODES);
+
+    assertThat(withNewCodes()).containsExactly("counter", "gift", "partners");
+    assertThat(linksMailedTo("$friend")).isEqualTo(friendsLinks);
+    assertThat(openedBy(friendsLinks)).containsExactly("own");
+  }
+
+  @Test
+  void anAccountTakesAlongNeitherTicketsFromAFriendNorThePurchaseOfAnotherAccount() {
+    scene.get("$confirmed");
+    var friend = new ApiScene(edge);
+    friend.call(
+        "owner",
+        "TransferTicket",
+        "name: '$booking' seats: '$event/seats/A-1' email: '%s'".formatted(scene.get("$email")));
+    edge.giveOwnAddress(friend.get("$user"), friend.get("$secondBooking"), scene.get("$email"));
+    scene.put("$received", friend.get("$booking")).put("$friends", friend.get("$secondBooking"));
+    Stream.of("received", "friends").forEach(thing -> codes.put(thing, codeOf(thing)));
+    var oldLinks = linksMailedTo("$email");
+
+    moveAccount("$next", NEW_CODES);
+
+    assertThat(withNewCodes()).containsExactly("own", "online", "counter", "gift", "partners");
+    assertThat(openedBy(oldLinks)).containsExactly("received", "friends");
+    assertThat(openedBy(linksMailedTo("$next"))).doesNotContain("received", "friends");
+  }
+
+  @Test
+  void anAccountThatHasMovedIsGivenBackWithItsDuplicatesButNotWithOthersWhoStayed() {
+    scene.get("$confirmed");
+    moveAccount(
+        "$thief",
+        "move { except { user: '$customer' email: '$email' } except { user: '$partner' email:"
+            + " '$email' } }");
+    scene.call("clerk", "MergeCustomer", "name: '$user' other: '$customer'");
+
+    move("give back", List.of("replace"));
+
+    assertThat(mailedAt("$next")).containsExactly("own", "online", "counter", "gift");
+    assertThat(withNewCodes()).isEqualTo(mailedAt("$next"));
   }
 
   @Test
@@ -307,18 +503,8 @@ class MailMoveTest {
 
   @Test
   void recoveryReplacesTheCodesOnceIfTheCallEndedWithTheNewAddress() {
-    var command = DirectoryCommand.newBuilder();
-    command
-        .getSetContactBuilder()
-        .setUserId(idOf("$customer"))
-        .setEmail(scene.get("$next"))
-        .setByStaff(true);
-    command.getMoveBuilder().setReplacesCodes(true).setStaffUserId("clerk");
-    edge.accounts.propose(command);
+    moveCustomerInTheLog();
     assertThat(withNewCodes()).isEmpty();
-    var recovery =
-        new CodeReplacement(
-            new AccountDirectoryClient(edge.system), edge.seats, EdgeFixture.TIMEOUT);
     var left = recovery.find(Set.of()).toCompletableFuture().join();
 
     assertThat(left)
@@ -369,11 +555,32 @@ class MailMoveTest {
         "anonymous", "CreateSession token", "email: '" + email + "' password: '$password' # $user");
   }
 
+  /** Makes only the first entry of a move to $next, as a call does whose node then dies. */
+  private void moveCustomerInTheLog() {
+    var command = DirectoryCommand.newBuilder();
+    command
+        .getSetContactBuilder()
+        .setUserId(idOf("$customer"))
+        .setEmail(scene.get("$next"))
+        .setByStaff(true);
+    command.getMoveBuilder().setReplacesCodes(true).setStaffUserId("clerk");
+    edge.accounts.propose(command);
+  }
+
+  private static void recover() {
+    assertThat(recovery.find(Set.of()).toCompletableFuture().join())
+        .allMatch(row -> recovery.complete(row).toCompletableFuture().join());
+  }
+
   private void moveAccount(String email, String move) {
+    assertThat(confirmation(email, move).get()).isEmpty();
+  }
+
+  private Supplier<String> confirmation(String email, String move) {
     scene.call(
         "owner", "UpdateContact", "name: 'users/me' email: '" + email + "' password: '$password'");
     var token = scene.mailedToken(scene.fill(email), "/account/confirm#");
-    scene.call("owner", "ConfirmEmail", "token: '" + token + "' " + move);
+    return call("owner", "ConfirmEmail", "token: '" + token + "' " + move);
   }
 
   private List<MailRecord> preview(String caller, String user) {
@@ -417,6 +624,13 @@ class MailMoveTest {
     return thing.equals("gift")
         ? scene.field("clerk", "ShowVoucherCode code", "name: '$gift'")
         : scene.field("clerk", "GetBooking tickets.code", "name: '$" + thing + "'");
+  }
+
+  private int reissueCount(String booking) {
+    var eventId = scene.get("$eventId");
+    var id = idOf(booking);
+    var stored = edge.seats.groupOf(eventId).readStale(view -> view.booking(eventId, id));
+    return stored.toCompletableFuture().join().orElseThrow().getIssuesCount();
   }
 
   private List<String> withNewCodes() {
