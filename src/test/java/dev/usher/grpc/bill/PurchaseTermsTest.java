@@ -10,15 +10,18 @@ import dev.usher.api.ledger.v1.Receipt;
 import dev.usher.api.report.v1.DoorList;
 import dev.usher.api.report.v1.DoorParty;
 import dev.usher.document.TestPdfs;
+import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.AtTheTill;
 import dev.usher.grpc.testing.Interruption;
 import dev.usher.grpc.testing.StaffScene;
 import dev.usher.mail.outbox.TestOutbox;
 import dev.usher.replica.ClusterVersion;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A purchase has one due date, one order number and one payer. */
 class PurchaseTermsTest extends AtTheTill {
@@ -27,6 +30,11 @@ class PurchaseTermsTest extends AtTheTill {
 
   private Timestamp due(String name) {
     return booking(name).getBalance().getPayByTime();
+  }
+
+  private long daysToPay(String name) {
+    return Duration.ofSeconds(due(name).getSeconds() - booking(name).getCreateTime().getSeconds())
+        .toDays();
   }
 
   private String inDays(String name, int days) {
@@ -80,6 +88,97 @@ class PurchaseTermsTest extends AtTheTill {
     things.call("clerk", "UpdatePurchase", earlier);
 
     assertThat(due(name)).isEqualTo(later);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"add: true", "pay_later: true", "subscription"})
+  void anEditWinsAgainstAChangeThatHasReadTheOldDay(String change) {
+    boolean subscribes = change.equals("subscription");
+    Interruption.atEachStep(
+        at -> {
+          var name = subscribes ? subscribe(TERMS.formatted("")) : sell(1, 40, TERMS.formatted(""));
+          var edit = "name: '" + name + "'" + inDays(name, 30);
+          var request =
+              once(
+                  subscribes
+                      ? "name: '%s' pay_later: true choice { seats: '%2$s/seats/A-1' seats: '%2$s/seats/A-2' }"
+                          .formatted(name, eventOf(name))
+                      : "name: '%s' new_event: '%s' %s"
+                          .formatted(name, eventOf(name), change + best(1)));
+          var method = subscribes ? "ChangeSubscription" : "ExchangeTickets";
+
+          var reasons =
+              at.race(
+                  groups,
+                  () -> things.reason("clerk", method, request),
+                  () -> things.reason("FINANCE", "UpdatePurchase", edit));
+
+          assertThat(reasons.procedure() + reasons.rival()).isEmpty();
+          assertThat(daysToPay(name)).isEqualTo(30);
+        });
+  }
+
+  @Test
+  void aBookingThatWasExchangedTwiceStandsForThePurchaseButHasNoTicketsToGiveUp() {
+    var first = sell(1, 40, TERMS.formatted(""));
+    var code = booking(first).getTickets(0).getCode();
+    var second = exchange(first, 1, 50, "pay_later: true");
+    var newest = exchange(second, 1, 60, "pay_later: true");
+
+    assertThat(things.reason("clerk", "RedeemTicket", "code: '" + code + "'")).isNotEmpty();
+    int days = 90;
+    for (var earlier : List.of(first, second)) {
+      var named = "name: '" + earlier + "'";
+      var again = named + " new_event: '" + show(40) + "' pay_later: true" + best(1);
+      assertThat(booking(earlier).getActionsList())
+          .doesNotContain(Booking.Action.ACTION_RETURN, Booking.Action.ACTION_EXCHANGE);
+      assertThat(things.reason("clerk", "ExchangeTickets", once(again))).isNotEmpty();
+      assertThat(balance(earlier)).isEqualTo("60 0 0 60 0");
+      assertThat(daysToPay(earlier)).isEqualTo(days);
+
+      days -= 30;
+      things.call("clerk", "UpdatePurchase", named + inDays(earlier, days));
+      assertThat(daysToPay(newest)).isEqualTo(days);
+    }
+    settle(first, 60, TRANSFER);
+
+    assertThat(balance(newest)).isEqualTo("60 60 0 0 0");
+    assertThat(things.reason("FINANCE", "Settle", request(second, 60, TRANSFER)))
+        .isEqualTo("PRICE_CHANGED");
+  }
+
+  @Test
+  void aPartPaymentLeavesFourteenDaysIfTheReservationsDeadlineIsSooner() {
+    var name =
+        things.field(
+            "clerk",
+            "ReserveTickets name",
+            once(
+                "parent: '"
+                    + show(40)
+                    + "' customer { user: '$user' } pay_by_time { $soon }"
+                    + best(1)));
+
+    settle(name, 40, TRANSFER + " received" + eur(35));
+
+    assertThat(daysToPay(name)).isEqualTo(14);
+  }
+
+  @Test
+  void aJointPaymentThatIsTakenBackLeavesEachPurchaseItsAgreedDayOrFourteenDays() {
+    var first = sell(1, 40, TERMS.formatted(""));
+    var later = sell(1, 40, TERMS.formatted(""));
+    var sooner = sell(1, 40, TERMS.formatted(""));
+    things.call("clerk", "UpdatePurchase", "name: '" + later + "'" + inDays(later, 30));
+    things.call("clerk", "UpdatePurchase", "name: '" + sooner + "'" + inDays(sooner, 5));
+    settle(first, 120, TRANSFER + " other_names: ['%s', '%s']".formatted(later, sooner));
+
+    things.call(
+        "FINANCE",
+        "CorrectMethod",
+        once("name: '" + first + "' not_paid: true reason: 'Wrong payer'"));
+
+    assertThat(List.of(first, later, sooner)).map(this::daysToPay).containsExactly(90L, 30L, 14L);
   }
 
   @Test
@@ -158,6 +257,21 @@ class PurchaseTermsTest extends AtTheTill {
     assertThat(due(date)).isEqualTo(agreed);
   }
 
+  @Test
+  void aSubscriptionWhoseDeclineIsTakenBackKeepsItsAgreedDay() {
+    var date = subscribe(TERMS.formatted(""));
+    var named = "name: '" + date + "' allow_ended: true";
+    things.call("clerk", "DeclineSubscription", once(named));
+
+    things.call(
+        "clerk",
+        "ChangeSubscription",
+        once(named + " pay_later: true choice { seats: '" + eventOf(date) + "/seats/A-1' }"));
+
+    assertThat(balance(date)).isEqualTo("60 0 0 60 0");
+    assertThat(daysToPay(date)).isEqualTo(90);
+  }
+
   private String sellToNobody() {
     return things.field(
         "clerk", "SellTickets name", once("parent: '" + show(40) + "' $cash" + best(1)));
@@ -207,10 +321,9 @@ class PurchaseTermsTest extends AtTheTill {
   }
 
   @Test
-  @Tag("slow")
   void aRepeatedCallNamesTheMembersThatWereLeft() {
     var customer = things.get("$customer");
-    Interruption.atEachStep(
+    Interruption.atEachStepWithEachFault(
         at -> {
           var old = sellToNobody();
           var next = exchange(old, 1, 40, "pay_later: true");
@@ -221,6 +334,38 @@ class PurchaseTermsTest extends AtTheTill {
 
           assertThat(booking(old).getUser()).isNotEmpty().isEqualTo(booking(next).getUser());
         });
+  }
+
+  @Test
+  void aRepeatedCallAlsoNamesTicketsThatWereAddedMeanwhile() {
+    Interruption.atEachStep(
+        at -> {
+          var old = sellToNobody();
+          var next = exchange(old, 1, 40, "pay_later: true");
+          var request = things.fill("name: '" + old + "' customer: '$customer'");
+
+          var outcome =
+              at.race(
+                  edge.groups(),
+                  () -> things.reason("clerk", "UpdatePurchase", request),
+                  () -> add(next));
+          things.call("clerk", "UpdatePurchase", request);
+
+          assertThat(outcome.procedure()).isEmpty();
+          assertThat(List.of(next, outcome.rival()))
+              .map(name -> booking(name).getUser())
+              .containsOnly(booking(old).getUser())
+              .doesNotContain("");
+        });
+  }
+
+  @Test
+  void anAccountWithAnUnprovedAddressIsNotNamedAsPayer() {
+    var name = sellToNobody();
+    var request = "name: '%s' customer: '%s'".formatted(name, new ApiScene(edge).get("$user"));
+
+    assertThat(things.reason("clerk", "UpdatePurchase", request)).isEqualTo("FIELD_INVALID");
+    assertThat(booking(name).getUser()).isEmpty();
   }
 
   @Test

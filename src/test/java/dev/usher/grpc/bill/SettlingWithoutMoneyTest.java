@@ -2,10 +2,13 @@ package dev.usher.grpc.bill;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.booking.recovery.OrderRecovery;
 import dev.usher.grpc.testing.AtTheTill;
 import dev.usher.grpc.testing.Interruption;
 import dev.usher.mail.outbox.TestOutbox;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -50,9 +53,8 @@ class SettlingWithoutMoneyTest extends AtTheTill {
   }
 
   @Test
-  @Tag("slow")
   void aCallThatBreaksOffForgivesOnceWhenItIsRepeated() {
-    Interruption.atEachStep(
+    Interruption.atEachStepWithEachFault(
         at -> {
           var name = sell(2, 70, "$school");
           var request = request(name, 140, TRANSFER + FORGIVE + "received" + eur(138));
@@ -77,6 +79,33 @@ class SettlingWithoutMoneyTest extends AtTheTill {
 
           assertThat(balance(name)).isEqualTo("138 138 0 0 0");
         });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"UpdatePurchase, 138 138 0 0 0", "Settle, 140 140 0 0 0"})
+  void afterAChangeBetweenPaymentAndCreditTheRepeatedCallForgivesWhatIsLeft(
+      String colleague, String after) {
+    var answers = new ArrayList<String>();
+    Interruption.atEachStep(
+        at -> {
+          var name = sell(2, 70, "$school");
+          var request = request(name, 140, TRANSFER + FORGIVE + "received" + eur(138));
+          var other =
+              colleague.equals("Settle")
+                  ? request(name, 2, TRANSFER)
+                  : "name: '" + name + "' buyer_order_number: 'PO-17'";
+
+          var reasons =
+              at.race(
+                  groups,
+                  () -> things.reason("FINANCE", "Settle", request),
+                  () -> things.reason("FINANCE", colleague, other));
+          things.call("FINANCE", "Settle", request);
+
+          assertThat(balance(name)).isEqualTo(reasons.rival().isEmpty() ? after : "138 138 0 0 0");
+          answers.add(reasons.procedure());
+        });
+    assertThat(answers).containsExactly("", "OUTCOME_UNKNOWN", "");
   }
 
   @Test
@@ -154,6 +183,67 @@ class SettlingWithoutMoneyTest extends AtTheTill {
     assertThat(mails())
         .singleElement()
         .matches(text -> text.contains("Please transfer") == (received == 190));
+  }
+
+  /** Returns the sale of a reservation for 100, of which 40 arrive and another purchase owes 60. */
+  private String saleWithSetOff(String reservation, String owing) {
+    giveBack(owing, 1);
+    return once(
+        "items { reservations: '%s' } %s set_off_purchases: '%s' received %s"
+            .formatted(reservation, TRANSFER, owing, eur(40)));
+  }
+
+  @Test
+  void aSaleThatBreaksOffIsSetOffOnceWhenItIsRepeated() {
+    Interruption.atEachStepWithEachFault(
+        at -> {
+          var owing = sell(1, 60, "$cash");
+          var reservation = reserve(1, 100);
+          var request = saleWithSetOff(reservation, owing);
+
+          at.breakOffAndRepeat(groups, () -> things.reason("FINANCE", "SellOrder", request));
+          // A call succeeds once its order is paid, and may leave the delivery to recovery.
+          var recovery = new OrderRecovery(edge.seats);
+          assertThat(recovery.find(Set.of()).toCompletableFuture().join())
+              .allMatch(item -> recovery.complete(item).toCompletableFuture().join());
+
+          assertThat(balance(reservation)).isEqualTo("100 40 0 0 0");
+          assertThat(balance(owing)).isEqualTo("0 60 0 0 0");
+        });
+  }
+
+  @Test
+  void moneyThatAColleaguePaysOutDuringASaleIsNotSetOffToo() {
+    Interruption.atEachStep(
+        at -> {
+          var owing = sell(1, 60, "$cash");
+          var reservation = reserve(1, 100);
+          var request = saleWithSetOff(reservation, owing);
+
+          var reasons =
+              at.race(
+                  groups,
+                  () -> things.reason("FINANCE", "SellOrder", request),
+                  () -> things.reason("clerk", "Settle", request(owing, -60, "$cash")));
+
+          int paidOut = reasons.rival().isEmpty() ? 60 : 0;
+          assertThat(reasons.procedure()).isEmpty();
+          assertThat(balance(reservation)).isEqualTo("100 40 0 " + paidOut + " 0");
+          assertThat(balance(owing)).isEqualTo("0 60 " + paidOut + " 0 0");
+        });
+  }
+
+  @Test
+  void whatIsOwedElsewherePaysNoGiftVoucher() {
+    var owing = sell(1, 60, "$cash");
+    giveBack(owing, 1);
+    things.get("$giftLimit");
+    var request =
+        "items { gifts { $euros } } customer { user: '$user' } $cash set_off_purchases: '%s' received %s"
+            .formatted(owing, eur(0));
+
+    assertThat(things.reason("clerk", "SellOrder", once(request))).isNotEmpty();
+    assertThat(balance(owing)).isEqualTo("0 60 0 0 60");
   }
 
   @Test

@@ -5,7 +5,9 @@ import static dev.usher.grpc.testing.PurchaseScene.eur;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.Iterables;
+import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.Interruption;
+import dev.usher.grpc.testing.Interruption.Fault;
 import dev.usher.grpc.testing.PurchaseScene;
 import dev.usher.grpc.testing.StaffScene;
 import dev.usher.mail.outbox.TestOutbox;
@@ -49,15 +51,28 @@ class OneMailPerActTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"cash, ReturnTickets", "exchanged, ReturnTickets", "cash, ExchangeTickets"})
-  void aCallThatBreaksOffAndIsRepeatedPaysOnceAndSendsOneMail(String shape, String method) {
+  @CsvSource({
+    "cash, ReturnTickets, NO_LEADER", "cash, ReturnTickets, LOST_PROPOSAL",
+        "exchanged, ReturnTickets, NO_LEADER",
+    "exchanged, ReturnTickets, LOST_ANSWER", "cash, ExchangeTickets, NO_LEADER",
+        "cash, ExchangeTickets, LOST_PROPOSAL",
+    "cash, ExchangeTickets, LOST_ANSWER"
+  })
+  void aCallThatBreaksOffAndIsRepeatedPaysOnceAndSendsOneMail(
+      String shape, String method, Fault fault) {
     Interruption.atEachStep(
+        fault,
         at -> {
           var scene = bought(shape);
           var request = request(method, scene) + cashPayout(40);
 
-          at.breakOffAndRepeat(
-              house.edge.groups(), () -> scene.things.reason("clerk", method, request));
+          var reason =
+              at.breakOff(house.edge.groups(), () -> scene.things.reason("clerk", method, request));
+          if (scene.booking("clerk").getBalance().hasOwed()) {
+            assertThat(reason)
+                .as("the answer while the money is owed")
+                .isEqualTo("OUTCOME_UNKNOWN");
+          }
 
           assertThat(scene.things.field("clerk", method + " paid_out.units", request))
               .isEqualTo("40");
@@ -129,6 +144,67 @@ class OneMailPerActTest {
           assertThat(outcome.procedure().equals("80")).isNotEqualTo(outcome.rival().isEmpty());
           assertThat(scene.booking("clerk").getBalance().getPaidBack().getUnits()).isEqualTo(80);
         });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"CloseShift, 40", "ReturnTickets, 80"})
+  void theMoneyStaysOwedIfShiftOrBalanceChangeBeforeThePayout(String colleague, long returned) {
+    var answers = new ArrayList<String>();
+    Interruption.atEachStep(
+        at -> {
+          house.things.put("$shift", new ApiScene(house.edge).get("$shift"));
+          var scene = bought("cash");
+          var request = request("ReturnTickets", scene) + cashPayout(40);
+          var other =
+              colleague.equals("CloseShift")
+                  ? "name: '$shift' counted_cash { $euros }"
+                  : "name: '$it' reason: 'Ill' seats: '" + scene.booking("clerk").getSeats(1) + "'";
+
+          var outcome =
+              at.race(
+                  house.edge.groups(),
+                  () -> scene.things.reason("clerk", "ReturnTickets", request),
+                  () -> scene.things.reason("clerk", colleague, other));
+          var repeated = scene.things.field("clerk", "ReturnTickets paid_out.units", request);
+
+          assertThat(outcome.procedure()).isIn("", "OUTCOME_UNKNOWN");
+          var balance = scene.booking("clerk").getBalance();
+          long paidOut = Long.parseLong(repeated);
+          assertThat(balance.getPaidBack().getUnits()).isEqualTo(paidOut);
+          assertThat(balance.getOwed().getUnits()).isEqualTo(returned - paidOut);
+          answers.add(repeated);
+        });
+    assertThat(answers).containsExactly("0", "0", "40");
+  }
+
+  @Test
+  void aPayoutIsRefusedWithAVoucherWithAddedTicketsAndWhereNothingGoesBack() {
+    var scene = bought("cash");
+    var cheaper = request("ExchangeTickets", scene) + cashPayout(40);
+    var dearer = cheaper.replaceFirst("events/[^']+", scene.show(50));
+
+    assertThat(
+            scene.things.reason(
+                "clerk", "ReturnTickets", RETURN + "as_credit: true" + cashPayout(80)))
+        .isEqualTo("FIELD_INVALID");
+    assertThat(scene.things.reason("clerk", "ExchangeTickets", cheaper + "add: true"))
+        .isEqualTo("FIELD_INVALID");
+    assertThat(scene.things.reason("clerk", "ExchangeTickets", dearer)).isEqualTo("NO_PAYOUT_DUE");
+
+    assertThat(scene.booking("clerk").getBalance().getValue().getUnits()).isEqualTo(80);
+    assertThat(scene.mails()).isEmpty();
+  }
+
+  @Test
+  void aStepWhoseMailGoesToAnotherAddressHasAMailOfItsOwn() {
+    var scene = bought("cash");
+    var request = request("ExchangeTickets", scene);
+    var next = scene.things.field("clerk", "ExchangeTickets new_booking.name", request);
+
+    house.edge.giveOwnAddress(scene.things.get("$user"), next, "school@example.org");
+
+    assertThat(scene.mails()).singleElement().matches(mail -> mail.text().contains("€40.00"));
+    assertThat(house.edge.inbox.to("school@example.org")).hasSize(1);
   }
 
   @ParameterizedTest
