@@ -9,11 +9,16 @@ import dev.usher.api.order.v1.Subscription;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.Interruption;
 import dev.usher.mail.outbox.TestOutbox;
+import dev.usher.seats.booking.BookingRefs;
+import dev.usher.seats.booking.BookingStatus;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A transfer arrives after a subscription has lapsed; see {@link SubscriptionOffice}. */
 class LapsedSubscriptionTest {
@@ -97,6 +102,54 @@ class LapsedSubscriptionTest {
               .doesNotContain("Please transfer");
         });
     office.assertBooksAgree();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void ofALateSaleAndAChangeToOtherSeatsOneWins(boolean saleBegins) {
+    Interruption.atEachStep(
+        step -> {
+          office = new SubscriptionOffice(edge).play("reserve A a-1; lapse A; begin 1; begin 2");
+          Supplier<String> sale = () -> settle(transfer("A", 60));
+          Supplier<String> change = () -> office.attempt("change A a-2");
+
+          var reasons =
+              step.race(edge.groups(), saleBegins ? sale : change, saleBegins ? change : sale);
+
+          // A change that comes after the sale changes what was sold.
+          assertThat(List.of(reasons.procedure(), reasons.rival())).contains("");
+          assertThat(office.stored("A"))
+              .filteredOn(BookingStatus::hasSeats)
+              .map(each -> "events/" + each.getEventId())
+              .containsExactlyInAnyOrder(office.event("3"), office.event("4"));
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "invite all",
+        "invite all; reseat A 5 5m a-4",
+        "invite all; renewal A; change A a-3; pay A",
+        "invite all; renewal A; lapse A; invite all",
+        "invite all; renewal A; lapse A; settle A; change A a-3",
+        "change A a-3; pay A; exchange A 5 5m a-4",
+        "settle A; exchange A 5 5m a-4"
+      })
+  void noEarlierInvitationIsSoldOnceALaterOneHasTheSeats(String orders) {
+    office.play("sell A a-1; invite all; renewal A; lapse A;" + orders);
+
+    assertThat(office.stored("A"))
+        .filteredOn(each -> each.getCounter().getLapsed())
+        .map(BookingRefs::nameOf)
+        .hasSizeGreaterThanOrEqualTo(2)
+        .allSatisfy(
+            name -> {
+              var lapsed = booking("clerk", name);
+              assertThat(lapsed.getCounter().getTakenAgainBy()).isNotEmpty();
+              assertThat(lapsed.getActionsList()).doesNotContain(Booking.Action.ACTION_SETTLE);
+              assertThat(office.settleLate(name)).isEqualTo("NOT_RESERVED");
+            });
   }
 
   @Test

@@ -474,6 +474,21 @@ class RenewalStepsTest {
   }
 
   @Test
+  void theSeriesOwnDateReplacesAChangedNightThatStartsBeforeTheNewDeadline() {
+    var scene = lapseWithAnotherNight();
+    long start = edge.first.time() / 1000 + Duration.ofDays(2).toSeconds();
+    scene.call(
+        "ORGANIZER",
+        "UpdateEvent",
+        "event { name: '$event' start_time { seconds: " + start + " } }");
+
+    scene.call("clerk", "RenewSeries", RENEW + "renew_end_time { $later }");
+
+    assertThat(nights(scene))
+        .containsExactlyInAnyOrder(scene.fill("$one/seats/A-2=5"), scene.fill("$two/seats/A-2=5"));
+  }
+
+  @Test
   void aNightThatIsMovedByTwoCopiesOfOneRequestIsRefusedToNeither() {
     Interruption.atEachStep(
         step -> {

@@ -3,15 +3,20 @@ package dev.usher.grpc.subscription;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.api.order.v1.Order;
+import dev.usher.booking.recovery.OrderRecovery;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.Interruption;
+import dev.usher.grpc.testing.Interruption.Fault;
 import dev.usher.replica.ClusterVersion;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -120,6 +125,8 @@ class RenewedSubscriberTest {
           notice A; withdraw A                                      | a-1 OPEN, a-2 OPEN
           notice A; change A a-3                                    | a-2 OPEN, a-3 ENDED
           notice A; exchange A 2 m a-5                              | a-1 ENDED, a-2 OPEN
+          notice A; erase B; notice B                               | a-1 ENDED, a-2 ENDED
+          invite all; withdraw A                                    | a-1 OPEN, a-2 OPEN
           invite all; notice A                                      | a-1 ENDED, a-2 OPEN
           invite all; renewal A; lapse A; former A; notice A        | a-1 ENDED, a-2 OPEN
           notice A; begin 1; begin 2; begin 3; begin 4; change A a-1 | a-1 OPEN, a-2 OPEN
@@ -138,9 +145,11 @@ class RenewedSubscriberTest {
     assertThat(office.states()).isEqualTo(states);
   }
 
-  @Test
-  void aNoticeKeepsTheTicketsAndFreesNextSeasonsSeat() {
+  @ParameterizedTest
+  @EnumSource(names = {"NO_LEADER", "LOST_ANSWER"})
+  void aNoticeKeepsTheTicketsAndFreesNextSeasonsSeat(Fault fault) {
     Interruption.atEachStep(
+        fault,
         step -> {
           office = new SubscriptionOffice(edge).play("sell A a-1; invite all");
           var before = office.subscription("A").getBookingsList();
@@ -157,6 +166,104 @@ class RenewedSubscriberTest {
         });
     assertThat(office.toSettle("A")).isZero();
     sellNext("display_name: 'Newcomer'");
+  }
+
+  @Test
+  void aNoticeThatIsNeverRepeatedEndsTheInvitationOrIsNotTaken() {
+    Interruption.atEachStep(
+        Fault.LOST_PROPOSAL,
+        step -> {
+          office = new SubscriptionOffice(edge).play("sell A a-1; invite all");
+
+          var unused = step.breakOff(edge.groups(), () -> office.attempt("notice A"));
+          edge.groups().forEach(group -> group.advanceTime(Duration.ofSeconds(61)));
+          assertThat(SubscriptionOffice.run(new OrderRecovery(edge.seats))).isTrue();
+
+          boolean hasNotice = office.subscription("A").getNotice();
+          assertThat(office.states()).isEqualTo(hasNotice ? "a-1 ENDED" : "a-1 OPEN");
+          assertThat(office.attempt("pay A").isEmpty()).isNotEqualTo(hasNotice);
+        });
+  }
+
+  @Test
+  @Tag("slow")
+  void anInvitationThatIsPaidDuringANoticeStaysRenewed() {
+    Interruption.atEachStep(
+        step -> {
+          office = new SubscriptionOffice(edge).play("sell A a-1; invite all");
+
+          var reasons =
+              step.raceAtReads(
+                  edge.groups(), () -> office.attempt("notice A"), () -> office.attempt("pay A"));
+
+          assertThat(office.states())
+              .isEqualTo(reasons.rival().isEmpty() ? "a-1 RENEWED" : "a-1 ENDED");
+          assertThat(office.subscription("A").getNotice()).isEqualTo(reasons.procedure().isEmpty());
+        });
+  }
+
+  @Test
+  void aNoticeAndAChangeAtTheSameTimeDoNotUndoEachOther() {
+    Interruption.atEachStep(
+        step -> {
+          office = new SubscriptionOffice(edge).play("sell A a-1; begin 1; begin 2; begin 3");
+
+          var reasons =
+              step.race(
+                  edge.groups(),
+                  () -> office.attempt("change A a-3"),
+                  () -> office.attempt("notice A"));
+
+          assertThat(List.of(reasons.procedure(), reasons.rival())).contains("");
+          assertThat(office.subscription("A").getNotice()).isEqualTo(reasons.rival().isEmpty());
+          var seat = reasons.procedure().isEmpty() ? "a-3" : "a-1";
+          assertThat(office.subscribers()).isEqualTo("A " + seat);
+          assertThat(office.dates("A")).containsExactly(seat + "=30");
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "notice A, false",
+    "notice A; withdraw A, true",
+    "erase A, true",
+    "erase A; notice A, false"
+  })
+  void aRenewalBlocksTheSeatsUnlessNoticeWasGiven(String orders, boolean isBlocked) {
+    office.play("sell A a-1; sell B a-2;" + orders).saveSeries("next", "5", "6");
+
+    block();
+
+    var event = office.event("5");
+    var hold = "parent: '%s' hold { seats: '%1$s/seats/hall-a-1' }".formatted(event);
+    assertThat(office.scene.reason("customer", "CreateHold", hold))
+        .isEqualTo(isBlocked ? "SEAT_UNAVAILABLE" : "");
+  }
+
+  @Test
+  void theEarlierSubscriptionIsChangedAndDeclinedWithoutItsPaidRenewal() {
+    office.play("sell A a-1; invite all; pay A");
+    var earlier = office.booking("A");
+    office.turnToRenewal("A");
+    var renewal = office.booking("A");
+
+    for (var order : List.of("change A a-3", "decline A")) {
+      office.turnTo("A", earlier);
+      office.play(order);
+
+      office.turnTo("A", renewal);
+      assertThat(office.dates("A")).as(order).containsExactly("a-1=60", "a-1=60");
+    }
+  }
+
+  @Test
+  void theRowsOfASeriesOutlastADeletedRenewal() {
+    office.play("sell A a-1").saveSeries("next", "5", "6");
+    block();
+
+    office.scene.call("ORGANIZER", "DeleteSeries", "name: 'series/next$n'");
+
+    assertThat(office.subscribers()).isEqualTo("A a-1");
   }
 
   @ParameterizedTest

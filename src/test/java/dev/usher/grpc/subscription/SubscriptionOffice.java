@@ -12,10 +12,12 @@ import dev.usher.api.order.v1.SettleResponse;
 import dev.usher.api.order.v1.Subscriber;
 import dev.usher.api.order.v1.Subscription;
 import dev.usher.api.payment.v1.ReconcilePaymentsResponse;
+import dev.usher.booking.recovery.OrderRecovery;
 import dev.usher.booking.recovery.RecoveryTask;
 import dev.usher.booking.recovery.SetOffRecovery;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.grpc.testing.Interruption;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
@@ -34,6 +36,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -53,6 +56,7 @@ final class SubscriptionOffice {
   private final Map<String, String> firstBookings = new HashMap<>();
   private final Set<String> published = new HashSet<>();
   private final Set<String> gone = new HashSet<>();
+  private final Map<String, Interruption> interruptions = new HashMap<>();
   private int requests;
 
   /** Call it once for each fixture. */
@@ -389,8 +393,23 @@ final class SubscriptionOffice {
         .formatted(booking(who), choice(event, seats));
   }
 
-  private String clerk(String method, String request) {
-    return scene.reason("clerk", method, request + requestId());
+  /** The clerk's next call of this method breaks off, and is repeated. */
+  void breakOffNext(String method, Interruption step) {
+    interruptions.put(method, step);
+  }
+
+  /** Calls a method with a new request id, and returns the reason of its refusal. */
+  String clerk(String method, String request) {
+    var named = request + requestId();
+    Supplier<String> call = () -> scene.reason("clerk", method, named);
+    var step = interruptions.remove(method);
+    if (step == null) {
+      return call.get();
+    }
+    step.breakOffAndRepeat(edge.groups(), call);
+    // A call succeeds once its order is paid, and may leave the delivery to recovery.
+    assertThat(run(new OrderRecovery(edge.seats))).isTrue();
+    return "";
   }
 
   private String sell(String who, List<String> seats, String holding, String method, String terms) {

@@ -12,6 +12,8 @@ import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.ReceiptBuyer;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.grpc.testing.Interruption;
+import dev.usher.grpc.testing.Interruption.Fault;
 import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Reservations;
@@ -29,6 +31,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -76,22 +79,33 @@ class SuccessorTest {
       Map.of("2", "m", "m", "2", "5", "5m", "7", "7m");
   private static final String WHO = "Owner";
 
-  private final SubscriptionOffice office = new SubscriptionOffice(edge).withAccount();
-  private final ApiScene scene = office.scene;
+  private SubscriptionOffice office;
+  private ApiScene scene;
   private boolean subscribes;
 
   /** The newest booking that follows from the first. */
   private BookingRecord current = BookingRecord.getDefaultInstance();
 
+  /** The bookings whose places have passed to a later one. */
+  private final List<String> replaced = new ArrayList<>();
+
   /** What the tickets of {@link #current} must stand for. */
   private List<StandsFor> links = List.of();
 
   /** The next pair of seats in the stalls that nobody has had yet. */
-  private int freshSeat = 3;
+  private int freshSeat;
 
   @BeforeAll
   static void prepare() {
     SubscriptionOffice.prepare(edge);
+  }
+
+  @BeforeEach
+  void openOffice() {
+    office = new SubscriptionOffice(edge).withAccount();
+    scene = office.scene;
+    replaced.clear();
+    freshSeat = 3;
   }
 
   /** Added tickets are single ones, and only a renewal makes a reservation of paid tickets. */
@@ -137,6 +151,61 @@ class SuccessorTest {
   }
 
   @ParameterizedTest
+  @CsvSource({
+    "RESERVED_AGAIN, MOVED_RESERVATION",
+    "RESERVED_AGAIN, RESERVED_AGAIN",
+    "RESERVED_AGAIN, COUNTER_EXCHANGE",
+    "LATE_SALE, COUNTER_EXCHANGE"
+  })
+  void aLapsedReservationStaysTakenAfterItsSuccessorIsReplacedToo(Way first, Way second) {
+    itPassesThatOnInTurn(first, second, false);
+  }
+
+  @Test
+  void anExchangeThatBreaksOffPassesEverythingOnWhenItIsRepeated() {
+    aCallThatBreaksOffPassesEverythingOnWhenItIsRepeated(
+        Way.COUNTER_EXCHANGE, "ExchangeTickets", Fault.LOST_ANSWER);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "MOVED_RESERVATION, UpdateReservation, LOST_ANSWER",
+    "RESERVED_AGAIN, ReserveTickets, LOST_ANSWER",
+    "LATE_SALE, Settle, LOST_ANSWER",
+    "LATE_SALE, Settle, LOST_PROPOSAL",
+    "ADDED_TICKETS, ExchangeTickets, NO_LEADER",
+    "RENEWAL, RenewSeries, LOST_ANSWER"
+  })
+  @Tag("slow")
+  void aCallThatBreaksOffPassesEverythingOnWhenItIsRepeated(Way way, String method, Fault fault) {
+    Interruption.atEachStep(
+        fault,
+        step -> {
+          openOffice();
+          begin(way.needsSubscription());
+          office.breakOffNext(method, step);
+
+          go(way);
+        });
+  }
+
+  @Test
+  void aRepeatedCallLeavesAloneWhatWasCorrectedSince() {
+    begin(false);
+    var request = again(lapse(), "") + office.requestId();
+    var next = scene.field("clerk", "ReserveTickets name", request);
+    var named = "name: '%s'".formatted(next);
+    assertThat(office.clerk("UpdateReservation", named + " note: 'In front'")).isEmpty();
+    edge.giveOwnAddress(scene.get("$user"), next, office.email("teacher"));
+
+    scene.call("clerk", "ReserveTickets", request);
+
+    var history = scene.call(BookingHistory.class, "clerk", "GetBookingHistory", named);
+    assertThat(history.getNote()).isEqualTo("In front");
+    assertThat(history.getBuyer().getEmail()).isEqualTo(office.email("teacher"));
+  }
+
+  @ParameterizedTest
   @CsvSource({"a-1 a-2, a-5 a-6", "a-1 a-2, a-1", "a-1, a-5"})
   void aLapsedReservationLeadsToItsSuccessorWhateverSeatsThatHas(String again, String then) {
     begin(false);
@@ -157,8 +226,7 @@ class SuccessorTest {
     reserveAgain(lapsed, "a-1");
     office.play("reseat Owner 2 2 a-5");
 
-    assertThat(scene.reason("clerk", "ReserveTickets", again(lapsed, "a-1 a-2")))
-        .isEqualTo("NOT_RESERVED");
+    assertThat(office.clerk("ReserveTickets", again(lapsed, "a-1 a-2"))).isEqualTo("NOT_RESERVED");
     reserveAgain(lapsed, "a-2");
   }
 
@@ -247,7 +315,7 @@ class SuccessorTest {
         if (subscribes) {
           office.play("change Owner " + agreedSeats());
         } else {
-          reserveAgain(old, "");
+          assertThat(office.clerk("ReserveTickets", again(old, ""))).isEmpty();
         }
       }
       case LATE_SALE -> {
@@ -286,6 +354,27 @@ class SuccessorTest {
             .collect(onlyElement());
     current = made;
     check(way, old);
+    if (way != Way.RENEWAL && way != Way.ADDED_TICKETS && !old.equals(name())) {
+      replaced.add(old);
+    }
+    replaced.forEach(this::checkReplaced);
+  }
+
+  /** The party must not get a second set of seats, or its money twice, by an earlier booking. */
+  private void checkReplaced(String name) {
+    var earlier = booking(name);
+    assertThat(earlier.getTicketsList()).isEmpty();
+    assertThat(earlier.getActionsList())
+        .doesNotContain(
+            Booking.Action.ACTION_RETURN,
+            Booking.Action.ACTION_EXCHANGE,
+            Booking.Action.ACTION_PAY);
+    assertThat(office.clerk("ReserveTickets", again(name, ""))).isNotEmpty();
+    if (earlier.getStatus() == Booking.Status.STATUS_LAPSED) {
+      assertThat(earlier.getCounter().getTakenAgainBy()).isNotEmpty();
+      assertThat(earlier.getActionsList()).doesNotContain(Booking.Action.ACTION_SETTLE);
+      assertThat(office.settleLate(name)).isEqualTo("NOT_RESERVED");
+    }
   }
 
   private void check(Way way, String old) {
@@ -348,19 +437,18 @@ class SuccessorTest {
   }
 
   private String again(String lapsed, String seats) {
-    var event = "events/" + current.getEventId();
+    var event = lapsed.replaceFirst("/bookings/.*", "");
     var named =
         Splitter.on(' ')
             .omitEmptyStrings()
             .splitToStream(seats)
             .map(id -> "'%s/seats/hall-%s'".formatted(event, id));
     return "parent: '%s' lapsed_reservation: '%s' choice { seats: %s } pay_by_time { $soon }"
-            .formatted(event, lapsed, named.toList())
-        + office.requestId();
+        .formatted(event, lapsed, named.toList());
   }
 
   private String reserveAgain(String lapsed, String seats) {
-    return scene.field("clerk", "ReserveTickets name", again(lapsed, seats));
+    return scene.field("clerk", "ReserveTickets name", again(lapsed, seats) + office.requestId());
   }
 
   /** Renews the present series with one of two new dates, and returns the first of these. */
@@ -372,25 +460,28 @@ class SuccessorTest {
     var first = isFirst ? "5" : "7";
     office.saveSeries(id, first, isFirst ? "6" : "8");
     var earlier = "name: '%s'".formatted(office.booking(WHO));
-    scene.call(
-        "clerk",
-        "RenewSeries",
-        "name: 'series/%s$n' renewed_series: 'series/%s' reserve: true renew_end_time { $later }"
-                .formatted(id, former)
-            + office.requestId());
+    assertThat(
+            office.clerk(
+                "RenewSeries",
+                "name: 'series/%s$n' renewed_series: 'series/%s' reserve: true renew_end_time { $later }"
+                    .formatted(id, former)))
+        .isEmpty();
     office.turnTo(WHO, scene.field("clerk", "GetSubscription renewal_booking", earlier));
     return first;
   }
 
   private void exchangeAtCounter(String date, String more) {
     var event = office.event(date);
-    scene.call(
-        "clerk",
-        "ExchangeTickets",
-        "name: '%s' new_event: '%s' choice { %s } $cash %s"
-                .formatted(
-                    name(), event, office.choice(event, List.of(freshSeats().split(" ", -1))), more)
-            + office.requestId());
+    assertThat(
+            office.clerk(
+                "ExchangeTickets",
+                "name: '%s' new_event: '%s' choice { %s } $cash %s"
+                    .formatted(
+                        name(),
+                        event,
+                        office.choice(event, List.of(freshSeats().split(" ", -1))),
+                        more)))
+        .isEmpty();
   }
 
   private void exchangeOnline(String date) {

@@ -7,9 +7,11 @@ import dev.usher.api.order.v1.Subscription;
 import dev.usher.api.order.v1.SubscriptionChange;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.Interruption;
+import dev.usher.grpc.testing.Interruption.Fault;
 import dev.usher.mail.outbox.TestOutbox;
 import dev.usher.replica.ClusterVersion;
-import dev.usher.seats.booking.TicketLinks;
+import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.proto.TicketLine;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -108,6 +110,8 @@ class TicketChainsTest {
       + b-1=20, b-1=40                                                 | -40  |
       sell A b-1; exchange A 2 2 a-5                                   | b-2
       + b-2=20, b-2=20                                                 | -20  |
+      sell A a-1; exchange A 2 m a-5:child                             | a-2
+      + a-2=30, a-5=10                                                 | 0    | m
       sell A a-1; credit A 2 a-1                                       | b-1
       + b-1=20, b-1=15                                                 | -40  |
       sell A a-1; exchange A 2 m a-5; take m a-2                       | a-2
@@ -188,7 +192,9 @@ class TicketChainsTest {
 
     check(chain, office);
 
-    assertThat(office.stored("A")).as("nothing is guessed").allMatch(TicketLinks::areStored);
+    assertThat(office.stored("A"))
+        .as("nothing is guessed")
+        .allMatch(each -> each.getLinesList().stream().anyMatch(TicketLine::hasStandsFor));
   }
 
   /** Half of the histories lie before the upgrade, and the others up to their last order. */
@@ -279,6 +285,60 @@ class TicketChainsTest {
 
           assertThat(office.subscribers()).isEqualTo(office.stored("A").isEmpty() ? "" : "A a-1");
         });
+  }
+
+  @Test
+  void aChangeThatTimesOutNamesTheKeptNightWhenItIsRepeated() {
+    Interruption.atEachStep(
+        Fault.LOST_ANSWER,
+        step -> {
+          var office =
+              new SubscriptionOffice(edge)
+                  .play("sell A a-1; exchange A 2 m a-5; take m a-2; begin 1; begin 3");
+          var request = office.change("A", List.of("a-2")) + office.requestId();
+
+          step.breakOffAndRepeat(
+              edge.groups(), () -> office.scene.reason("clerk", "ChangeSubscription", request));
+
+          assertThat(office.scene.field("clerk", "ChangeSubscription kept_nights", request))
+              .isEqualTo(office.event("m"));
+          assertThat(office.dates("A")).containsExactly("a-5=30", "a-2=30");
+        });
+  }
+
+  @Test
+  void aNightThatIsChangedDuringAChangeOfAllDatesHasOneTicket() {
+    Interruption.atEachStep(
+        step -> {
+          var office = new SubscriptionOffice(edge).play("sell A a-1; begin 1; begin 3");
+
+          var reasons =
+              step.race(
+                  edge.groups(),
+                  () -> office.attempt("change A a-2"),
+                  () -> office.attempt("exchange A 2 m a-5"));
+
+          var seat = reasons.procedure().isEmpty() ? "a-2=30" : "a-1=30";
+          assertThat(List.of(reasons.procedure(), reasons.rival())).contains("");
+          assertThat(office.dates("A"))
+              .containsExactly(reasons.rival().isEmpty() ? "a-5=30" : seat, seat);
+          assertThat(office.stored("A")).filteredOn(BookingStatus::hasSeats).hasSize(4);
+          assertThat(office.toSettle("A")).isZero();
+        });
+  }
+
+  @Test
+  void aSubscriptionIsNotChangedWhileAFriendHasOneOfItsTickets() {
+    var office = new SubscriptionOffice(edge).withAccount().play("sell Owner a-1");
+    var event = office.event("3");
+    office.scene.call(
+        "owner",
+        "TransferTicket",
+        "name: '%s' seats: '%s/seats/hall-a-1' email: 'friend-$n@example.org'"
+            .formatted(office.ticketsOf("Owner", event), event));
+
+    assertThat(office.attempt("change Owner a-2")).isEqualTo("TICKET_TRANSFERRED");
+    assertThat(office.dates("Owner")).hasSize(4).containsOnly("a-1=30");
   }
 
   @Test
