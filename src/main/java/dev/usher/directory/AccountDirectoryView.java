@@ -412,11 +412,6 @@ public interface AccountDirectoryView {
       return addressOf(eventId, bookingId).getEmail().isEmpty();
     }
 
-    /** Whether a purchase goes to the user's own address, as new ones do. */
-    public boolean isAtOwnAddress(String purchase) {
-      return BookingAddresses.of(this, purchase).getEmail().equals(email);
-    }
-
     /**
      * The command that gives new purchases the address of an earlier one; empty if they have it.
      */

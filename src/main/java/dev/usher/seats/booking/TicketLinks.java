@@ -3,7 +3,6 @@ package dev.usher.seats.booking;
 import com.google.common.primitives.Longs;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.seats.proto.BookingRecord;
-import dev.usher.seats.proto.BookingRecordOrBuilder;
 import dev.usher.seats.proto.OrderPartOrBuilder;
 import dev.usher.seats.proto.StandsFor;
 import dev.usher.seats.proto.TicketLine;
@@ -35,11 +34,6 @@ public final class TicketLinks {
   public static long newKey(String scope, String seat) {
     var digest = new StateDigest().add(scope).add(seat).finish();
     return Longs.fromByteArray(digest.unsafeArray()) | 1;
-  }
-
-  /** Whether a booking's tickets say what they stand for. Older bookings do not. */
-  public static boolean areStored(BookingRecordOrBuilder booking) {
-    return booking.getLinesList().stream().anyMatch(TicketLine::hasStandsFor);
   }
 
   /** Returns what a stored ticket stands for. A further ticket has the key 0. */
