@@ -11,7 +11,6 @@ import dev.usher.api.booking.v1.BookingPdf;
 import dev.usher.api.booking.v1.ListBlocksResponse;
 import dev.usher.api.catalog.v1.Event;
 import dev.usher.api.order.v1.Bill;
-import dev.usher.api.order.v1.ListSeriesResponse;
 import dev.usher.api.order.v1.ListSubscribersResponse;
 import dev.usher.api.order.v1.Order;
 import dev.usher.api.order.v1.RenewSeriesResponse;
@@ -553,9 +552,7 @@ class RenewalStepsTest {
   }
 
   private static Series stored(ApiScene scene, String series) {
-    return scene.call(ListSeriesResponse.class, "clerk", "ListSeries", "").getSeriesList().stream()
-        .filter(each -> each.getName().equals(scene.fill("series/" + series + "$n")))
-        .collect(onlyElement());
+    return SubscriptionOffice.storedSeries(scene, scene.fill(series + "$n"));
   }
 
   @Test

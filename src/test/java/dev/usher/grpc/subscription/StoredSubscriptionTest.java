@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.TextFormat;
 import dev.usher.api.booking.v1.Booking;
-import dev.usher.api.order.v1.ListSeriesResponse;
 import dev.usher.api.order.v1.Order;
 import dev.usher.api.order.v1.Subscriber.Renewal;
 import dev.usher.api.order.v1.Subscription;
@@ -275,15 +274,7 @@ class StoredSubscriptionTest {
   @Test
   void aSeriesWithoutTheSameSeatTakesNoSeatFromAnotherSubscriber() {
     office.play("sell A a-1; return A 2; return A 3; return A 4; begin 1; join B a-2");
-    var series =
-        office
-            .scene
-            .call(ListSeriesResponse.class, "ORGANIZER", "ListSeries", "")
-            .getSeriesList()
-            .stream()
-            .filter(each -> each.getName().equals("series/" + office.seriesId()))
-            .findFirst()
-            .orElseThrow();
+    var series = SubscriptionOffice.storedSeries(office.scene, office.seriesId());
     office.scene.call(
         "ORGANIZER",
         "SaveSeries",

@@ -8,6 +8,7 @@ import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.order.v1.ListSeriesResponse;
 import dev.usher.api.order.v1.ListSubscribersResponse;
 import dev.usher.api.order.v1.Order;
+import dev.usher.api.order.v1.Series;
 import dev.usher.api.order.v1.SettleResponse;
 import dev.usher.api.order.v1.Subscriber;
 import dev.usher.api.order.v1.Subscription;
@@ -26,6 +27,7 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.SubscriptionRow;
 import dev.usher.seats.subscription.OtherNights;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -91,11 +93,23 @@ final class SubscriptionOffice {
   }
 
   private void replaceSeries(int stalls, String... dates) {
-    var old =
-        scene.call(ListSeriesResponse.class, "ORGANIZER", "ListSeries", "").getSeriesList().stream()
-            .filter(each -> each.getName().equals("series/" + seriesId()))
-            .collect(onlyElement());
-    saveSeries("s", old.getEtag(), stalls, dates);
+    saveSeries("s", storedSeries(scene, seriesId()).getEtag(), stalls, dates);
+  }
+
+  /** The tests of a class share a house, whose series can fill several pages. */
+  static Series storedSeries(ApiScene scene, String id) {
+    var all = new ArrayList<Series>();
+    var token = "";
+    do {
+      var page =
+          scene.call(
+              ListSeriesResponse.class, "ORGANIZER", "ListSeries", "page_token: '" + token + "'");
+      all.addAll(page.getSeriesList());
+      token = page.getNextPageToken();
+    } while (!token.isEmpty());
+    return all.stream()
+        .filter(each -> each.getName().equals("series/" + id))
+        .collect(onlyElement());
   }
 
   private void saveSeries(String id, String etag, int stalls, String... dates) {
