@@ -226,8 +226,7 @@ public final class SubscriptionGuess {
     var row =
         SubscriptionRow.newBuilder()
             .setSeriesId(series.getSeriesId())
-            .setUserId(first.getUserId())
-            .setNoCustomer(first.getCounter().getNoCustomer());
+            .setUserId(first.getUserId());
     var byEvent = ticketsByEvent(all);
     byEvent.forEach(date -> row.addEventIds(date.getFirst().date().booking().getEventId()));
     var seen = new HashSet<String>();

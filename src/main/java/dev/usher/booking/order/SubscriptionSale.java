@@ -42,8 +42,7 @@ record SubscriptionSale(Basket basket, SubscriptionReader reader) {
         SubscriptionPrice.row(
                 basket.orderId(), dates, ClusterFeature.STORED_LINKS.isOn(reader.seats().all()))
             .setId(basket.orderId())
-            .setKeepingId(wanted.hasKeeping() ? basket.orderId() : "")
-            .setNoCustomer(wanted.getNoCustomer());
+            .setKeepingId(wanted.hasKeeping() ? basket.orderId() : "");
     if (!wanted.getRenewedUserId().isEmpty()) {
       row.addRenewedUserIds(wanted.getRenewedUserId());
     }

@@ -141,8 +141,7 @@ record ImportedSubscriptions(
             .setSeriesId(dates.series().getSeriesId())
             .setUserId(userId)
             .setId(importId + "-" + lines.getFirst().source().getLine())
-            .setImportId(importId)
-            .setNoCustomer(!lines.getFirst().hasBuyer());
+            .setImportId(importId);
     dates.booked().forEach(date -> row.addEventIds(date.event().eventId()));
     lines.forEach(line -> row.addSeats(seat(line).setKey(keyOf(userId, line.ticket()))));
     if (links) {

@@ -133,7 +133,6 @@ record SubscriptionPlan(
                 .setUserId(named.getUserId())
                 .setId(Subscriptions.keyOf(named))
                 .setKeepingId(keepingId)
-                .setNoCustomer(named.getCounter().getNoCustomer())
             : held.rows().getFirst().toBuilder();
     var renewed =
         held.rows().stream()
