@@ -1,6 +1,7 @@
 package dev.usher.grpc.port;
 
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import java.net.InetSocketAddress;
@@ -9,7 +10,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.function.Predicate;
 
-/** Sees each connection as it is accepted, so that limits hold before its TLS handshake. */
+/**
+ * Sees each connection as it is accepted, so that limits hold before its TLS handshake.
+ *
+ * <p>If the address is in use, each event loop may try a socket of its own. Netty would refuse a
+ * handler that is not sharable for the second socket, and that error would hide the cause.
+ */
+@ChannelHandler.Sharable
 final class Acceptor extends ChannelInboundHandlerAdapter {
 
   private final ClientPort.PortOptions options;
