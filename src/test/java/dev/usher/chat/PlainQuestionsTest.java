@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.io.Resources;
+import dev.usher.TestSeeds;
 import dev.usher.auth.AuthActorMessages.Principal;
 import dev.usher.auth.TestPrincipal;
 import dev.usher.chat.language.Language;
@@ -91,7 +92,7 @@ class PlainQuestionsTest {
     assertThat(single.freeSeats("hamlet-fri")).isEqualTo(16);
   }
 
-  /** Each question follows three others in its language. Their topics and wordings take turns. */
+  /** Each question follows three others in its language. The seed chooses them. */
   @Test
   void aQuestionThatIsAnsweredAloneIsAnsweredAfterAnyOther() throws IOException {
     var season = new ChatFixture(DIRECTORY, true).deps;
@@ -107,13 +108,14 @@ class PlainQuestionsTest {
     var missed = new ArrayList<String>();
 
     for (var row : answered) {
-      for (int turn = answered.indexOf(row) % 3; turn < topics.size(); turn += 3) {
+      int offset = answered.indexOf(row) + Math.floorMod(TestSeeds.current(), rows.size());
+      for (int turn = offset % 3; turn < topics.size(); turn += 3) {
         String topic = topics.get(turn);
         var others =
             rows.stream()
                 .filter(other -> other[0].equals(row[0]) && other[1].equals(topic))
                 .toList();
-        String first = others.get(answered.indexOf(row) % others.size())[2];
+        String first = others.get(offset % others.size())[2];
         var reply = ChatFixture.talk(KIT, season, ChatClient.Turn.VISITOR, row[0], first, row[2]);
         // "Any concerts?" also answers the question which event's free seats are meant.
         boolean chooses =
