@@ -94,3 +94,121 @@ a title alone gets the card:
 a question that the last reply has swayed is read as a first message:
   - { say: "I forgot my password" }
   - { say: "what events can I book", hear: ["Hamlet", "The Tempest"], never: ["can't do that"] }
+
+a title that is named in doubt becomes the subject:
+  season: true
+  in_page: true
+  steps:
+    - { say: "Hamlet" }
+    - { say: "hmm, Swan Lake maybe", hear: ["Swan Lake: A promise"], never: ["No hurry"] }
+    - { say: "Earnest perhaps", hear: ["Two bachelors"], never: ["No hurry"] }
+    - { say: "two for saturday", hear: ["Earnest"], never: ["Hamlet"], lines: [] }
+
+a visitor whose bookings cannot be seen gets the card, and its production stays:
+  season: true
+  in_page: true
+  steps:
+    - { say: "thinking about Swan Lake for our 30th anniversary", as: visitor, hear: ["Swan Lake: A promise", "unless you log in"], link: /find-tickets, offers: ["Friday 6 March, 19:30 · from £36.00"] }
+    - { say: "who is in it", as: visitor, hear: ["Swan Lake: A promise"], never: ["can't do that", "Hamlet"] }
+    - { say: "somewhere nice for us two", as: visitor, hear: ["Swan Lake: A promise"], never: ["can't do that", "Hamlet"] }
+    - { say: "one more, please", as: visitor, hear: ["Swan Lake: A promise"], never: ["can't do that", "Hamlet"] }
+    - { say: "how much is it?", as: visitor, hear: ["Swan Lake: A promise"], never: ["can't do that", "Hamlet"] }
+
+a visitor with tickets hears the start once, and how to find the tickets:
+  season: true
+  in_page: true
+  steps:
+    - { say: "I've got tickets for Swan Lake, when does it start?", as: visitor, hear: ["14:30 / 19:30", "unless you log in"], never: ["£36.00\nI can't see"], link: /find-tickets }
+    - { say: "is there an interval?", as: visitor, hear: ["two intervals"], never: ["Hamlet"] }
+
+a visitor with tickets hears when the doors open, in German:
+  season: true
+  in_page: true
+  language: de
+  steps:
+    - { say: "Ich habe schon Karten für Hamlet, wann ist denn Einlass?", as: visitor, hear: ["18:45", "Ohne Anmeldung"], link: /find-tickets }
+
+a party that is named in a question stays in the order:
+  season: true
+  in_page: true
+  steps:
+    - { say: "I need tickets for Swan Lake" }
+    - { say: "how much is it for 3 people", hear: ["3 tickets: Stalls £216.00"], never: ["Back to"], missing: [event] }
+    - { choose: "Saturday 7 March, 14:30 · from £108.00", button: ["Pay £216.00"] }
+
+a question about the production of an order gets the order's card:
+  season: true
+  in_page: true
+  steps:
+    - { say: "two seats for Hamlet", hear: ["2 tickets: Stalls £108.00"] }
+    - { say: "how much would that be", hear: ["2 tickets: Stalls £108.00", "Which date"], never: ["Back to", "Wheelchair", "January 2026"], offers: ["Thursday 8 January, 19:30 · from £54.00"] }
+    - { say: "how long is it?", hear: ["185 minutes", "Which date"], never: ["Back to"], offers: ["Thursday 8 January, 19:30 · from £54.00"] }
+    - { say: "how long is Swan Lake?", hear: ["160 minutes", "Back to where we were: Hamlet"] }
+    - { say: "the second", hear: ["2 tickets for Hamlet, Saturday 10 January"] }
+
+without a page the order's card has numbered dates:
+  season: true
+  steps:
+    - { say: "two seats for Hamlet" }
+    - { say: "how much is it for 3 people", hear: ["3 tickets: Stalls £162.00", "2. Saturday 10 January"], never: ["Back to"], missing: [event] }
+    - { say: "2", hear: ["3 tickets for Hamlet, Saturday 10 January"] }
+
+a weekday keeps the party's sum:
+  season: true
+  in_page: true
+  steps:
+    - { say: "how much is Alice for two adults and two kids" }
+    - { say: "a sunday would suit us best", hear: ["4 tickets (2 × Under 16): Premium £66.00"], labels: ["Sunday 29 March, 15:00 · from £32.00", "Sunday 5 April, 15:00 · from £32.00"] }
+
+a date's button keeps the named seats:
+  season: true
+  in_page: true
+  steps:
+    - { say: "book Stalls row B seats 3 and 4 for Hamlet" }
+    - { choose: "Thursday 8 January, 19:30 · £108.00", hear: ["row B, seats 3 and 4"] }
+
+an answer about one production offers its dates:
+  season: true
+  in_page: true
+  steps:
+    - { say: "tell me more about Hamlet", hear: ["bare stage"], offers: ["Thursday 8 January, 19:30 · from £27.00"] }
+    - { say: "is Alice all right for a 6 year old?", hear: ["ages 4 and up"] }
+    - { choose: "Sunday 29 March, 15:00 · from £11.00", missing: [quantity] }
+
+a question for a kind of ticket stays with the production:
+  season: true
+  in_page: true
+  steps:
+    - { say: "Hamlet" }
+    - { say: "is there anything for pensioners?", hear: ["Hamlet", "Reduced: Stalls £40.00"], never: ["Swan Lake"] }
+    - { say: "do pensioners get a discount?", hear: ["Reduced: Stalls £40.00"] }
+    - { say: "any shows for teenagers?", hear: ["Swan Lake"] }
+
+an order with a budget gets its sum:
+  season: true
+  in_page: true
+  steps:
+    - { say: "I have 55 quid for The Cherry Orchard, is that enough for three of us", hear: ["3 tickets:", "Economy £51.00"], lines: [] }
+
+a question that fits several productions is about the held one:
+  season: true
+  in_page: true
+  steps:
+    - { say: "two tickets for Earnest on 16 January" }
+    - { say: "ok wait, is it funny", hear: ["Oscar Wilde"], never: ["Cherry Orchard"], bookings: [] }
+    - { new_talk: true, say: "two tickets for Earnest on 23 January", card: none, as: berta }
+    - { say: "hang on is it funny", card: none, as: berta, hear: ["Oscar Wilde"], never: ["Cherry Orchard"] }
+
+a number that counts only some of the party is asked for again:
+  season: true
+  in_page: true
+  steps:
+    - { say: "My son turns 8 and I want to take him and 4 friends to Alice in Wonderland", never: ["4 tickets"] }
+    - { choose: "Saturday 28 March, 11:00 · from £11.00", missing: [quantity], lines: [] }
+
+a party above the limit hears it with the card:
+  season: true
+  in_page: true
+  steps:
+    - { say: "28 pupils for Hamlet", hear: ["A dead king", "at most 10 tickets"], missing: [quantity] }
+    - { say: "what does that come to", hear: ["28 tickets", "at most 10 tickets"], never: ["Back to"] }

@@ -26,7 +26,7 @@ only the button or a whole order begins a second sale, whose read-back names the
     - { say: "Yes", press: 1 }
     - { new_talk: true, say: "I'd like tickets for Hamlet", rule: shows_booking }
     - { choose: More tickets, missing: [event] }
-    - { choose: "Saturday 10 January, 19:30", missing: [quantity] }
+    - { choose: "Saturday 10 January, 19:30 · from £25.00", missing: [quantity] }
     - say: "3"
       hear: ["Your booking of 2 tickets (Stalls, row A, seats 3 and 4) for Hamlet, Friday 9 January"]
       lines:

@@ -12,7 +12,7 @@ a weekday in a month leaves out the other days:
   season: true
   in_page: true
   steps:
-    - { say: "two seats for Hamlet on a Saturday in January", hear: ["Which date"], labels: ["Saturday 10 January, 19:30", "Saturday 17 January, 19:30", "Saturday 24 January, 19:30 (sold out)"] }
+    - { say: "two seats for Hamlet on a Saturday in January", hear: ["Which date"], labels: ["Saturday 10 January, 19:30 · from £54.00", "Saturday 17 January, 19:30 · from £54.00", "Saturday 24 January, 19:30 · sold out"] }
     - { say: "17th", hear: ["2 tickets", "17 January"] }
 
 a genre that is not played in that month:

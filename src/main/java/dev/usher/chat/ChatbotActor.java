@@ -353,10 +353,7 @@ public final class ChatbotActor
         yield execute(current, effort.attempt());
       }
       case DialogueAction.ReadSeats read -> run(current, read);
-      case DialogueAction.ReadBookings read ->
-          current.isOfVisitor()
-              ? endUnpersisted(current, current.replyWithoutSession(ReplyId.BOOKINGS_NEED_SESSION))
-              : run(current, read);
+      case DialogueAction.ReadBookings read -> run(current, read);
       case DialogueAction.ReadPurchases read -> run(current, read);
       case DialogueAction.ReadCards read -> run(current, read);
       case DialogueAction.Hold hold ->

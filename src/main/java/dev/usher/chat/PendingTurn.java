@@ -294,7 +294,7 @@ final class PendingTurn {
   }
 
   /** A reply that leaves the conversation as it was. */
-  ChatClient.Reply replyWithoutSession(ReplyId replyId) {
+  private ChatClient.Reply replyWithoutSession(ReplyId replyId) {
     return reply(
         requireNonNull(nluResult),
         new DialogueAction.Respond(before, requireNonNull(turnDialogue).immediateReply(replyId)));

@@ -130,6 +130,27 @@ class PlainQuestionsTest {
     assertThat(missed).isEmpty();
   }
 
+  /** Every fifth question gets a title, and follows the talk of another production. */
+  @Test
+  void aNamedProductionBecomesTheSubjectWhateverTheReply() throws IOException {
+    var season = new ChatFixture(DIRECTORY, true).deps;
+    var rows = rows("seen.tsv");
+    var missed = new ArrayList<String>();
+
+    for (int at = 0; at < rows.size(); at += 5) {
+      var cells = rows.get(at).split("\t", -1);
+      String named = "Swan Lake: " + cells[2];
+      String length = cells[0].equals("de") ? "Wie lange dauert es?" : "How long is it?";
+      var reply =
+          ChatFixture.talk(KIT, season, ChatClient.Turn.VISITOR, cells[0], "Hamlet", named, length);
+      if (!reply.text().contains(" 160 ") || reply.text().contains("Hamlet")) {
+        missed.add(named + "\n  " + reply.text());
+      }
+    }
+
+    assertThat(missed).isEmpty();
+  }
+
   private static List<String> rows(String file) throws IOException {
     return Resources.readLines(
         Resources.getResource("chat/questions/" + file), StandardCharsets.UTF_8);

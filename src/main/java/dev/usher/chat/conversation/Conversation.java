@@ -423,6 +423,12 @@ public record Conversation(
     return with(draft -> draft.age = years);
   }
 
+  /** Whether an order or a cancellation waits for a yes or for an answer. */
+  public boolean awaitsAnswer() {
+    return confirmation() != null
+        || (requestedSlot() != null && (concernsBooking() || concerns(IntentId.CANCEL_BOOKING)));
+  }
+
   /** Whether no question is pending, so that a new task can start. */
   public boolean isIdle() {
     return confirmation() == null && requestedSlot() == null && hold() == null;

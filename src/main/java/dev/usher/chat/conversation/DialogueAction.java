@@ -28,7 +28,7 @@ public sealed interface DialogueAction {
   record ReadSeats(String eventId, Function<EventSeats, DialogueAction> then)
       implements DialogueAction {}
 
-  /** Reads the user's bookings again, newest first. A visitor is asked to log in instead. */
+  /** Reads the user's bookings again, newest first. */
   record ReadBookings(Function<List<OwnBooking>, DialogueAction> then) implements DialogueAction {}
 
   /** Reads again what has become of the purchase of a conversation. */

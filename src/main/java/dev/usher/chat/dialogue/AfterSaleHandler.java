@@ -87,6 +87,7 @@ record AfterSaleHandler(
                       ReplyId.SHOWN_BOOKING, BookingNumber.of(page.eventId(), page.bookingId()))));
     }
     return myBookings.withBookings(
+        conversation,
         bookings -> {
           var own = myBookings.meant(conversation, bookings, input).orElse(null);
           if (own == null) {
@@ -110,6 +111,7 @@ record AfterSaleHandler(
   /** Does what a booking's button says, or shows the booking if it no longer allows that. */
   DialogueAction press(Conversation conversation, Press press, TurnInput input) {
     return myBookings.withBookings(
+        conversation,
         all ->
             all.stream()
                 .filter(own -> MyBookingsHandler.isActive(own) && own.key().equals(press.value(0)))
@@ -205,6 +207,7 @@ record AfterSaleHandler(
             ? 1
             : Math.max(1, Integer.parseInt(numbers.getLast().value()));
     return myBookings.withBookings(
+        conversation,
         bookings ->
             myBookings
                 .meant(conversation, bookings, input)

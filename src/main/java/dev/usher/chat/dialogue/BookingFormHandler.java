@@ -95,7 +95,7 @@ record BookingFormHandler(
           slots.eventIds().contains(press.value(0))
               || conversation.listedEvents().contains(press.value(0));
       var wishes = offered ? slots : Form.SlotValues.EMPTY;
-      slots = wishes.withoutEvent().withEvent(press.value(0)).withQuantity(press.number(1));
+      slots = wishes.withoutPlaceAndDate().withEvent(press.value(0)).withQuantity(press.number(1));
     }
     if (press.value(2).equals(Press.ANY_DATE)) {
       var dates = input.catalog().performances(slots.eventIds());
@@ -132,6 +132,9 @@ record BookingFormHandler(
     if (EventCatalog.isOneProduction(dates)
         && dates.stream().allMatch(date -> saleNotice(next, date, input).isPresent())) {
       return continueWithEvent(next, Form.booking(slots), dates.getFirst(), input);
+    }
+    if (formatter.inPage() && dates.size() > 1 && EventCatalog.isOneProduction(dates)) {
+      return eventResolver.card(next, Form.booking(slots), input).orElseThrow().show();
     }
     return eventResolver.resolve(
         next,

@@ -295,8 +295,11 @@ public final class DialogueManager {
     var conversation =
         before.withAge(AgeGrammar.youngest(input.text(), lexicon).orElse(before.task().age()));
     String topic = ShopTopic.after(before, input, read, lexicon);
+    var named =
+        NamedProduction.of(formatter, catalogHandler.eventResolver(), input, read.message());
     return new AfterSaleRule(formatter, myBookingsHandler, conversation, input, read)
         .apply(() -> answer(conversation, input, read, last))
+        .mapResponse(done -> named.apply(done, last))
         .mapResponse(
             done ->
                 new Respond(
@@ -327,8 +330,10 @@ public final class DialogueManager {
             && before.slots().quantity() == 0;
     var conversation = asksForTime ? before.pause() : anew ? before.withForm(null) : before;
     boolean asks = read.message().intent().isQuestion();
-    boolean alsoAsks =
-        asks && input.wording().isQuestion(lexicon) && !input.wording().has(cues.hold());
+    boolean isQuestion =
+        input.wording().isQuestion(lexicon)
+            || input.wording().has(lexicon.visitors().placeQuestions());
+    boolean alsoAsks = asks && isQuestion && !input.wording().has(cues.hold());
     var confirmation = conversation.confirmation();
     if (confirmation != null
         && !confirmation.attempted()
@@ -571,8 +576,9 @@ public final class DialogueManager {
         conversation.slots().eventIds().size() != 1
             && listed.size() > 1
             && conversation.choices().equals(list.choices());
-    if (reply.suggestions().stream().anyMatch(action -> action.page() == null)
-        && !(open && reply.id() == ReplyId.HAND_OVER)) {
+    if (reply.id() == ReplyId.BOOKINGS_NEED_SESSION
+        || (reply.suggestions().stream().anyMatch(action -> action.page() == null)
+            && !(open && reply.id() == ReplyId.HAND_OVER))) {
       return reply;
     }
     var usual =

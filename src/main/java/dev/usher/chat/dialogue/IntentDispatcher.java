@@ -234,8 +234,25 @@ record IntentDispatcher(
             : conversation;
     return new VisitorQuestionHandler(formatter, lexicon(), lexicon().visitors())
         .answer(input, matching(slots, input))
-        .<DialogueAction>map(reply -> new Respond(next, reply))
+        .map(reply -> withDates(new Respond(next, reply), slots, input))
         .orElseGet(() -> catalogHandler.listEvents(conversation, slots, input));
+  }
+
+  /** An answer about one production offers its dates, unless the buyer has tickets for it. */
+  private DialogueAction withDates(Respond answer, SlotValues slots, TurnInput input) {
+    var bookings = formatter.facts().bookings();
+    if (answer.reply().id() == ReplyId.HAND_OVER
+        || slots.eventIds().isEmpty()
+        || !MyBookingsHandler.ofProductions(bookings, slots.eventIds(), input).isEmpty()) {
+      return answer;
+    }
+    // The figures of such a question are ages or times, and count no tickets.
+    var plain = input.withNluResult(input.nluResult().asOnly(IntentId.EVENT_INFO));
+    return catalogHandler
+        .eventResolver()
+        .card(answer.conversation(), Form.of(IntentId.FIND_EVENTS, slots.withQuantity(0)), plain)
+        .map(card -> card.addButtons(answer))
+        .orElse(answer);
   }
 
   private DialogueAction answerQuestion(Conversation conversation, TurnInput input) {

@@ -34,7 +34,11 @@ record InterruptionHandler(ReplyFormatter formatter, ConfirmationPrompt confirma
       return remind(before, input, response.reply());
     }
     var question = question(before);
-    return question == null
+    // The card of the production that is being ordered has asked its own question.
+    boolean hasAsked =
+        response.reply().rules().contains(ProductionCard.RULE)
+            && (!response.reply().missing().isEmpty() || !response.conversation().awaitsAnswer());
+    return question == null || hasAsked
         ? response
         : new Respond(
             before, response.reply().followedBy(formatter.text(ReplyId.RESUME_TASK), question));
@@ -88,8 +92,7 @@ record InterruptionHandler(ReplyFormatter formatter, ConfirmationPrompt confirma
   private @Nullable DialogueReply question(Conversation before) {
     var form = before.form();
     var slot = before.requestedSlot();
-    boolean isTask = before.concernsBooking() || before.concerns(IntentId.CANCEL_BOOKING);
-    if (form == null || slot == null || !isTask) {
+    if (form == null || slot == null || !before.awaitsAnswer()) {
       return null;
     }
     boolean event = slot == SlotId.CHOICE && before.concernsBooking() && !form.asksForCard();

@@ -51,13 +51,14 @@ record MyBookingsHandler(
     BookingActions actions) {
 
   DialogueAction list(Conversation conversation, TurnInput input) {
-    return withBookings(bookings -> list(conversation, bookings, input));
+    return withBookings(conversation, bookings -> list(conversation, bookings, input));
   }
 
   /** Goes on with the bookings as the turn has found them. A visitor is asked to log in. */
-  DialogueAction withBookings(Function<List<OwnBooking>, DialogueAction> then) {
+  DialogueAction withBookings(
+      Conversation conversation, Function<List<OwnBooking>, DialogueAction> then) {
     return formatter.facts().caller() == TurnFacts.Caller.VISITOR
-        ? new ReadBookings(then)
+        ? new Respond(conversation, formatter.reply(ReplyId.BOOKINGS_NEED_SESSION))
         : then.apply(formatter.facts().bookings());
   }
 
@@ -240,6 +241,7 @@ record MyBookingsHandler(
   /** Reads back a booking by its place in {@link #list}: a number from 1, or {@code last}. */
   DialogueAction cancelListed(Conversation conversation, String number) {
     return withBookings(
+        conversation,
         bookings -> {
           var keys = bookings.stream().limit(EventResolver.MAX_LINES).map(OwnBooking::key).toList();
           var listed = Form.CANCELLATION.withList(keys);
@@ -250,6 +252,7 @@ record MyBookingsHandler(
   /** Reads back the booking that the user chose from a list. */
   DialogueAction cancelChosen(Conversation conversation, String bookingName) {
     return withBookings(
+        conversation,
         bookings ->
             bookings.stream()
                 .filter(own -> isActive(own) && own.key().equals(bookingName))
@@ -306,6 +309,7 @@ record MyBookingsHandler(
       return executeCancel(conversation, confirmation);
     }
     return withBookings(
+        conversation,
         bookings -> {
           boolean unchanged =
               bookings.stream()

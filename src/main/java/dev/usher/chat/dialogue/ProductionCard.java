@@ -29,13 +29,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The reply about one production: what it is, and its dates with their prices or a party's sums. In
  * a page each date is a button that begins an order. The card holds nothing. It makes the
- * production the subject, unless an order or a cancellation waits for the buyer.
+ * production the subject, unless an order or a cancellation waits for the buyer. While an order of
+ * this production waits for its date, the card is that order's question.
  *
  * @param intent of the request: a question about the price also gets the price list, and an order
  *     is asked for its date
@@ -82,8 +84,22 @@ record ProductionCard(
     }
     int first = Math.min(all.indexOf(meant.getFirst()), all.size() - EventResolver.MAX_LINES);
     var dates = all.stream().skip(Math.max(0, first)).limit(EventResolver.MAX_LINES).toList();
-    return Optional.of(
-        new ProductionCard(formatter, before, input, form.intent(), slots, all, dates));
+    var intent = form.intent();
+    if (intent != IntentId.BOOK_TICKETS && waitsForDate(before, EventCatalog.ids(production))) {
+      var order = before.slots();
+      slots = slots.withWishesInstead(order.wishes().merge(slots.wishes()));
+      slots = order.seats().size() == slots.quantity() ? slots.withSeats(order.seats()) : slots;
+      intent = dates.size() > 1 ? IntentId.BOOK_TICKETS : intent;
+    }
+    return Optional.of(new ProductionCard(formatter, before, input, intent, slots, all, dates));
+  }
+
+  /** Whether an order waits for one of this production's dates. */
+  private static boolean waitsForDate(Conversation before, List<String> production) {
+    return before.concernsBooking()
+        && before.requestedSlot() != null
+        && before.listedEvents().size() > 1
+        && production.containsAll(before.listedEvents());
   }
 
   /** Adds the party that the message names, or else the one named for this production before. */
@@ -95,14 +111,15 @@ record ProductionCard(
       List<String> production) {
     var known = before.slots();
     var slots = form.slots();
+    if (form.intent() == IntentId.BOOK_TICKETS) {
+      return slots;
+    }
     if (namesParty(input)) {
       return new KindWishes(formatter.language().lexicon()).merge(slots.withKinds(Map.of()), input);
     }
     // Beside held seats, the read-back has the only sum.
     var hold = before.hold();
-    if (hold != null
-        && production.contains(hold.eventId())
-        && form.intent() != IntentId.BOOK_TICKETS) {
+    if (hold != null && production.contains(hold.eventId()) && !waitsForDate(before, production)) {
       return slots.withQuantity(0).withSection("");
     }
     return slots.quantity() > 0 || Collections.disjoint(known.eventIds(), production)
@@ -121,12 +138,39 @@ record ProductionCard(
    * @param last a sentence in place of the card's question, or empty
    */
   DialogueAction show(String last) {
+    return withPlans(plans -> new Respond(next(), reply(plans, last)));
+  }
+
+  /** Shows the card with a hint in place of its question. The hint keeps its links. */
+  DialogueAction showBefore(DialogueReply hint) {
+    return withPlans(
+        plans -> {
+          var card = reply(plans, hint.text());
+          return new Respond(
+              next(), card.withSuggestions(hint.withButtons(card.suggestions()).suggestions()));
+        });
+  }
+
+  /** In a page, gives an answer about the production the card's buttons. */
+  DialogueAction addButtons(Respond answer) {
+    if (!formatter.inPage() || isAside() || onSale().isEmpty()) {
+      return answer;
+    }
+    return withPlans(
+        plans -> {
+          var reply = withSuggestions(answer.reply(), plans);
+          return isOrder()
+              ? new Respond(next(), asCard(reply.withText(reply.text() + "\n" + question(true))))
+              : new Respond(answer.conversation(), reply);
+        });
+  }
+
+  private DialogueAction withPlans(Function<Map<String, EventSeatList>, DialogueAction> then) {
     // The sum of a party with a wheelchair depends on its companion seats.
     boolean hasSums =
         (slots.quantity() > 0 || !slots.section().isEmpty())
             && !slots.wishes().has(SeatPreferences.Wish.ACCESSIBLE);
-    return Room.readPlans(
-        hasSums ? onSale() : List.of(), plans -> new Respond(next(), reply(plans, last)));
+    return Room.readPlans(hasSums ? onSale() : List.of(), then);
   }
 
   private List<Event> onSale() {
@@ -145,10 +189,9 @@ record ProductionCard(
   private boolean isAside() {
     var hold = before.hold();
     var production = EventCatalog.ids(input.catalog().performances(EventCatalog.ids(dates)));
-    boolean hasTask = before.concernsBooking() || before.concerns(IntentId.CANCEL_BOOKING);
     return !isOrder()
-        && (before.confirmation() != null
-            || (hasTask && before.requestedSlot() != null)
+        && !waitsForDate(before, production)
+        && (before.awaitsAnswer()
             || (hold != null && (!hold.atCheckout() || production.contains(hold.eventId()))));
   }
 
@@ -156,7 +199,14 @@ record ProductionCard(
     var choices = list().choices();
     if (isOrder()) {
       // Held seats stay until others take their place, but a yes no longer books them.
-      var asked = Form.booking(slots).withChoices(choices, formatter.text(ReplyId.WHICH_DATE, ""));
+      String listed = list().text(!formatter.inPage(), formatter.inPage());
+      var asked =
+          isTooMany()
+              ? Form.booking(slots)
+                  .withRequestedSlot(SlotId.QUANTITY, question(true))
+                  .withList(choices)
+              : Form.booking(slots)
+                  .withChoices(choices, formatter.text(ReplyId.WHICH_DATE, listed));
       return before.hold() == null
           ? before.withConfirmation(asked, null)
           : before.withBookingSuggested(asked);
@@ -196,14 +246,26 @@ record ProductionCard(
     }
     int more = all.size() - dates.size();
     lines.add(more > 0 ? formatter.text(ReplyId.MORE_EVENTS, Integer.toString(more)) : "");
-    lines.add(last.isEmpty() ? question(hasButtons) : last);
+    lines.add(last.isEmpty() || isTooMany() ? question(hasButtons) : last);
     lines.removeIf(String::isEmpty);
-    var reply =
+    return asCard(
         notice
             .orElseGet(() -> withSuggestions(formatter.reply(ReplyId.PRODUCTION, ""), plans))
-            .withText(String.join("\n", lines))
-            .withRules(List.of(RULE));
-    return isOrder() ? reply.missing(SlotId.EVENT) : reply;
+            .withText(String.join("\n", lines)));
+  }
+
+  private DialogueReply asCard(DialogueReply reply) {
+    var card = reply.withRules(List.of(RULE));
+    return isOrder() ? card.missing(isTooMany() ? SlotId.QUANTITY : SlotId.EVENT) : card;
+  }
+
+  /** The most tickets that one booking can have on any of the dates. */
+  private int seatLimit() {
+    return dates.stream().mapToInt(Event::seatLimitPerBooking).max().orElseThrow();
+  }
+
+  private boolean isTooMany() {
+    return slots.quantity() > seatLimit() && !isAside() && !onSale().isEmpty();
   }
 
   private String title() {
@@ -248,9 +310,11 @@ record ProductionCard(
   private List<String> prices(Map<String, EventSeatList> plans) {
     var priced = dates.stream().filter(date -> !sums(date, plans).isEmpty()).toList();
     boolean hasSum = slots.quantity() > 0 && !priced.isEmpty();
-    boolean asksForList = input.nluResult().is(IntentId.ASK_PRICE) && !namesParty(input);
+    boolean asks = input.nluResult().is(IntentId.ASK_PRICE);
+    boolean asksForList = asks && !namesParty(input) && (!isOrder() || kinds().areAskedFor(input));
+    boolean isAboutPrice = intent == IntentId.ASK_PRICE || (asks && isOrder());
     var lines = new ArrayList<String>();
-    if (intent == IntentId.ASK_PRICE && (asksForList || !hasSum)) {
+    if (isAboutPrice && (asksForList || !hasSum)) {
       lines.add(priceList());
     }
     if (hasSum) {
@@ -261,7 +325,7 @@ record ProductionCard(
       String party = formatter.tickets(slots.quantity(), first, kinds().idsFor(first, slots));
       lines.add(party + ": " + (same.isEmpty() ? lowest(every, first) : same));
       var kinds = KindWishes.of(first).stream().map(KindWishes::name).toList();
-      if (intent == IntentId.ASK_PRICE && !asksForList && !slots.reduction() && !kinds.isEmpty()) {
+      if (isAboutPrice && !asksForList && !slots.reduction() && !kinds.isEmpty()) {
         lines.add(formatter.text(ReplyId.KINDS_EXIST, formatter.names(kinds)));
       }
       String code = before.task().promoCode();
@@ -392,8 +456,13 @@ record ProductionCard(
   }
 
   private String question(boolean hasButtons) {
-    if (isAside() || onSale().isEmpty()) {
+    // A code may open the presale of an order's dates.
+    if (isAside() || (onSale().isEmpty() && !(isOrder() && dates.size() > 1))) {
       return "";
+    }
+    if (isTooMany()) {
+      return formatter.text(
+          ReplyId.TOO_MANY, dates.getFirst().displayName(), formatter.tickets(seatLimit()));
     }
     if (isOrder() || (hasButtons && dates.size() > 1)) {
       return formatter.text(ReplyId.WHICH_DATE, "");

@@ -163,6 +163,7 @@ record VisitorQuestionHandler(
       return describe(conversation, hold.getEventId(), hold.getSeatIdsList(), aisle);
     }
     return bookings.withBookings(
+        conversation,
         all ->
             bookings
                 .meant(conversation, all, input)

@@ -4,6 +4,7 @@ import dev.usher.chat.conversation.ConfirmationRequest.OfCancellation;
 import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.ReplyId;
 import dev.usher.chat.language.SlotId;
+import dev.usher.chat.understanding.EventCatalog;
 import dev.usher.chat.understanding.NluResult;
 import dev.usher.chat.understanding.SeatPreferences.Wish;
 import java.util.EnumSet;
@@ -321,7 +322,8 @@ record IntentRules(RuleContext turn) {
     boolean asked = kinds.areAskedFor(turn.input());
     if (turn.isQuestion() && !message.is(IntentId.BOOK_TICKETS)) {
       return asked
-              && ((turn.input().nluResult().is(IntentId.ASK_PRICE)
+              && (searchesSubject(message)
+                  || (turn.input().nluResult().is(IntentId.ASK_PRICE)
                       && !message.is(IntentId.FIND_EVENTS))
                   || turn.says(turn.cues().price())
                   || turn.says(turn.cues().discounts()))
@@ -355,6 +357,16 @@ record IntentRules(RuleContext turn) {
             && !message.has(SlotId.EVENT)
             && kinds.counts(turn.input()).size() < 2;
     return (some ? message.without(SlotId.QUANTITY) : message).withIntent(IntentId.BOOK_TICKETS);
+  }
+
+  /** Whether a search has nothing to search by, while one production is being talked about. */
+  private boolean searchesSubject(NluResult message) {
+    // The first group of kinds is that of children, for whom a search goes by age.
+    return message.is(IntentId.FIND_EVENTS, IntentId.REQUEST_ALTERNATIVES)
+        && !message.hasValues()
+        && !turn.says(Set.copyOf(turn.cues().kinds().getFirst()))
+        && !turn.conversation().slots().eventIds().isEmpty()
+        && EventCatalog.isOneProduction(turn.eventsAfter(message));
   }
 
   /** Whether the model is sure of an intent besides these, which a phrase must then not replace. */

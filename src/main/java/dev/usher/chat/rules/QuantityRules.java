@@ -158,7 +158,8 @@ record QuantityRules(RuleContext turn) {
       return message.without(SlotId.QUANTITY);
     }
     if (numbers.size() < 2) {
-      return !numbers.isEmpty() && countsOnlySome(numbers.getFirst())
+      return !numbers.isEmpty()
+              && (countsOnlySome(numbers.getFirst()) || joinsOthers(numbers.getFirst(), message))
           ? message.withQuantity(0)
           : message;
     }
@@ -201,6 +202,22 @@ record QuantityRules(RuleContext turn) {
       }
     }
     return false;
+  }
+
+  /** In "take her and 3 friends" the number leaves out whoever stands before the "and". */
+  private boolean joinsOthers(int count, NluResult message) {
+    var people = turn.lexicon().people();
+    var words = words();
+    int at = words.stream().map(this::number).toList().indexOf(count);
+    return count > 1
+        && at > 1
+        && at + 1 < words.size()
+        && people.joiners().contains(words.get(at - 1))
+        && people.counts().containsKey(words.get(at + 1))
+        && (!message.unreadFigures().isEmpty()
+            || words.subList(0, at - 1).stream()
+                .anyMatch(
+                    word -> people.counts().containsKey(word) || people.escorts().contains(word)));
   }
 
   /** An amount above every ticket price is a limit on the total, unless it is stated per ticket. */

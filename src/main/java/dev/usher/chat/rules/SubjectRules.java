@@ -159,12 +159,16 @@ public record SubjectRules(RuleContext turn) {
   /** "The ballet", "anything by Mozart": the events whose descriptions have these words. */
   NluResult described(NluResult message) {
     var found = turn.input().names().described();
-    if (found.isEmpty() || message.has(SlotId.EVENT) || isAboutSubject()) {
+    if (found.isEmpty() || message.has(SlotId.EVENT)) {
       return message;
     }
-    var named = message.with(SlotId.EVENT, found);
+    boolean ofSubject = isAboutSubject(found);
+    var named = ofSubject ? message : message.with(SlotId.EVENT, found);
     if (turn.says(turn.lexicon().visitors().about())) {
       return named.withIntent(IntentId.EVENT_INFO);
+    }
+    if (ofSubject) {
+      return message;
     }
     if (turn.conversation().concernsBooking()
         && turn.says(turn.cues().corrections())
@@ -179,10 +183,12 @@ public record SubjectRules(RuleContext turn) {
         : named.withIntent(IntentId.FIND_EVENTS);
   }
 
-  /** "Is it a comedy?" */
-  private boolean isAboutSubject() {
+  /** "Is it a comedy?" asks about the subject, and "the ballet, is it long?" names another. */
+  private boolean isAboutSubject(List<String> described) {
+    var questions = turn.lexicon().visitors().placeQuestions();
+    boolean namesOne = EventCatalog.isOneProduction(turn.input().catalog().performances(described));
     return !subject().isEmpty()
-        && turn.wording().beginsWith(turn.lexicon().visitors().placeQuestions());
+        && (namesOne ? turn.wording().beginsWith(questions) : turn.says(questions));
   }
 
   private boolean beginsAnew() {
