@@ -212,3 +212,66 @@ a party above the limit hears it with the card:
   steps:
     - { say: "28 pupils for Hamlet", hear: ["A dead king", "at most 10 tickets"], missing: [quantity] }
     - { say: "what does that come to", hear: ["28 tickets", "at most 10 tickets"], never: ["Back to"] }
+
+a wheelchair that is named after the card stays in the order:
+  season: true
+  in_page: true
+  steps:
+    - { say: "The Magic Flute" }
+    - { say: "my father uses a wheelchair" }
+    - { say: "when is the Magic Flute on?" }
+    - { choose: "Friday 30 January, 19:00 · from £39.00", missing: [quantity] }
+    - { choose: "2 tickets", hear: ["Room for a wheelchair"] }
+
+a question about the house wishes for no wheelchair place:
+  season: true
+  in_page: true
+  steps:
+    - { say: "The Magic Flute" }
+    - { say: "is the theatre wheelchair accessible?", hear: ["Level access"] }
+    - { choose: "Friday 30 January, 19:00 · from £39.00", missing: [quantity] }
+    - { choose: "2 tickets", hear: ["2 tickets for The Magic Flute"], never: ["wheelchair"] }
+
+a bare number in a question is no party:
+  season: true
+  in_page: true
+  steps:
+    - { say: "my niece just turned 5, would she sit through Alice?", hear: ["Follow the rabbit"], never: ["5 tickets"] }
+    - { choose: "Saturday 28 March, 11:00 · from £11.00", missing: [quantity], lines: [] }
+    - { new_talk: true, say: "My daughter just turned 7, would she enjoy Swan Lake?", hear: ["Swan Lake"], never: ["7 tickets"] }
+    - { choose: "Friday 6 March, 19:30 · from £36.00", missing: [quantity], lines: [] }
+
+a question about reductions orders none, and gets them beside the sum:
+  season: true
+  in_page: true
+  steps:
+    - { say: "The Cherry Orchard" }
+    - { say: "there are 6 of us, any concessions?", hear: ["Reduced: Premium", "6 tickets: Premium £204.00"] }
+    - { say: "6 of us, do you have a group rate?", hear: ["Reduced: Premium", "6 tickets: Premium £204.00"] }
+    - { choose: "Thursday 19 February, 20:00 · from £102.00", hear: ["6 tickets for The Cherry Orchard", "full-price"], never: ["× Reduced"] }
+
+a reduced ticket that is counted in a question stays in the sum:
+  season: true
+  in_page: true
+  steps:
+    - { say: "how much is Hamlet for 4 people, two of them reduced?", hear: ["4 tickets (2 × Reduced)"] }
+
+an order and a question about its prices get one card:
+  season: true
+  in_page: true
+  steps:
+    - { say: "The Cherry Orchard for 6, is there a group rate", hear: ["Reduced: Premium", "6 tickets: Premium £204.00"], never: ["like?\nThe Cherry Orchard"], missing: [event] }
+    - { choose: "Thursday 19 February, 20:00 · from £102.00", hear: ["6 tickets for The Cherry Orchard"], never: ["× Reduced"] }
+
+a title gets its card beside words that only resemble a request:
+  season: true
+  in_page: true
+  steps:
+    - { say: "Our book group is reading Chekhov and we'd love to come to the Cherry Orchard", hear: ["The estate is to be auctioned"], never: ["can't do that"] }
+    - { new_talk: true, say: "Hello, would they sit through Alice?", hear: ["Follow the rabbit"], never: ["Choose an event"] }
+
+a party gets its sum before the sale opens:
+  season: true
+  in_page: true
+  steps:
+    - { say: "how much is A Midsummer Night's Dream for a family of 3?", hear: ["3 tickets: Stalls £144.00", "on sale from"], never: ["Wheelchair"], lines: [] }

@@ -1,12 +1,16 @@
 package dev.usher.chat.conversation;
 
 import dev.usher.chat.conversation.ConfirmationRequest.SavedCard;
+import dev.usher.chat.language.Lexicon;
+import dev.usher.chat.language.SlotId;
+import dev.usher.chat.language.Tokenizer;
 import dev.usher.chat.understanding.EventCatalog;
 import dev.usher.chat.understanding.NluResult;
 import dev.usher.chat.understanding.PhraseMatcher;
 import dev.usher.chat.understanding.RequestSplitter;
 import dev.usher.chat.understanding.UnknownNames;
 import dev.usher.seats.proto.HoldRecord;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -88,6 +92,24 @@ public record TurnInput(
 
   public TurnInput withPart(RequestSplitter.Part part) {
     return with(part.text(), part.message(), purchases, paymentMethodIds);
+  }
+
+  /** Whether a number stands beside no word for tickets or people, as in "he has just turned 4". */
+  public boolean hasBareNumber(Lexicon lexicon) {
+    var party = new HashSet<>(lexicon.quantities().ticketWords());
+    party.addAll(lexicon.people().counts().keySet());
+    party.addAll(lexicon.people().leads());
+    for (var number : nluResult.entitiesOf(SlotId.QUANTITY)) {
+      if (number.wordsIn(text).size() == 1) {
+        var before = Tokenizer.words(text.substring(0, number.begin())).reversed();
+        var after = Tokenizer.words(text.substring(number.begin()).split("[,.;!?]", 2)[0]);
+        if (Stream.concat(before.stream().limit(1), after.stream().limit(2))
+            .noneMatch(party::contains)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   public PhraseMatcher wording() {

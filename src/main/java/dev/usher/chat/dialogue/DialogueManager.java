@@ -480,9 +480,25 @@ public final class DialogueManager {
                 return new Respond(postpone(after, rest), answer.reply());
               }
               return after.holdToRelease().equals(conversation.holdToRelease())
-                  ? handleInOrder(conversation, rest).after(answer.reply())
+                  ? handleInOrder(conversation, rest)
+                      .mapResponse(next -> join(answer, next, requests))
                   : handleInOrder(after, rest);
             });
+  }
+
+  /** If a question and an order get the same production's card, the order's card answers both. */
+  private DialogueAction join(Respond answer, Respond next, List<TurnInput> requests) {
+    var question = requests.getFirst();
+    var order = next.conversation();
+    return requests.size() == 2
+            && order.concernsBooking()
+            && Stream.of(answer, next)
+                .allMatch(one -> one.reply().rules().contains(ProductionCard.RULE))
+            && requests.stream().allMatch(one -> one.nluResult().unreadFigures().isEmpty())
+            && !Collections.disjoint(answer.conversation().listedEvents(), order.listedEvents())
+        ? handleRequest(
+            order, question.withNluResult(question.nluResult().without(SlotId.EVENT)), true)
+        : next.after(answer.reply());
   }
 
   private Conversation postpone(Conversation conversation, List<TurnInput> requests) {

@@ -103,12 +103,15 @@ record HandOverRule(
     var slots =
         EventResolver.subject(
             before, message.has(SlotId.EVENT) ? message : message.asOnly(message.intent()));
+    // Beside a title, it takes a word for tickets to make the case the buyer's own.
+    var things =
+        message.has(SlotId.EVENT) ? lexicon.cues().shop().tickets() : lexicon.cues().trade();
     boolean needsStaff =
         page != ReplyId.LINK_CONTACT
             || message.is(IntentId.HUMAN_AGENT)
             || ShopTopic.named(input, lexicon).isPresent()
             || (says(lexicon.cues().elsewhere()) && !message.has(SlotId.EVENT))
-            || (says(lexicon.cues().trade()) && isAboutOwnThing());
+            || (says(things) && isAboutOwnThing());
     return events
         .card(before, Form.of(IntentId.FIND_EVENTS, slots), input)
         .filter(card -> !needsStaff && !slots.eventIds().isEmpty())
@@ -130,6 +133,10 @@ record HandOverRule(
     boolean ofTickets = says(lexicon.cues().trade());
     boolean clear = isSure(message) || (message.isClear() && ofTickets);
     boolean accepted = message.decision() == NluResult.Decision.ACCEPT;
+    // Without a word about booking, a message with a title is about that production.
+    if (message.is(IntentId.HOW_TO_BOOK) && message.has(SlotId.EVENT) && !ofTickets) {
+      return false;
+    }
     // An explanation names its subject, so a mistake is seen and does no harm.
     if (message.intent().explainsShop()) {
       return message.isClear() || (accepted && ofTickets);

@@ -18,6 +18,7 @@ import dev.usher.chat.rules.AfterSaleTopic;
 import dev.usher.chat.rules.MessageInterpreter;
 import dev.usher.chat.understanding.NluResult;
 import dev.usher.seats.SeatGroupView.Event;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 
@@ -223,14 +224,23 @@ record IntentDispatcher(
 
   private DialogueAction answerAboutEvent(Conversation conversation, TurnInput input) {
     var slots = EventResolver.subject(conversation, input.nluResult());
+    var known = conversation.slots();
+    boolean isSame = !Collections.disjoint(known.eventIds(), slots.eventIds());
+    boolean turns =
+        !slots.eventIds().equals(known.eventIds()) || input.nluResult().has(SlotId.SECTION);
+    // "He uses a wheelchair" is a wish for the order, and "is it accessible?" is none.
+    boolean wishes =
+        isSame
+            && slots.wishes().exist()
+            && !input.wording().beginsWith(lexicon().cues().questions());
+    var kept =
+        (turns ? slots.withQuantity(0) : known)
+            .withWishesInstead(isSame ? known.wishes().merge(slots.wishes()) : slots.wishes());
     // From now on "it" is this event. The last list can still be chosen from.
     var next =
-        (conversation.isIdle() || conversation.concerns(IntentId.FIND_EVENTS))
-                && (!slots.eventIds().equals(conversation.slots().eventIds())
-                    || input.nluResult().has(SlotId.SECTION))
+        (conversation.isIdle() || conversation.concerns(IntentId.FIND_EVENTS)) && (turns || wishes)
             ? conversation.withForm(
-                Form.of(IntentId.FIND_EVENTS, slots.withQuantity(0))
-                    .withList(conversation.choices()))
+                Form.of(IntentId.FIND_EVENTS, kept).withList(conversation.choices()))
             : conversation;
     return new VisitorQuestionHandler(formatter, lexicon(), lexicon().visitors())
         .answer(input, matching(slots, input))

@@ -102,7 +102,10 @@ record ProductionCard(
         && production.containsAll(before.listedEvents());
   }
 
-  /** Adds the party that the message names, or else the one named for this production before. */
+  /**
+   * Adds the party that the message names, or else the one named for this production before. The
+   * earlier wishes for its seats stay. In a search, a bare number is no party.
+   */
   private static SlotValues withParty(
       ReplyFormatter formatter,
       Conversation before,
@@ -114,7 +117,12 @@ record ProductionCard(
     if (form.intent() == IntentId.BOOK_TICKETS) {
       return slots;
     }
-    if (namesParty(input)) {
+    boolean isSame = !Collections.disjoint(known.eventIds(), production);
+    slots = isSame ? slots.withWishesInstead(known.wishes().merge(slots.wishes())) : slots;
+    if (form.intent() == IntentId.FIND_EVENTS
+        && input.hasBareNumber(formatter.language().lexicon())) {
+      slots = slots.withQuantity(0);
+    } else if (namesParty(input)) {
       return new KindWishes(formatter.language().lexicon()).merge(slots.withKinds(Map.of()), input);
     }
     // Beside held seats, the read-back has the only sum.
@@ -122,7 +130,7 @@ record ProductionCard(
     if (hold != null && production.contains(hold.eventId()) && !waitsForDate(before, production)) {
       return slots.withQuantity(0).withSection("");
     }
-    return slots.quantity() > 0 || Collections.disjoint(known.eventIds(), production)
+    return slots.quantity() > 0 || !isSame
         ? slots
         : slots
             .withQuantity(known.quantity())
@@ -170,7 +178,12 @@ record ProductionCard(
     boolean hasSums =
         (slots.quantity() > 0 || !slots.section().isEmpty())
             && !slots.wishes().has(SeatPreferences.Wish.ACCESSIBLE);
-    return Room.readPlans(hasSums ? onSale() : List.of(), then);
+    var priced = dates.stream().filter(date -> list().isOnSale(date) || opensLater(date)).toList();
+    return Room.readPlans(hasSums ? priced : List.of(), then);
+  }
+
+  private boolean opensLater(Event date) {
+    return date.saleState(input.nowMs()) == SaleState.NOT_STARTED;
   }
 
   private List<Event> onSale() {
@@ -311,7 +324,7 @@ record ProductionCard(
     var priced = dates.stream().filter(date -> !sums(date, plans).isEmpty()).toList();
     boolean hasSum = slots.quantity() > 0 && !priced.isEmpty();
     boolean asks = input.nluResult().is(IntentId.ASK_PRICE);
-    boolean asksForList = asks && !namesParty(input) && (!isOrder() || kinds().areAskedFor(input));
+    boolean asksForList = asks && (asksForKinds() || (!namesParty(input) && !isOrder()));
     boolean isAboutPrice = intent == IntentId.ASK_PRICE || (asks && isOrder());
     var lines = new ArrayList<String>();
     if (isAboutPrice && (asksForList || !hasSum)) {
@@ -360,8 +373,12 @@ record ProductionCard(
                         formatter.price(one.priceMinor(), date.currency())))
             .collect(Collectors.joining(SEPARATOR));
     String reduced = formatter.kindLines(date);
-    boolean asksForKinds = !reduced.isEmpty() && !namesParty(input) && kinds().areAskedFor(input);
-    return asksForKinds ? reduced : (full + "\n" + reduced).strip();
+    return !reduced.isEmpty() && asksForKinds() ? reduced : (full + "\n" + reduced).strip();
+  }
+
+  /** The kinds of a named party are in its sum, and need no list. */
+  private boolean asksForKinds() {
+    return kinds().areAskedFor(input) && (!namesParty(input) || kinds().areAskedAbout(input));
   }
 
   private String byCategory(Map<String, Long> amounts, Event date) {
@@ -418,23 +435,20 @@ record ProductionCard(
   }
 
   private String line(String start, Event date, Map<String, EventSeatList> plans) {
-    var plan = plans.get(date.eventId());
+    var plan = opensLater(date) ? null : plans.get(date.eventId());
     var sums = sums(date, plans).values();
     int free = plan == null ? Integer.MAX_VALUE : room(date, plan).free().size();
     String offer =
         free < Math.max(1, slots.quantity())
             ? formatter.freeSeats(free)
-            : sums.isEmpty() ? offer(date) : lowest(sums, date);
+            : plan == null || sums.isEmpty() ? offer(date) : lowest(sums, date);
     boolean oneHall = !common(dates.stream().map(this::hall)).isEmpty();
     return start + (oneHall ? "" : ", " + hall(date)) + SEPARATOR + offer;
   }
 
   /** A button has no room for the hour at which a sale opens. */
   private String offer(Event date) {
-    return dates.size() > 1
-            && formatter.inPage()
-            && !isAside()
-            && date.saleState(input.nowMs()) == SaleState.NOT_STARTED
+    return dates.size() > 1 && formatter.inPage() && !isAside() && opensLater(date)
         ? formatter.text(
             ReplyId.LISTED_NOT_STARTED,
             formatter.shortStart(

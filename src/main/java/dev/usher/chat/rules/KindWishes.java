@@ -2,6 +2,7 @@ package dev.usher.chat.rules;
 
 import dev.usher.chat.conversation.Form.SlotValues;
 import dev.usher.chat.conversation.TurnInput;
+import dev.usher.chat.language.IntentId;
 import dev.usher.chat.language.Lexicon;
 import dev.usher.chat.language.Tokenizer;
 import dev.usher.chat.understanding.PhraseMatcher;
@@ -44,6 +45,11 @@ public record KindWishes(Lexicon lexicon) {
         && !Set.of(FULL).containsAll(counts(input).keySet());
   }
 
+  /** Whether the message asks about a reduction that it does not order. */
+  public boolean areAskedAbout(TurnInput input) {
+    return !wished(input).equals(counts(input));
+  }
+
   boolean areDeclined(TurnInput input) {
     return input.wording().has(lexicon.cues().fullPrice())
         || input.wording().has(lexicon.cues().noReduction());
@@ -54,7 +60,10 @@ public record KindWishes(Lexicon lexicon) {
     if (!areAskedFor(input)) {
       return areDeclined(input) ? slots.withKinds(Map.of()) : slots;
     }
-    var counts = counts(input);
+    var counts = wished(input);
+    if (counts.isEmpty()) {
+      return slots;
+    }
     if (counts.remove(FULL) == null) {
       slots
           .kinds()
@@ -83,8 +92,20 @@ public record KindWishes(Lexicon lexicon) {
     return groups;
   }
 
+  /** "Do you do a group rate?" orders no reduced ticket. */
+  private Map<String, Integer> wished(TurnInput input) {
+    return counts(input, input.nluResult().is(IntentId.ASK_PRICE));
+  }
+
   /** By group, or by the name of a kind that is in none; 0 where the message does not say. */
   Map<String, Integer> counts(TurnInput input) {
+    return counts(input, false);
+  }
+
+  /**
+   * @param asks whether a clause about reductions counts only the kinds that have a number
+   */
+  private Map<String, Integer> counts(TurnInput input, boolean asks) {
     var groups = groups();
     var catalog = input.catalog();
     for (var kind :
@@ -101,15 +122,30 @@ public record KindWishes(Lexicon lexicon) {
     var counts = new TreeMap<String, Integer>();
     for (var clause : input.text().split("[,.;!?]", -1)) {
       var words = Tokenizer.words(clause);
+      boolean needsNumber =
+          asks && new PhraseMatcher(clause, List.of()).has(lexicon.cues().discounts());
       groups.forEach(
           (phrase, group) -> {
             int at = Collections.indexOfSubList(words, Tokenizer.words(phrase));
-            if (at >= 0) {
+            if (at >= 0 && (!needsNumber || hasNumber(words, at))) {
               counts.merge(group, count(words, at, wording), Math::max);
             }
           });
     }
     return counts;
+  }
+
+  /** An article is a number only in a list, as in "two adults and a concession". */
+  private boolean hasNumber(List<String> words, int at) {
+    for (int i = at - 1; i >= Math.max(0, at - MAX_DISTANCE); i--) {
+      if (lexicon.articles().contains(words.get(i))) {
+        return i > 0 && lexicon.people().joiners().contains(words.get(i - 1));
+      }
+      if (lexicon.quantities().numberOf(words.get(i)) > 0) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private int count(List<String> words, int at, PhraseMatcher wording) {

@@ -159,7 +159,9 @@ record QuantityRules(RuleContext turn) {
     }
     if (numbers.size() < 2) {
       return !numbers.isEmpty()
-              && (countsOnlySome(numbers.getFirst()) || joinsOthers(numbers.getFirst(), message))
+              && (countsOnlySome(numbers.getFirst())
+                  || joinsOthers(numbers.getFirst(), message)
+                  || mayBeAge(message))
           ? message.withQuantity(0)
           : message;
     }
@@ -173,6 +175,16 @@ record QuantityRules(RuleContext turn) {
     int first = message.entitiesOf(SlotId.QUANTITY).getFirst().end();
     var rest = new PhraseMatcher(turn.input().text().substring(first), List.of());
     return message.withQuantity(rest.has(turn.cues().corrections()) ? numbers.getLast() : 0);
+  }
+
+  /** The model may take a question for an order only because it has a title and a number. */
+  private boolean mayBeAge(NluResult message) {
+    return message.is(IntentId.BOOK_TICKETS)
+        && message.has(SlotId.EVENT)
+        && !message.has(SlotId.DATE, SlotId.SECTION)
+        && turn.isQuestion()
+        && !turn.says(turn.cues().trade())
+        && turn.input().hasBareNumber(turn.lexicon());
   }
 
   /** Whether the number comes first or counts tickets, as in "four tickets, two reduced". */
