@@ -224,9 +224,7 @@ public final class SubscriptionGuess {
     boolean isFixed = series.getSameSeat() || series.getEventIdsCount() == 0 || counts.size() == 1;
     var first = all.getFirst().booking();
     var row =
-        SubscriptionRow.newBuilder()
-            .setSeriesId(series.getSeriesId())
-            .setUserId(first.getUserId());
+        SubscriptionRow.newBuilder().setSeriesId(series.getSeriesId()).setUserId(first.getUserId());
     var byEvent = ticketsByEvent(all);
     byEvent.forEach(date -> row.addEventIds(date.getFirst().date().booking().getEventId()));
     var seen = new HashSet<String>();
