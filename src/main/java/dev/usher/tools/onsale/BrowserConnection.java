@@ -14,7 +14,9 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.SocketTimeoutException;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -47,6 +49,7 @@ final class BrowserConnection implements AutoCloseable {
   private final boolean usesTls;
   private volatile @Nullable Future<HttpClientConnection> connection;
   private volatile @Nullable HttpClientRequest stream;
+  private final Set<HttpClientRequest> unanswered = ConcurrentHashMap.newKeySet();
 
   BrowserConnection(BrowserNetwork network, NodeAddress server, boolean usesTls) {
     this.network = network;
@@ -126,8 +129,13 @@ final class BrowserConnection implements AutoCloseable {
         .compose(open -> open.request(options))
         .compose(
             request -> {
+              unanswered.add(request);
               var result =
-                  request.exceptionHandler(failsTheResult -> {}).response().compose(reader);
+                  request
+                      .exceptionHandler(failsTheResult -> {})
+                      .response()
+                      .compose(reader)
+                      .andThen(done -> unanswered.remove(request));
               var unused = body.length == 0 ? request.end() : request.end(Buffer.buffer(body));
               return result;
             });
@@ -140,27 +148,38 @@ final class BrowserConnection implements AutoCloseable {
     }
     var opening = network.connect(server, usesTls);
     connection = opening;
+    opening.onFailure(failed -> forget(opening));
     return opening.onSuccess(
-        open ->
-            open.exceptionHandler(failsItsCalls -> {})
-                .closeHandler(
-                    closed -> {
-                      if (opening.equals(connection)) {
-                        connection = null;
-                      }
-                    }));
+        open -> open.exceptionHandler(failsItsCalls -> {}).closeHandler(closed -> forget(opening)));
   }
 
-  private static <T> T await(Future<T> result, long timeoutMs) throws IOException {
+  private void forget(Future<HttpClientConnection> ended) {
+    if (ended.equals(connection)) {
+      connection = null;
+    }
+  }
+
+  private <T> T await(Future<T> result, long timeoutMs) throws IOException {
     try {
       return result.toCompletionStage().toCompletableFuture().get(timeoutMs, TimeUnit.MILLISECONDS);
     } catch (TimeoutException e) {
+      hangUp();
       throw new SocketTimeoutException("no answer in " + timeoutMs + " ms");
     } catch (ExecutionException e) {
       throw new IOException(e.getCause());
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new InterruptedIOException();
+    }
+  }
+
+  /** Gives up the requests that have no answer. A browser keeps a connection of HTTP/2. */
+  void hangUp() {
+    var known = connection;
+    if (usesTls && known != null && known.succeeded()) {
+      List.copyOf(unanswered).forEach(HttpClientRequest::cancel);
+    } else {
+      close();
     }
   }
 

@@ -31,7 +31,7 @@ final class BrowserQuestions {
   private volatile int placesToGo = 1;
 
   /**
-   * @param calls is closed if its node is silent
+   * @param calls hangs up if its node is silent
    * @param requestFurther makes a request for the route that is so many places further
    */
   BrowserQuestions(
@@ -109,7 +109,7 @@ final class BrowserQuestions {
 
   private void leave(int places) {
     placesToGo = places;
-    calls.close();
+    calls.hangUp();
   }
 
   private CompletionStage<Boolean> ask(int places) {

@@ -36,7 +36,8 @@ import picocli.CommandLine.Option;
     description = {
       "",
       "Starts a temporary cluster. Each visitor has an address and a connection of their own, with"
-          + " TLS and HTTP/2, loads the event's page with its files and watches the map."
+          + " TLS and HTTP/2, loads the event's page with its files and watches the map. Every"
+          + " fifth comes by a link with a tracking parameter."
           + " Buyers hold the best seats as guests, pay with"
           + " a new card and get their tickets by mail. Afterwards the money is reconciled.",
       "",
@@ -48,7 +49,8 @@ import picocli.CommandLine.Option;
       "  usher bench-onsale --nginx",
       "  usher bench-onsale --nginx --one-node --browsers-first",
       "  usher bench-onsale --buyers 2000 --lookers 0 -o json",
-      "  usher bench-onsale --room --stripe-limits --kill-leader"
+      "  usher bench-onsale --room --stripe-limits --kill-leader",
+      "  usher bench-onsale --room --nginx --house-cpus 1"
     })
 public final class OnSaleBenchCommand implements Callable<Integer> {
   private static final int SEATS_PER_ROW = 50;
@@ -112,7 +114,8 @@ public final class OnSaleBenchCommand implements Callable<Integer> {
   @Option(
       names = "--room",
       description =
-          "Put a waiting room in front. Buyers have accounts, and times count from their turns.")
+          "Put a waiting room in front. One buyer in fifty signs up there, the others have"
+              + " accounts, and times count from their turns.")
   boolean room;
 
   @Option(
@@ -163,7 +166,16 @@ public final class OnSaleBenchCommand implements Callable<Integer> {
               + " --dir.")
   Optional<Integer> proxyPort = Optional.empty();
 
+  @Option(
+      names = "--house-cpus",
+      paramLabel = "N",
+      description =
+          "During the sale, nodes, sandbox and nginx get N processors, and the simulated browsers"
+              + " the others. Needs Linux.")
+  Optional<Integer> houseProcessors = Optional.empty();
+
   private final CliContext cli;
+  private Optional<ProcessorSplit> split = Optional.empty();
 
   public OnSaleBenchCommand(CliContext cli) {
     this.cli = cli;
@@ -172,6 +184,9 @@ public final class OnSaleBenchCommand implements Callable<Integer> {
   @Override
   public Integer call() throws IOException, InterruptedException {
     var plan = plan();
+    if (houseProcessors.isPresent()) {
+      split = Optional.of(ProcessorSplit.ofThisMachine(houseProcessors.get()));
+    }
     var nginxProgram = nginx ? Optional.of(LocalNginx.requireProgram()) : Optional.<Path>empty();
     var hall = SeatSupply.ArenaPlan.of(Math.ceilDiv(hallSize(), SEATS_PER_ROW), SEATS_PER_ROW);
     var progress = new ProgressDisplay(cli.terminal(), cli.terminal().err());
@@ -255,13 +270,14 @@ public final class OnSaleBenchCommand implements Callable<Integer> {
     Thread.sleep(Duration.ofSeconds(idleSeconds));
     progress.begin("Selling");
     var event = sale.event().getName();
+    var layout = sale.cluster().layout();
     var queue =
         room
             ? Optional.of(
-                RoomQueue.announce(
-                    sale.operator(), event, buyers, plan.arrival().plus(ROOM_MARGIN)))
+                RoomQueue.announce(sale.operator(), event, buyers, plan.arrival().plus(ROOM_MARGIN))
+                    .withSignUps(layout.workDir().resolve("data/mail")))
             : Optional.<RoomQueue>empty();
-    var layout = sale.cluster().layout();
+    splitProcessors();
     var shop =
         proxyPort
             .map(port -> new VisitedShop(List.of(new NodeAddress("127.0.0.1", port)), !plain))
@@ -288,8 +304,14 @@ public final class OnSaleBenchCommand implements Callable<Integer> {
     return RushReport.of(rush.tally(), tooManyRequests, reconciled.getDifferencesCount(), proxied);
   }
 
+  private void splitProcessors() throws IOException, InterruptedException {
+    if (split.isPresent()) {
+      split.get().apply();
+    }
+  }
+
   private void follow(Rush rush, SaleClusterFixture sale, ProgressDisplay progress)
-      throws InterruptedException {
+      throws IOException, InterruptedException {
     int killAt = killLeader ? Math.min(buyers, hallSize() / seatsEach) / 3 : Integer.MAX_VALUE;
     while (!rush.awaitEnd(TICK) && rush.tally().now().toSeconds() < timeLimitSeconds) {
       var counts = rush.tally().counts();
@@ -298,6 +320,7 @@ public final class OnSaleBenchCommand implements Callable<Integer> {
               .formatted(counts.arrived(), counts.sawMap(), counts.bought(), counts.errors()));
       if (counts.bought() >= killAt && killLeader(sale, progress)) {
         killAt = Integer.MAX_VALUE;
+        splitProcessors();
       }
     }
     if (killAt != Integer.MAX_VALUE) {

@@ -8,24 +8,36 @@ import dev.usher.api.room.v1.Room;
 import dev.usher.api.room.v1.RoomServiceGrpc;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.tools.onsale.StrangerBrowser.ShownError;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 
-/**
- * The waiting room of a rush, and the accounts that it needs.
- *
- * @param tokens a session for each buyer
- */
-public record RoomQueue(String room, List<String> tokens) {
+/** The waiting room of a rush, and the accounts that it needs. */
+public final class RoomQueue {
   private static final String ROOMS = "room.RoomService/";
   private static final int ACCOUNTS_PER_CALL = 200;
   private static final Duration IMPORT_TIMEOUT = Duration.ofMinutes(1);
+  private static final int SIGNS_UP_EVERY = 50;
+
+  private final String room;
+
+  /** A session for each buyer. */
+  private final List<String> tokens;
+
+  private final Optional<Mailboxes> mailboxes;
+
+  private RoomQueue(String room, List<String> tokens, Optional<Mailboxes> mailboxes) {
+    this.room = room;
+    this.tokens = tokens;
+    this.mailboxes = mailboxes;
+  }
 
   /**
    * Creates the accounts, and then a room for the event.
@@ -57,14 +69,29 @@ public record RoomQueue(String room, List<String> tokens) {
                 .setRoomId(id)
                 .setRoom(Room.newBuilder().addEvents(event).setCloseTime(close))
                 .build());
-    return new RoomQueue(room.getName(), List.copyOf(tokens));
+    return new RoomQueue(room.getName(), List.copyOf(tokens), Optional.empty());
+  }
+
+  /** The room's name, {@code rooms/…}. */
+  public String room() {
+    return room;
+  }
+
+  /** Lets some buyers come without an account. They find their links in this directory of mails. */
+  RoomQueue withSignUps(Path mails) {
+    return new RoomQueue(room, tokens, Optional.of(new Mailboxes(mails)));
   }
 
   /** Enters, and returns the buyer's place when the turn has come. Empty if it sold out before. */
   OptionalInt awaitTurn(Stranger stranger, int buyer) throws ShownError, InterruptedException {
     var browser = stranger.browser();
     var name = Map.of("name", room);
-    browser.logIn(tokens.get(buyer));
+    if (mailboxes.isPresent() && buyer % SIGNS_UP_EVERY == SIGNS_UP_EVERY - 1) {
+      stranger.signUp("newcomer-" + buyer + "@example.org", mailboxes.get());
+    } else {
+      stranger.resumeSession(tokens.get(buyer));
+    }
+    stranger.patiently(() -> findNoEntry(browser));
     var entry = stranger.patiently(() -> browser.call(ROOMS + "EnterRoom", name));
     int number = entry.path("number").asInt();
     while (true) {
@@ -81,6 +108,19 @@ public record RoomQueue(String room, List<String> tokens) {
         return OptionalInt.of(entry.path("place").asInt());
       }
       Thread.sleep(polled.pauseMs(number, System.currentTimeMillis(), ThreadLocalRandom.current()));
+    }
+  }
+
+  /** The page asks for the buyer's entry before it offers to enter. */
+  private boolean findNoEntry(StrangerBrowser browser) throws ShownError, InterruptedException {
+    try {
+      browser.call(ROOMS + "GetRoomEntry", Map.of("name", room));
+      return false;
+    } catch (ShownError e) {
+      if (!e.reason().equals("RESOURCE_NOT_FOUND")) {
+        throw e;
+      }
+      return true;
     }
   }
 }

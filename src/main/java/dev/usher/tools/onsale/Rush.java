@@ -19,6 +19,9 @@ import java.util.concurrent.TimeUnit;
 public final class Rush implements AutoCloseable {
   static final int MAX_VISITORS = 100_000;
 
+  /** Social networks and newsletters give each visitor's link a parameter of its own. */
+  private static final int TRACKED_EVERY = 5;
+
   /** How long somebody who does not buy looks at the map. */
   private static final Duration LOOK = Duration.ofSeconds(5);
 
@@ -136,7 +139,8 @@ public final class Rush implements AutoCloseable {
       var arrival = tally.arrive();
       var stranger = new Stranger(browser, event, provider, tally);
       // A node would close the second connection of somebody who waits in a room.
-      var page = stranger.openPage(arrival, room.isEmpty() || position > 0);
+      var query = number % TRACKED_EVERY == 0 ? "?fbclid=" + number : "";
+      var page = stranger.openPage(query, arrival, room.isEmpty() || position > 0);
       if (position > 0) {
         stranger.look(arrival, false);
         Thread.sleep(LOOK);

@@ -23,6 +23,9 @@ record Stranger(StrangerBrowser browser, String event, ProviderForms provider, R
   /** As often as the checkout asks about an unfinished payment. */
   private static final Duration POLL = Duration.ofMillis(1_500);
 
+  /** As often as the room's page asks whether the address has been confirmed. */
+  private static final Duration CONFIRMATION_POLL = Duration.ofSeconds(3);
+
   private static final Set<String> SOLD_OUT = Set.of("SOLD_OUT", "NOT_ENOUGH_ADJACENT_SEATS");
 
   @FunctionalInterface
@@ -46,8 +49,9 @@ record Stranger(StrangerBrowser browser, String event, ProviderForms provider, R
   }
 
   /** Returns when the page was there. */
-  Duration openPage(Duration arrival, boolean withLogo) throws ShownError, InterruptedException {
-    patiently(() -> browser.openPage("/" + event, withLogo));
+  Duration openPage(String query, Duration arrival, boolean withLogo)
+      throws ShownError, InterruptedException {
+    patiently(() -> browser.openPage("/" + event + query, withLogo));
     var shown = tally.sawPage(arrival);
     var venue =
         patiently(() -> browser.callCached(CATALOG + "GetEvent", Map.of("name", event)))
@@ -70,6 +74,44 @@ record Stranger(StrangerBrowser browser, String event, ProviderForms provider, R
       patiently(() -> browser.watch(BOOKING + "WatchSeats", request));
       patiently(browser::loadOtherPages);
     }
+  }
+
+  /** The calls with which a page begins for somebody who is logged in. */
+  void resumeSession(String token) throws ShownError, InterruptedException {
+    browser.logIn(token);
+    readUser();
+    patiently(() -> browser.call(BOOKING + "ListHolds", Map.of("parent", "events/-")));
+  }
+
+  private void readUser() throws ShownError, InterruptedException {
+    patiently(() -> browser.call(AUTH + "GetUser", Map.of("name", "users/me")));
+  }
+
+  /** Makes an account, and confirms its address by the mailed link. */
+  void signUp(String email, Mailboxes mailboxes) throws ShownError, InterruptedException {
+    var account = Map.of("email", email, "password", newId(), "displayName", "Buyer");
+    patiently(
+        () -> {
+          try {
+            return browser.call(AUTH + "SignUp", account);
+          } catch (ShownError e) {
+            if (!e.reason().equals("USER_EXISTS")) {
+              throw e;
+            }
+            // The answer to an earlier attempt was lost.
+            var login = Map.of("email", email, "password", account.getOrDefault("password", ""));
+            return browser.call(AUTH + "CreateSession", login);
+          }
+        });
+    var token = Optional.<String>empty();
+    while (token.isEmpty()) {
+      Thread.sleep(CONFIRMATION_POLL);
+      token = mailboxes.confirmationToken(email);
+      readUser();
+    }
+    var link = Map.of("token", token.get());
+    patiently(() -> browser.call(AUTH + "ConfirmEmail", link));
+    readUser();
   }
 
   void becomeGuest() throws ShownError, InterruptedException {

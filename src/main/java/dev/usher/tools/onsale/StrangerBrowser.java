@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * The browser of one visitor, with an address, a cookie and connections of its own. As the pages
@@ -31,7 +32,9 @@ final class StrangerBrowser implements AutoCloseable {
   private static final long MS_PER_PLACE = 20;
   private static final long MAX_MORE_MS = 40_000;
   private static final long GIVE_UP_MS = 30_000;
-  private static final long PAUSE_MS = 200;
+  private static final long FIRST_PAUSE_MS = 100;
+  private static final long MAX_PAUSE_MS = 2_000;
+  private static final long MIN_ATTEMPT_MS = 2_000;
 
   /** How long a person waits in front of a blank page. */
   private static final long PAGE_MS = 120_000;
@@ -107,9 +110,13 @@ final class StrangerBrowser implements AutoCloseable {
 
   private void aimAtNode() {
     var server = shop.servers().get(node);
-    int first = route;
     calls = new BrowserConnection(network, server, shop.usesTls());
     stream = shop.usesTls() ? calls : new BrowserConnection(network, server, false);
+    beginRoute();
+  }
+
+  private void beginRoute() {
+    int first = route;
     questions =
         new BrowserQuestions(
             network,
@@ -133,8 +140,16 @@ final class StrangerBrowser implements AutoCloseable {
 
   JsonNode callCached(String method, Map<String, ?> message)
       throws ShownError, InterruptedException {
-    return retry(
-        timeoutMs -> json(read(() -> sendGet(cached(method, message), timeoutMs + graceMs))));
+    try {
+      var answer = json(read(() -> sendGet(cached(method, message), ATTEMPT_MS + graceMs)));
+      graceMs = MIN_GRACE_MS;
+      return answer;
+    } catch (IOException | ShownError e) {
+      if (e instanceof SocketTimeoutException) {
+        graceMs = Math.min(MAX_GRACE_MS, 2 * graceMs + ATTEMPT_MS);
+      }
+      return call(method, message);
+    }
   }
 
   /**
@@ -283,7 +298,9 @@ final class StrangerBrowser implements AutoCloseable {
   private <T> T retry(Attempt<T> attempt) throws ShownError, InterruptedException {
     long moreMs = 0;
     long startNanos = System.nanoTime();
+    long pauseMs = FIRST_PAUSE_MS;
     while (true) {
+      long attemptNanos = System.nanoTime();
       ShownError error;
       try {
         var answer = attempt.make(ATTEMPT_MS + moreMs);
@@ -306,7 +323,10 @@ final class StrangerBrowser implements AutoCloseable {
       if (error.place > 0) {
         tally.placeShown();
         moreMs = Math.min(MAX_MORE_MS, error.place * MS_PER_PLACE);
+        Thread.sleep(
+            Duration.ofMillis(MIN_ATTEMPT_MS).minusNanos(System.nanoTime() - attemptNanos));
         startNanos = System.nanoTime();
+        pauseMs = FIRST_PAUSE_MS;
         continue;
       }
       if (!error.isUnavailable) {
@@ -315,13 +335,19 @@ final class StrangerBrowser implements AutoCloseable {
       route += questions.placesToGo();
       node = (node + questions.placesToGo()) % shop.servers().size();
       boolean isBusy = questions.isBusy();
-      close();
-      aimAtNode();
+      if (shop.servers().size() > 1) {
+        close();
+        aimAtNode();
+      } else {
+        questions.streamClosed();
+        beginRoute();
+      }
       questions.setBusy(isBusy);
       if (Duration.ofNanos(System.nanoTime() - startNanos).toMillis() > GIVE_UP_MS + moreMs) {
         throw error;
       }
-      Thread.sleep(PAUSE_MS);
+      Thread.sleep(ThreadLocalRandom.current().nextLong(pauseMs / 2, pauseMs));
+      pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS);
     }
   }
 
