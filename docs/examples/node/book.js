@@ -9,12 +9,14 @@ import { loadSync } from '@grpc/proto-loader';
 /** @import { MessageTypeDefinition as Message, ServiceDefinition } from '@grpc/proto-loader' */
 /** @typedef {{ name: string, state: string }} Booking */
 /** @typedef {{ reason: string, metadata: Record<string, string> }} ErrorInfo */
+/** @typedef {{ retryDelay?: { seconds: unknown } }} RetryInfo */
 /** @typedef {{ details: { type_url: string, value: Buffer }[] }} Status */
 
 const protos = ['usher/booking/v1/booking_service.proto', 'google/rpc/status.proto', 'google/rpc/error_details.proto'];
 const api = loadSync(protos, { includeDirs: ['proto'], enums: String, defaults: true });
 const statusType = /** @type {Message<object, Status>} */ (api['google.rpc.Status']);
 const infoType = /** @type {Message<object, ErrorInfo>} */ (api['google.rpc.ErrorInfo']);
+const retryType = /** @type {Message<object, RetryInfo>} */ (api['google.rpc.RetryInfo']);
 const service = /** @type {ServiceDefinition} */ (api['usher.booking.v1.BookingService']);
 const BookingService = grpc.makeGenericClientConstructor(service, 'BookingService');
 
@@ -32,30 +34,31 @@ const bookings = new BookingService(target, credentials, {
 const createBooking = promisify(bookings.createBooking.bind(bookings));
 const authorization = grpc.Metadata.fromHttp2Headers({ authorization: `Bearer ${token}` });
 
-/** Returns an empty reason if the error does not come from Usher, as when the connection breaks. */
-function errorInfo(/** @type {grpc.ServiceError} */ error) {
+/** Returns no bytes if the error does not come from Usher, as when the connection breaks. */
+function detail(/** @type {grpc.ServiceError} */ error, /** @type {string} */ type) {
   const [status = ''] = error.metadata.get('grpc-status-details-bin');
   const { details } = statusType.deserialize(Buffer.from(status));
-  const info = details.find((detail) => detail.type_url.endsWith('/google.rpc.ErrorInfo'));
-  return infoType.deserialize(info?.value ?? Buffer.alloc(0));
+  return details.find((each) => each.type_url.endsWith(`/google.rpc.${type}`))?.value ?? Buffer.alloc(0);
 }
 
-/** Repeats the same request until it has an outcome. */
+/** Repeats the same request until it has an outcome, with pauses that grow. */
 async function book(/** @type {object} */ request) {
-  while (true) {
+  for (let seconds = 1; ; seconds = Math.min(2 * seconds, 16)) {
     try {
       const { state, name } = await createBooking(request, authorization, { deadline: Date.now() + 10_000 });
       if (['STATE_CONFIRMED', 'STATE_CANCELLED', 'STATE_PAYMENT_FAILED'].includes(state)) return `${state} ${name}`;
     } catch (thrown) {
       const error = /** @type {grpc.ServiceError} */ (thrown);
-      const { reason, metadata } = errorInfo(error);
+      const { reason, metadata } = infoType.deserialize(detail(error, 'ErrorInfo'));
       if (metadata.final === 'true') return `REFUSED ${reason}`;
       const temporary = [grpc.status.UNAVAILABLE, grpc.status.DEADLINE_EXCEEDED].includes(error.code);
       // An earlier attempt may still book, so keep the request id.
       if (!temporary && !['', 'OVERLOADED', 'RATE_LIMITED'].includes(reason)) throw error;
       console.error(`Repeating after ${error.message}`);
+      const { retryDelay } = retryType.deserialize(detail(error, 'RetryInfo'));
+      seconds = Math.max(seconds, Number(retryDelay?.seconds ?? 0));
     }
-    await setTimeout(1000);
+    await setTimeout(1000 * seconds * (1 + Math.random() / 2));
   }
 }
 

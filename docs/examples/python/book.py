@@ -1,17 +1,20 @@
 """Books a seat for each line of input: REQUEST_ID EVENT SEAT CARD."""
 
 import os
+import random
 import sys
 import time
 from pathlib import Path
+from typing import TypeVar
 
 import grpc
-from google.rpc.error_details_pb2 import ErrorInfo
+from google.rpc.error_details_pb2 import ErrorInfo, RetryInfo
 from grpc_status import rpc_status
 from usher.booking.v1.booking_service_pb2 import Booking, CreateBookingRequest
 from usher.booking.v1.booking_service_pb2_grpc import BookingServiceStub
 
 AUTHORIZATION = [("authorization", f"Bearer {os.environ['USHER_TOKEN']}")]
+Detail = TypeVar("Detail", ErrorInfo, RetryInfo)
 
 
 def connect(target: str, ca_file: str | None) -> grpc.Channel:
@@ -29,30 +32,33 @@ def connect(target: str, ca_file: str | None) -> grpc.Channel:
     return grpc.secure_channel(target, grpc.ssl_channel_credentials(Path(ca_file).read_bytes()), options)
 
 
-def error_info(error: grpc.RpcError) -> ErrorInfo:
-    """Returns an empty reason if the error does not come from Usher, as when the connection breaks."""
-    info, status = ErrorInfo(), rpc_status.from_call(error)
-    for detail in status.details if status else []:
-        detail.Unpack(info)
-    return info
+def detail(error: grpc.RpcError, wanted: Detail) -> Detail:
+    """Leaves the message empty if the error does not come from Usher, as when the connection breaks."""
+    status = rpc_status.from_call(error)
+    for packed in status.details if status else []:
+        packed.Unpack(wanted)
+    return wanted
 
 
 def book(bookings: BookingServiceStub, request: CreateBookingRequest) -> str:
-    """Repeats the same request until it has an outcome."""
+    """Repeats the same request until it has an outcome, with pauses that grow."""
+    pause = 0.5
     while True:
+        pause = min(2 * pause, 16)
         try:
             booking: Booking = bookings.CreateBooking(request, metadata=AUTHORIZATION, timeout=10)
             if booking.state in (Booking.STATE_CONFIRMED, Booking.STATE_CANCELLED, Booking.STATE_PAYMENT_FAILED):
                 return f"{Booking.State.Name(booking.state)} {booking.name}"
         except grpc.RpcError as error:
-            info = error_info(error)
+            info, retry = detail(error, ErrorInfo()), detail(error, RetryInfo())
             if info.metadata.get("final") == "true":
                 return f"REFUSED {info.reason}"
             temporary = error.code() in (grpc.StatusCode.UNAVAILABLE, grpc.StatusCode.DEADLINE_EXCEEDED)
             if not temporary and info.reason not in ("", "OVERLOADED", "RATE_LIMITED"):
                 raise  # An earlier attempt may still book, so keep the request id.
             print(f"Repeating after {error.code().name}: {error.details()}", file=sys.stderr)
-        time.sleep(1)
+            pause = max(pause, retry.retry_delay.seconds)
+        time.sleep(pause * random.uniform(1, 1.5))
 
 
 if __name__ == "__main__":

@@ -1,4 +1,5 @@
 /** Decides on scans for one event: by the cluster if it answers in time, and otherwise alone. */
+import { notePress } from '../shared/idle.js';
 import { newRequestId } from '../shared/ids.js';
 import { serverNow } from '../shared/rpc.js';
 import { Store } from '../shared/store.js';
@@ -154,6 +155,8 @@ export class Entrance {
 
   /** @type {(scan: ScanJson) => Promise<Verdict>} */
   async #ask(scan) {
+    // Somebody waits, although the camera needs no press.
+    notePress();
     const { outcome, reason, ticket } = await gateCall(
       'gate.GateService',
       'ScanTicket',

@@ -1,5 +1,5 @@
-import { onPlace } from './line.js';
 import { html, useEffect, useState } from './preact.js';
+import { NO_PLACE, onPlace } from './repetition.js';
 import { onConnection } from './rpc.js';
 import { w } from './words.js';
 
@@ -7,7 +7,7 @@ import { w } from './words.js';
 const QUIET_MS = 700;
 const MOVED_MS = 8_000;
 
-/** One quiet line while the page looks for a node that answers, and when it has moved to another; or its place in line. */
+/** One quiet line while the page looks for a node that answers, and when it has moved to another; or that it waits. */
 export function Connection() {
   const [word, setWord] = useState(/** @type {'connectionLost' | 'connectionMoved' | ''} */ (''));
   const [hasFault, setFault] = useState(false);
@@ -29,5 +29,6 @@ export function Connection() {
   const [place, setPlace] = useState(0);
   useEffect(() => onPlace(setPlace), []);
   const fault = hasFault && `${w.pageFault.title}. ${w.pageFault.text}`;
-  return html`<p class="connection" role="status">${place ? w.inLine(place) : fault || (word && w[word])}</p>`;
+  const wait = place === NO_PLACE ? w.mustWait : place && w.inLine(place);
+  return html`<p class="connection" role="status">${wait || fault || (word && w[word])}</p>`;
 }

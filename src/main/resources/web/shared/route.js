@@ -1,12 +1,17 @@
 /** The way to the node that this page calls, and the change to another one. */
+import { noteLoad } from './load.js';
 import { SilenceWatch } from './silence.js';
 
 const QUESTION_MS = 10_000;
 
 let nodes = [globalThis.location?.origin ?? ''];
 
-/** @param {Response} response */
-export const tellsOfLoad = (response) => ['crowd', 'rush'].includes(response.headers.get('usher-load') ?? '');
+let prefix = '';
+
+/** Tells the proxy that this page is a visitor's, and can wait there in a rush. The staff's pages do not wait. */
+export function callAsShop() {
+  prefix = 'shop-';
+}
 
 /** A node's address, with the number by which a proxy at that address chooses the node. */
 export class Route {
@@ -14,7 +19,7 @@ export class Route {
   /** Is aborted when the node has fallen silent. */
   left = this.#left.signal;
   watch = new SilenceWatch(
-    (places) => this.#further(places).#isReady(this),
+    (places) => this.#further(places).#isReady(this.left),
     (places) => {
       this.leave(places);
       this.#left.abort();
@@ -42,29 +47,30 @@ export class Route {
    * @returns {Record<string, string>}
    */
   headers(key) {
-    if (!key) return { 'usher-page': `${this.number}` };
+    if (!key) return { 'usher-page': `${prefix}${this.number}` };
     const isOwnOrigin = this.node === globalThis.location?.origin;
     return { authorization: `Bearer ${key}`, ...(isOwnOrigin && { 'usher-route': `${this.number}` }) };
   }
 
   /** @param {number} places */
   #further(places) {
-    const next = new Route(nodes[(nodes.indexOf(this.node) + places) % nodes.length], this.number + places);
-    next.watch.isBusy = this.watch.isBusy;
-    return next;
+    return new Route(nodes[(nodes.indexOf(this.node) + places) % nodes.length], this.number + places);
   }
 
-  /** @param {Route} asker */
-  async #isReady(asker) {
+  /** @param {AbortSignal} left ends the question, which takes the room of a call at the proxy */
+  async #isReady(left) {
+    const end = new AbortController();
+    left.addEventListener('abort', () => end.abort(), { signal: end.signal });
+    setTimeout(() => end.abort(), QUESTION_MS);
     const response = await fetch(`${this.node}/grpc.health.v1.Health/Check`, {
       method: 'POST',
       headers: { 'content-type': 'application/json', ...this.headers() },
       body: '{}',
-      signal: AbortSignal.timeout(QUESTION_MS),
+      signal: end.signal,
       // As for a call, so that the browser takes the same connection.
       credentials: 'include',
     });
-    asker.watch.isBusy ||= tellsOfLoad(response);
+    noteLoad(response);
     return (await response.text()).includes('"SERVING"');
   }
 }

@@ -1,6 +1,7 @@
 /** The types of rpc.js. Services, methods and messages come from the protos; bin/check-scripts generates `@api`. */
 import type { Services } from '@api/services.js';
 import type { DescMessage, MessageJsonType } from '@bufbuild/protobuf';
+import type { Limits } from './repetition.js';
 
 type Service = keyof Services;
 
@@ -24,6 +25,10 @@ export class CallError extends Error {
   retryMs: number;
   /** The node has fallen silent, and the page has found another one that answers. */
   isSilence?: boolean;
+  /** The network has failed. */
+  isCut?: boolean;
+  /** The house has no room for the request, and has named the pause in `retryMs`. */
+  mustWait?: boolean;
 }
 
 export function fromNetwork<Result>(promise: Promise<Result>): Promise<Result>;
@@ -44,25 +49,17 @@ export function call<S extends Service, M extends keyof Calls<S>>(
   service: S,
   method: M,
   message?: Input<Calls<S>[M]>,
-  options?: {
-    timeoutMs?: number;
-    attemptMs?: number;
-    graceMs?: number;
-    signal?: AbortSignal;
-    onRetry?: (error: unknown) => void;
-    isOnce?: boolean;
-    link?: string;
-    key?: string;
-  },
+  options?: Limits & { link?: string; key?: string },
 ): Promise<Output<Calls<S>[M]>>;
 
 export function callCached<S extends Service, M extends keyof Calls<S>>(
   service: S,
   method: M,
   message: Input<Calls<S>[M]>,
+  options?: Limits,
 ): Promise<Output<Calls<S>[M]>>;
 
-export function readCached<Json>(path: string, cache: RequestCache): Promise<Json | undefined>;
+export function readCached<Json>(path: string, cache: RequestCache, options?: Limits): Promise<Json>;
 
 export function callNode<S extends Service, M extends keyof Calls<S>>(
   node: string,

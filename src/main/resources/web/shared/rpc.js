@@ -10,22 +10,28 @@
  *
  * A node that cannot be reached, is silent or answers "unavailable" is left for the next one (route.js), and the call is
  * repeated there. Give every change a requestId, so that its repetition is not a second change.
- * In a rush a node answers with the call's place in its line. The call is repeated there, and line.js reports the place.
+ * In a rush a node answers with the call's place in its line, or the proxy names a pause. The call then waits, and keeps
+ * its node. repetition.js decides when a request is repeated, and reports the place.
  * onConnection tells when the page is looking for a node and when it has moved to another.
  * Only a failure of the network counts as a lost connection: an error of a script is thrown as it is, and not retried.
  * Fields with default values are missing in answers, and 64-bit numbers are strings (proto3 JSON).
  */
 import { readDetails } from './error-details.js';
-import { grace, inLine, placeOf } from './line.js';
-import { Route, currentRoute, hasSeveralNodes, returnToFirstNode, setNodes, tellsOfLoad } from './route.js';
+import { isIdle } from './idle.js';
+import { load, noteLoad, noteTimeout } from './load.js';
+import { Failures, NO_PLACE, isTemporary, isWait, pause, placeOf, repeat, showPlace } from './repetition.js';
+import { Route, currentRoute, hasSeveralNodes, returnToFirstNode, setNodes } from './route.js';
 
 export { returnToFirstNode, setNodes };
 
-const ATTEMPT_MS = 8_000;
-const FIRST_PAUSE_MS = 100;
-const MAX_PAUSE_MS = 2_000;
-/** Idle streams send a keep-alive about every 15 s. */
+const NODE_CALL_MS = 8_000;
 const SILENCE_MS = 45_000;
+/** An idle watch sends a keep-alive at least every 15 s. */
+const WATCH_SILENCE_MS = 16_500;
+/** The proxy may choose the silent node again, so the first attempts after a silence get little time. */
+const AFTER_SILENCE_MS = [1_500, 3_000];
+/** A stream that ends sooner does not end the failures before it. */
+const LASTING_STREAM_MS = 10_000;
 const MAX_MESSAGE_BYTES = 8 << 20;
 /** Sending more can keep a slow connection busy for seconds. */
 const LARGE_REQUEST_LENGTH = 16 << 10;
@@ -47,7 +53,7 @@ export class CallError extends Error {
 const noAnswer = () => new CallError({ code: 'unavailable', message: 'No node answers.' });
 
 /** Marks the failure of a fetch, or of reading its body. A browser reports it as a TypeError, like a fault in a script. */
-export const fromNetwork = (promise) => promise.catch(() => Promise.reject(noAnswer()));
+export const fromNetwork = (promise) => promise.catch(() => Promise.reject(Object.assign(noAnswer(), { isCut: true })));
 
 /** An error that the browser raised in a script, unlike a refusal or a message for the reader. */
 export const isScriptError = (error) =>
@@ -69,10 +75,10 @@ export function onConnection(listener) {
 /** The server's time. Deadlines count by it, whatever the clock of this device says. */
 export const serverNow = () => Date.now() + clockOffsetMs;
 
-function failed(route) {
-  route.leave();
-  report(true);
-}
+/** The proxy may answer reads from its cache while calls fail, so each kind counts its own failures. */
+const failedCalls = new Failures();
+const failedReads = new Failures();
+globalThis.addEventListener?.('online', () => [failedCalls, failedReads].forEach((failures) => failures.end()));
 
 function report(isLost) {
   if (lost === isLost) return;
@@ -87,19 +93,6 @@ function readClock(response, sentMs) {
   if (Math.abs(offset - clockOffsetMs) > 1_000) clockOffsetMs = offset;
 }
 
-const pause = (ms, signal) =>
-  new Promise((resolve) => {
-    const timer = setTimeout(resolve, ms * (0.5 + Math.random() / 2));
-    signal?.addEventListener(
-      'abort',
-      () => {
-        clearTimeout(timer);
-        resolve();
-      },
-      { once: true },
-    );
-  });
-
 async function post(route, service, method, contentType, body, timeoutMs, signal, { link, key } = {}) {
   const sentMs = Date.now();
   const headers = { 'content-type': contentType, ...route.headers(key) };
@@ -113,17 +106,27 @@ async function post(route, service, method, contentType, body, timeoutMs, signal
     credentials: 'include',
     cache: 'no-store',
   });
-  // A crowd opens its streams at once, before any page has heard that the house is busy. So only calls are watched.
-  const wait = body.length > LARGE_REQUEST_LENGTH ? 'transfer' : 'call';
-  const response = await (timeoutMs ? route.watch.during(wait, fromNetwork(sent)) : fromNetwork(sent));
-  route.watch.isBusy = tellsOfLoad(response);
+  const response = await fromNetwork(sent);
+  noteLoad(response, true);
   route.watch.heard();
   readClock(response, sentMs);
-  grace.reset();
   return response;
 }
 
-const isTemporary = (error) => error.code === 'unavailable';
+/** The error of a response that is no success. Its body may be a text, or a page of the proxy. */
+async function errorOf(response) {
+  const body = await response.json().catch(() => undefined);
+  const error = body?.code ? new CallError(body) : noAnswer();
+  const namedMs = 1_000 * Number(response.headers.get('retry-after')) || 0;
+  error.retryMs = Math.max(error.retryMs, namedMs);
+  error.mustWait = namedMs > 0 && response.headers.get('usher-load') === 'rush';
+  return error;
+}
+
+async function answerOf(route, response) {
+  if (!response.ok) throw await errorOf(response);
+  return route.watch.during('transfer', fromNetwork(response.json()));
+}
 
 /** A controller that is also aborted by any of the signals. Abort it after use, so that they let go of it. */
 function endedBy(...signals) {
@@ -136,109 +139,87 @@ function endedBy(...signals) {
 }
 
 /**
+ * Makes one attempt at the current node, and leaves that node if the attempt fails.
+ *
+ * @param send gets the route and a signal, and returns the answer
+ * @param options keepsRoute: the proxy chooses a node for the request, whatever the route is
+ */
+async function attempt(limitMs, send, { signal, keepsRoute }) {
+  const route = currentRoute();
+  const end = endedBy(signal, route.left);
+  let isLate = false;
+  const timer = setTimeout(() => {
+    isLate = true;
+    end.abort();
+  }, limitMs);
+  try {
+    const answer = await send(route, end.signal);
+    report(false);
+    return answer;
+  } catch (error) {
+    if (signal?.aborted) throw error;
+    if (isLate) noteTimeout();
+    if (isTemporary(error)) {
+      error.isCut &&= !isLate;
+      error.isSilence = route.left.aborted;
+      if (!error.mustWait && !keepsRoute) route.leave();
+    }
+    report(isTemporary(error) && !isWait(error));
+    throw error;
+  } finally {
+    clearTimeout(timer);
+    end.abort();
+  }
+}
+
+/**
  * Calls a method and returns its response.
  *
  * @param service for example 'booking.BookingService'
- * @param options timeoutMs: limit for all attempts together (default 30 s);
- *   attemptMs: for one of them; signal: an AbortSignal; onRetry(error): before each repetition;
- *   graceMs: a fixed wait beyond attemptMs, in place of the one that grows (line.js);
- *   isOnce: the caller repeats the call itself, and its next call goes to the next node;
- *   link, key: the token of a booking's link, or an API key, in place of the session
+ * @param options the `Limits` of repetition.js; link, key: the token of a booking's link, or an API key, in place of the
+ *   session
  * @throws CallError for a refusal, and with code 'unavailable' when no node answered in time
  */
 export async function call(service, method, message = {}, options = {}) {
-  const { timeoutMs = 30_000, attemptMs = ATTEMPT_MS } = options;
-  return inLine((moreMs) =>
-    callAnyNode(service, method, message, { ...options, timeoutMs: timeoutMs + moreMs, attemptMs: attemptMs + moreMs }),
-  );
+  const body = JSON.stringify(message);
+  const wait = body.length > LARGE_REQUEST_LENGTH ? 'transfer' : !isIdle() && 'call';
+  return repeat(failedCalls, options, (limitMs, graceMs) => {
+    const send = async (route, signal) => {
+      const sent = post(route, service, method, 'application/json', body, limitMs, signal, options);
+      return answerOf(route, await (wait ? route.watch.during(wait, sent) : sent));
+    };
+    return attempt(limitMs + graceMs, send, options);
+  });
 }
 
-async function callAnyNode(service, method, message, options) {
-  const { timeoutMs, attemptMs, signal, onRetry, isOnce, link, key } = options;
-  const endMs = Date.now() + timeoutMs;
-  for (let pauseMs = FIRST_PAUSE_MS; ; pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS)) {
-    const route = currentRoute();
-    const limitMs = Math.max(1, Math.min(attemptMs, endMs - Date.now()));
-    const graceMs = options.graceMs ?? grace.ms;
-    const timeout = AbortSignal.timeout(limitMs + graceMs);
-    const attempt = endedBy(signal, timeout, route.left);
-    try {
-      const response = await post(
-        route,
-        service,
-        method,
-        'application/json',
-        JSON.stringify(message),
-        limitMs,
-        attempt.signal,
-        { link, key },
-      );
-      const answer = await route.watch.during('transfer', fromNetwork(response.json()));
-      if (!response.ok) throw new CallError(answer);
-      report(false);
-      return answer;
-    } catch (error) {
-      if (signal?.aborted) throw error;
-      if (!isTemporary(error)) {
-        report(false);
-        throw error;
-      }
-      if (timeout.aborted) {
-        grace.grow(graceMs);
-        // The questions have found no better node.
-        route.watch.isBusy = true;
-      }
-      failed(route);
-      error.isSilence = route.left.aborted;
-      if (isOnce || Date.now() + pauseMs >= endMs) throw error;
-      onRetry?.(error);
-      await pause(pauseMs, signal);
-    } finally {
-      attempt.abort();
-    }
-  }
-}
-
-/** Calls a method whose response browsers and proxies may keep. There is no session in it. */
-export async function callCached(service, method, message) {
+/** As `call`, for a method whose response browsers and proxies may keep. There is no session in it. */
+export function callCached(service, method, message, options) {
   const query = new URLSearchParams({ encoding: 'json', message: JSON.stringify(message) });
   // A reload must show a change.
   const cache = ['GetEvent', 'GetVenue', 'ListSeats'].includes(method) ? 'no-cache' : 'default';
-  const answer = await readCached(`/usher.${service.replace('.', '.v1.')}/${method}?${query}`, cache);
-  // The ordinary call finds another node, and has the reason of a refusal.
-  return answer ?? call(service, method, message);
+  return readCached(`/usher.${service.replace('.', '.v1.')}/${method}?${query}`, cache, options);
 }
 
-/** Reads public JSON at the page's node. Returns nothing if that fails. */
-export async function readCached(path, cache) {
-  const route = currentRoute();
-  const graceMs = grace.ms;
-  const timeout = AbortSignal.timeout(ATTEMPT_MS + graceMs);
-  const attempt = endedBy(timeout, route.left);
-  try {
-    const sent = fetch(route.node + path, { credentials: 'omit', cache, signal: attempt.signal });
-    // With one address, a question would find no better node: a proxy does that by itself.
-    const response = await (hasSeveralNodes() ? route.watch.during('call', sent) : sent);
-    // The response may be another node's, so it cannot tell that this one is calm.
-    route.watch.isBusy ||= tellsOfLoad(response);
-    grace.reset();
-    if (response.ok) return await route.watch.during('transfer', response.json());
-  } catch {
-    if (timeout.aborted) grace.grow(graceMs);
-  } finally {
-    attempt.abort();
-  }
-  return undefined;
+/** Reads public JSON. It stays a GET when it is repeated, so a proxy can answer every attempt. */
+export function readCached(path, cache, options = {}) {
+  // With one address, another route would find no better node: a proxy does that by itself.
+  const keepsRoute = !hasSeveralNodes();
+  const isWatched = !keepsRoute && !isIdle();
+  const send = async (route, signal) => {
+    const sent = fromNetwork(fetch(route.node + path, { credentials: 'omit', cache, signal }));
+    const response = await (isWatched ? route.watch.during('call', sent) : sent);
+    noteLoad(response);
+    return answerOf(route, response);
+  };
+  return repeat(failedReads, options, (limitMs, graceMs) => attempt(limitMs + graceMs, send, { ...options, keepsRoute }));
 }
 
 /** Calls a method of one node, and no other. */
 export async function callNode(node, service, method, message = {}) {
   const body = JSON.stringify(message);
   const route = new Route(node, currentRoute().number);
-  const response = await post(route, service, method, 'application/json', body, ATTEMPT_MS, AbortSignal.timeout(ATTEMPT_MS));
-  const answer = await fromNetwork(response.json());
-  if (!response.ok) throw new CallError(answer);
-  return answer;
+  const signal = AbortSignal.timeout(NODE_CALL_MS);
+  return answerOf(route, await post(route, service, method, 'application/json', body, NODE_CALL_MS, signal));
 }
 
 /**
@@ -250,55 +231,72 @@ export async function callNode(node, service, method, message = {}) {
  */
 export function stream(service, method, request, { onMessage, onError = () => false }) {
   const closed = new AbortController();
+  const failures = new Failures();
   (async () => {
-    let pauseMs = FIRST_PAUSE_MS;
+    let hurriedMs = [];
     while (!closed.signal.aborted) {
       const route = currentRoute();
+      const silenceMs = load.state === 'calm' && method.startsWith('Watch') ? WATCH_SILENCE_MS : SILENCE_MS;
+      const shortMs = load.state === 'calm' && hurriedMs.shift();
+      const limits = { openMs: shortMs || silenceMs, silenceMs };
+      let openedMs = Infinity;
+      let failure = noAnswer();
       try {
-        await read(route, service, method, request(), closed.signal, (message) => {
-          pauseMs = FIRST_PAUSE_MS;
-          onMessage(message);
+        await read(route, service, method, request(), closed.signal, limits, onMessage, () => {
+          openedMs = Date.now();
+          showPlace(closed, 0);
         });
       } catch (error) {
-        if (closed.signal.aborted) return;
+        if (closed.signal.aborted) break;
         if (!(error instanceof CallError)) {
           onError(error);
           listeners.forEach((listener) => listener({ lost: false, node: route.node, isBroken: true }));
           throw error;
         }
-        if (isTemporary(error)) failed(route);
-        else if (!placeOf(error) && !onError(error)) return;
+        failure = error;
+        if (error.code === 'unavailable') {
+          if (!error.mustWait) route.leave();
+          showPlace(closed, isWait(error) ? NO_PLACE : 0);
+          report(!isWait(error));
+        } else if (!placeOf(error) && !onError(error)) break;
       }
-      await pause(pauseMs, closed.signal);
-      pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS);
+      if (Date.now() - openedMs > LASTING_STREAM_MS) {
+        failures.end();
+        hurriedMs = failure.isSilence ? [...AFTER_SILENCE_MS] : [];
+      } else if (shortMs && failure.isSilence) failures.end();
+      const pauseMs = failures.add(failure, false);
+      await pause(pauseMs, closed.signal, failure.mustWait ? undefined : failedCalls.ended);
     }
+    showPlace(closed, 0);
   })();
   return () => closed.abort();
 }
 
-async function read(route, service, method, message, closed, onMessage) {
-  const silence = endedBy(closed, route.left);
-  let timer = setTimeout(() => silence.abort(), SILENCE_MS);
+async function read(route, service, method, message, closed, { openMs, silenceMs }, onMessage, onOpen) {
+  const end = endedBy(closed, route.left);
+  let isSilence = false;
+  let timer;
+  const expect = (withinMs) => {
+    clearTimeout(timer);
+    timer = setTimeout(() => {
+      isSilence = true;
+      end.abort();
+    }, withinMs);
+  };
   try {
-    const response = await post(
-      route,
-      service,
-      method,
-      'application/connect+json',
-      envelope(message),
-      0,
-      silence.signal,
-    );
-    if (!response.ok) throw new CallError(await fromNetwork(response.json()));
+    expect(openMs);
+    const response = await post(route, service, method, 'application/connect+json', envelope(message), 0, end.signal);
+    if (!response.ok) throw await errorOf(response);
     report(false);
+    onOpen();
     const reader = response.body.getReader();
     let rest = new Uint8Array();
     for (;;) {
-      const { done, value } = await route.watch.during('stream', fromNetwork(reader.read()));
+      // A busy node may be late with its keep-alive.
+      expect(load.state === 'busy' ? SILENCE_MS : silenceMs);
+      const { done, value } = await fromNetwork(reader.read());
       if (done) throw noAnswer();
       route.watch.heard();
-      clearTimeout(timer);
-      timer = setTimeout(() => silence.abort(), SILENCE_MS);
       rest = concat(rest, value);
       for (let size; rest.length >= 5 && rest.length >= (size = 5 + messageSize(rest)); rest = rest.subarray(size)) {
         const content = JSON.parse(new TextDecoder().decode(rest.subarray(5, size)));
@@ -309,9 +307,11 @@ async function read(route, service, method, message, closed, onMessage) {
         onMessage(content);
       }
     }
+  } catch (error) {
+    throw isSilence ? Object.assign(noAnswer(), { isSilence }) : error;
   } finally {
     clearTimeout(timer);
-    silence.abort();
+    end.abort();
   }
 }
 

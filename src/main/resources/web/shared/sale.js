@@ -9,6 +9,7 @@
 import { lastPart } from './ids.js';
 import { FREE, HELD, Plan, changeStates, seatStates } from './plan.js';
 import { call, callCached, stream } from './rpc.js';
+import { callPublic } from './session.js';
 import { nanos } from './words.js';
 
 /** How often a page without a stream reads the map. */
@@ -18,7 +19,7 @@ const POLL_MS = 5_000;
 const asAnybody = (read) => read().catch((error) => (error.code === 'unauthenticated' ? read() : Promise.reject(error)));
 
 const readEvent = (name, isPublic) =>
-  asAnybody(() => (isPublic ? callCached : call)('catalog.CatalogService', 'GetEvent', { name }));
+  asAnybody(() => (isPublic ? callPublic : call)('catalog.CatalogService', 'GetEvent', { name }));
 
 export class Sale {
   event = null;
@@ -39,7 +40,7 @@ export class Sale {
   #isPublic;
   /** Settles the promise of the first map. */
   #first;
-  #polledMs = 0;
+  #nextPollMs = 0;
   #isOutdated = false;
 
   /**
@@ -78,11 +79,16 @@ export class Sale {
 
   /** Reads the cached map, unless a stream keeps it live or it has just been read. Never fails. */
   async poll() {
-    if (this.#revision !== '0' || Date.now() - this.#polledMs < POLL_MS) return undefined;
-    this.#polledMs = Infinity;
+    if (this.#revision !== '0' || Date.now() < this.#nextPollMs) return undefined;
+    this.#nextPollMs = Infinity;
     const request = { parent: this.name, mapOnly: true, allowStale: true };
-    const read = await asAnybody(() => callCached('booking.BookingService', 'ListSeats', request)).catch(this.#first.reject);
-    this.#polledMs = Date.now();
+    const options = { isOnce: Boolean(this.#planName) };
+    let pauseMs = POLL_MS;
+    const read = await asAnybody(() => callPublic('booking.BookingService', 'ListSeats', request, options)).catch((error) => {
+      pauseMs = Math.max(POLL_MS, error.retryMs ?? 0);
+      this.#first.reject(error);
+    });
+    this.#nextPollMs = Date.now() + pauseMs;
     // The stream may have opened meanwhile.
     if (read && this.#revision === '0') this.#receive({ map: read.map });
     return read;

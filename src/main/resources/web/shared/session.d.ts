@@ -1,5 +1,6 @@
 /** The types of session.js. */
 import type { UserJson } from '@api/auth/v1/auth_service_pb.js';
+import type { callCached } from './rpc.js';
 import type { Store } from './store.js';
 
 export const user: Store<UserJson | null>;
@@ -11,6 +12,8 @@ export function isAccount(person: UserJson | null): boolean;
 export function sendsMail(): Promise<boolean>;
 export function setUser(person: UserJson | null): void;
 export function loadUser(): Promise<void>;
+export function awaitUser(): Promise<void>;
+export const callPublic: typeof callCached;
 export function requireUser(): Promise<void>;
 export function changePassword(email: string, password: string, newPassword: string, totpCode?: string): Promise<void>;
 export function logOut(): Promise<void>;

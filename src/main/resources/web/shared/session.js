@@ -10,7 +10,7 @@
 import { loadConfig } from './config.js';
 import { newRequestId } from './ids.js';
 import { forgetBookings } from './kept-bookings.js';
-import { call } from './rpc.js';
+import { call, callCached } from './rpc.js';
 import { deviceStorage, siteData, tabStorage } from './storage.js';
 import { Store } from './store.js';
 import { language, w } from './words.js';
@@ -50,7 +50,20 @@ export function setUser(person) {
   user.set(person);
 }
 
-export async function loadUser() {
+let loading = null;
+
+export function loadUser() {
+  const read = readUser().finally(() => {
+    if (loading === read) loading = null;
+  });
+  loading = read;
+  return read;
+}
+
+/** Resolves when the user of this device's session is known, or cannot be read. */
+export const awaitUser = () => (user.value ? Promise.resolve() : (loading ?? loadUser()));
+
+async function readUser() {
   if (!deviceStorage.getItem(KEY)) return;
   const before = changes;
   try {
@@ -136,6 +149,12 @@ export function askForLogin({ why, mode } = {}) {
 }
 
 export const hasSession = () => Boolean(user.value || deviceStorage.getItem(KEY));
+
+/** As `callCached`. What the public cannot see, such as a draft, is read again with the session if there is one. */
+export const callPublic = (service, method, message, options) =>
+  callCached(service, method, message, options).catch((error) =>
+    error.code === 'not_found' && hasSession() ? call(service, method, message, options) : Promise.reject(error),
+  );
 
 async function requireLogin(why) {
   if (!(await askForLogin({ why }))) throw new SessionDeclined();

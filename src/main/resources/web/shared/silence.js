@@ -3,6 +3,7 @@
  * asks the node a cheap question. The node is silent if another one answers that question and it does not.
  * SilenceWatch.java does the same for commands.
  */
+import { load } from './load.js';
 
 const MIN_STEP_MS = 100;
 const MAX_STEP_MS = 2_000;
@@ -15,14 +16,14 @@ const LAST_CHANCE = 3;
 /**
  * What waits for the node. A large `transfer` delays the answer to a question, so the node is not judged during one.
  *
- * @typedef {'call' | 'stream' | 'transfer'} Wait
+ * @typedef {'call' | 'transfer'} Wait
  */
 
 /** It counts steps and not time, so a device that has slept takes nobody for silent. */
 export class SilenceWatch {
   #ask;
   #leave;
-  #waits = { call: 0, stream: 0, transfer: 0 };
+  #waits = { call: 0, transfer: 0 };
   #isRunning = false;
   #stepMs = MIN_STEP_MS;
   #elapsedMs = 0;
@@ -34,8 +35,6 @@ export class SilenceWatch {
    * @type {{ other?: { places: number, leaveAt: number } }}
    */
   #round = {};
-  /** Whether the house has a crowd or a rush. It then has no time for questions. */
-  isBusy = false;
 
   /**
    * @param {(places: number) => Promise<boolean>} ask whether the node that is so many places further is ready; it
@@ -53,8 +52,7 @@ export class SilenceWatch {
    * @param {Promise<Result>} promise
    */
   async during(wait, promise) {
-    // The question for an idle stream is not due before a second, and a call must not wait for that.
-    if (wait === 'call' && this.#waits.call === 0) this.#quiet = Math.max(0, this.#quiet);
+    if (wait === 'call' && this.#waits.call === 0) this.#beginRound(0);
     this.#waits[wait] += 1;
     if (!this.#isRunning) this.#run();
     try {
@@ -67,12 +65,12 @@ export class SilenceWatch {
   /** Something has come from the node. */
   heard() {
     if (this.#quiet <= 0) this.#stepMs = Math.max(MIN_STEP_MS, this.#stepMs / 2);
-    this.#beginRound(this.#waits.call > 0 ? 0 : -ASK_AT);
+    this.#beginRound(0);
   }
 
+  /** A house that is not calm has no time for questions. */
   #mayJudge() {
-    const { call, transfer } = this.#waits;
-    return !this.isBusy && transfer === 0 && (call > 0 || !globalThis.document?.hidden);
+    return load.state === 'calm' && this.#waits.transfer === 0;
   }
 
   /** @param {number} firstStep */
@@ -83,10 +81,9 @@ export class SilenceWatch {
 
   async #run() {
     this.#isRunning = true;
-    this.#beginRound(0);
     for (;;) {
       await new Promise((resolve) => setTimeout(resolve, this.#stepMs));
-      if (this.#waits.call + this.#waits.stream === 0) break;
+      if (this.#waits.call === 0) break;
       this.#elapsedMs += this.#stepMs;
       if (this.#mayJudge()) this.#step();
       else this.#beginRound(0);

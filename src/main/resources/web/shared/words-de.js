@@ -17,6 +17,7 @@ export const de = {
   needsCookies: { title: 'Dafür sind Cookies nötig', text: 'Bitte erlauben Sie Cookies für diese Seite und laden Sie sie neu.' },
   serverSays: (message) => `Der Grund, auf Englisch: ${message}`,
   inLine: (place) => `Gerade ist der Andrang groß. Sie sind Nummer ${place} in der Schlange; die Seite geht von selbst weiter.`,
+  mustWait: 'Gerade ist der Andrang groß. Sie warten und behalten Ihren Platz; die Seite geht von selbst weiter.',
   connectionLost: 'Die Verbindung ist unterbrochen. Wir suchen eine andere; Ihre Auswahl bleibt erhalten.',
   connectionMoved: 'Ein anderer Server hat übernommen.',
 

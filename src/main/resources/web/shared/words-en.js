@@ -17,6 +17,7 @@ export const en = {
   needsCookies: { title: 'This needs cookies', text: 'Please allow cookies for this site, and reload the page.' },
   serverSays: (message) => message,
   inLine: (place) => `Many people are here at once. You are number ${place} in line, and this page goes on by itself.`,
+  mustWait: 'Many people are here at once. You are waiting and keep your place; this page goes on by itself.',
   connectionLost: 'The connection is interrupted. We are looking for another one; nothing you have chosen is lost.',
   connectionMoved: 'Another server has taken over.',
 

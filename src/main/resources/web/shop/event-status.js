@@ -5,6 +5,7 @@ import { callCached, serverNow } from '../shared/rpc.js';
 import { dateAndTime, shortDate, translated, w } from '../shared/words.js';
 
 /** @import { EventJson, ReturnTermsJson } from '@api/catalog/v1/catalog_service_pb.js' */
+/** @import { CallError } from '../shared/rpc.js' */
 
 const CHECK_MS = 15_000;
 const SPREAD_MS = 1_000;
@@ -45,15 +46,22 @@ export function ClosedSale({ event, onChange }) {
     if (isCancelled(event)) return;
     let timer = 0;
     const check = async () => {
-      const now = await callCached('catalog.CatalogService', 'GetEvent', { name: event.name }).catch(() => event);
+      let leastMs = 0;
+      const now = await callCached('catalog.CatalogService', 'GetEvent', { name: event.name }, { isOnce: true }).catch(
+        (/** @type {CallError} */ { retryMs }) => {
+          leastMs = retryMs;
+          return event;
+        },
+      );
       if (now.saleState !== event.saleState || now.revision !== event.revision) onChange();
-      else if (timer) checkLater();
+      else if (timer) checkLater(leastMs);
     };
-    const checkLater = () => {
+    const checkLater = (leastMs = 0) => {
       const untilStartMs = Date.parse(event.saleStartTime ?? '') - serverNow();
       const isNear = Math.abs(untilStartMs) < CHECK_MS;
+      const pauseMs = Math.max(leastMs, isNear ? Math.max(untilStartMs, SPREAD_MS) : CHECK_MS);
       // Everybody who waits would ask in the same millisecond.
-      timer = setTimeout(check, (isNear ? Math.max(untilStartMs, SPREAD_MS) : CHECK_MS) + Math.random() * SPREAD_MS);
+      timer = setTimeout(check, pauseMs + Math.random() * SPREAD_MS);
     };
     checkLater();
     return () => {

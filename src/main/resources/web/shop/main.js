@@ -10,6 +10,7 @@ import { findPage, Lazy, loadAhead, loadPage } from '../shared/page-loader.js';
 import { Page } from './pages.js';
 import { Announcer } from '../shared/parts.js';
 import { ReservationsBar } from './reservations-bar.js';
+import { callAsShop } from '../shared/route.js';
 import { path } from '../shared/router.js';
 import { setNodes } from '../shared/rpc.js';
 import { askForLogin, isAccount, loadUser, user } from '../shared/session.js';
@@ -62,6 +63,7 @@ function Header({ onAssistant, isAssistantOpen }) {
 }
 
 document.documentElement.style.cssText = site.colors ?? '';
+callAsShop();
 loadConfig().then(
   ({ nodes, timeZone }) => {
     setNodes(nodes);

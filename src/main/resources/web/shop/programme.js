@@ -1,6 +1,6 @@
 /** The coming events, grouped into productions: a run, with all other events and runs of its name. */
 import { useMemo } from '../shared/preact.js';
-import { call, readCached, serverNow } from '../shared/rpc.js';
+import { call, readCached } from '../shared/rpc.js';
 import { useLoaded } from '../shared/store.js';
 import { isFree, money, nanos, translated, w } from '../shared/words.js';
 import { isCancelled, isOnSale, saleStatus } from './event-status.js';
@@ -31,18 +31,11 @@ export async function loadEvents() {
   return events;
 }
 
-/**
- * The node encodes this file once for all visitors. If it does not answer, the API moves on to another node.
- *
- * @returns {Promise<EventJson[]>}
- */
+/** The node encodes this file once for all visitors. */
 async function loadComing() {
-  /** @type {{ events?: EventJson[] } | undefined} */
-  const file = await readCached('/page/programme.json', 'no-cache');
-  if (file) return file.events ?? [];
-  const isComing = (/** @type {EventJson} */ { startTime = '', saleEndTime = '' }) =>
-    [startTime, saleEndTime].some((time) => Date.parse(time) > serverNow());
-  return (await loadEvents()).filter((event) => event.state !== 'STATE_DRAFT' && isComing(event));
+  /** @type {{ events?: EventJson[] }} */
+  const { events = [] } = await readCached('/page/programme.json', 'no-cache');
+  return events;
 }
 
 /** @type {EventJson[] | undefined} */

@@ -9,6 +9,7 @@
  */
 import { isUnfinished, statusOf } from '../shared/booking-status.js';
 import { newRequestId } from '../shared/ids.js';
+import { load } from '../shared/load.js';
 import { CallError, call } from '../shared/rpc.js';
 import { SessionDeclined, withSession } from '../shared/session.js';
 import { tabStorage } from '../shared/storage.js';
@@ -159,8 +160,11 @@ export class Purchase extends Store {
   #pollLater(leastMs = 0) {
     const { hold } = this.value;
     const isBusy = this.#order || hold?.state === 'STATE_PAYING' || (hold && timeLeftMs(hold) < IDLE_POLL_MS);
+    // In a rush the order may wait in line, and its answer comes no sooner for asking.
+    const isInLine = this.#isSending && load.state === 'busy';
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => this.refresh(), Math.max(leastMs, isBusy ? BUSY_POLL_MS : IDLE_POLL_MS));
+    const pauseMs = isBusy && !isInLine ? BUSY_POLL_MS : IDLE_POLL_MS;
+    this.#timer = setTimeout(() => this.refresh(), Math.max(leastMs, pauseMs));
   }
 
   /** @param {CreateBookingRequestJson} order */

@@ -1,10 +1,11 @@
 /** An event's waiting room. It has a page of its own, so that those who wait do not watch the seats. */
 import { useAction } from '../shared/action.js';
 import { announce, Refusal, Waiting } from '../shared/parts.js';
+import { usePoll } from '../shared/poll.js';
 import { html, useEffect, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
-import { call, callCached } from '../shared/rpc.js';
-import { askForLogin, isAccount, loadUser, sendsMail, user, withSession } from '../shared/session.js';
+import { call } from '../shared/rpc.js';
+import { askForLogin, callPublic, isAccount, loadUser, sendsMail, user, withSession } from '../shared/session.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { dateAndTime, duration, number } from '../shared/words.js';
 import { EventFrame } from './event-intro.js';
@@ -18,6 +19,7 @@ import { t } from './room-words.js';
 /** @import { RoomEntryJson, RoomJson } from '@api/room/v1/room_service_pb.js' */
 
 const CONFIRMATION_POLL_MS = 3_000;
+const MAX_CONFIRMATION_POLL_MS = 15_000;
 
 /**
  * Puts a text before the tab's title, for somebody who waits in another tab.
@@ -78,7 +80,7 @@ export function RoomPage({ id }) {
     value: event,
     error,
     reload,
-  } = useLoaded(() => callCached('catalog.CatalogService', 'GetEvent', { name }), [id]);
+  } = useLoaded(() => callPublic('catalog.CatalogService', 'GetEvent', { name }), [id]);
   if (['not_found', 'invalid_argument'].includes(error?.code ?? '')) return html`<${NotFound} />`;
   if (error) return html`<div class="narrow"><${Refusal} error=${error} retry=${reload} /></div>`;
   if (!event) return html`<div class="narrow"><${Waiting} lines=${5} /></div>`;
@@ -90,7 +92,7 @@ export function RoomPage({ id }) {
 
 /** @param {{ event: EventJson }} props */
 function Room({ event }) {
-  const { room, entry, refresh } = useRoom(event.room ?? '');
+  const { room, entry, showEntry } = useRoom(event.room ?? '');
   if (!room) return html`<div class="narrow"><${Waiting} /></div>`;
   const canChoose = entry?.state === 'STATE_TURN' && room.pace !== 'PACE_SOLD_OUT';
   if (canChoose || room.state === 'STATE_ENDED') return html`<${Forward} to="/${event.name}" />`;
@@ -98,12 +100,12 @@ function Room({ event }) {
   const Stage = !entry ? Entrance : entry.state !== 'STATE_WAITING' ? AfterWaiting : Waits;
   return html`
     <div class="wide room">
-      <section class="order" aria-label=${t.room}><${Stage} ...${{ event, room, entry }} onEntered=${refresh} /></section>
+      <section class="order" aria-label=${t.room}><${Stage} ...${{ event, room, entry }} onEntered=${showEntry} /></section>
       <${DrawProof} room=${room} entry=${entry} />
     </div>`;
 }
 
-/** @param {{ event: EventJson, room: RoomJson, onEntered: () => void }} props */
+/** @param {{ event: EventJson, room: RoomJson, onEntered: (entry: RoomEntryJson) => void }} props */
 function Entrance({ event, room, onEntered }) {
   const person = useStore(user);
   const [isWanted, setWanted] = useState(false);
@@ -111,17 +113,13 @@ function Entrance({ event, room, onEntered }) {
     if (!isAccount(user.value) && !(await askForLogin({ why: 'room' }))) return;
     setWanted(true);
     if (!user.value?.emailConfirmed) return;
-    await withSession(() => call(ROOMS, 'EnterRoom', { name: room.name }));
+    const entry = await withSession(() => call(ROOMS, 'EnterRoom', { name: room.name }));
     announce(t.youAreIn);
-    onEntered();
+    onEntered(entry);
   });
   const mustConfirm = isWanted && isAccount(person) && !person?.emailConfirmed;
   // The link may be opened on another device.
-  useEffect(() => {
-    if (!mustConfirm) return;
-    const timer = setInterval(loadUser, CONFIRMATION_POLL_MS);
-    return () => clearInterval(timer);
-  }, [mustConfirm]);
+  usePoll(mustConfirm, loadUser, (reads) => Math.min((reads + 1) * CONFIRMATION_POLL_MS, MAX_CONFIRMATION_POLL_MS));
   useEffect(() => {
     if (isWanted && person?.emailConfirmed) enter.run();
   }, [person?.emailConfirmed]);

@@ -1,13 +1,19 @@
 /** Follows a waiting room and the buyer's entry. The room is a cached document; the entry is read again at its turn. */
 import { useEffect, useMemo, useState } from '../shared/preact.js';
 import { call, callCached, returnToFirstNode, serverNow } from '../shared/rpc.js';
-import { hasSession, user } from '../shared/session.js';
+import { awaitUser, hasSession, user } from '../shared/session.js';
 import { useStore } from '../shared/store.js';
 import { isQueued, positionOf, withLot } from './room-place.js';
 
 /** @import { RoomEntryJson, RoomJson } from '@api/room/v1/room_service_pb.js' */
 /** @import { CallError } from '../shared/rpc.js' */
-/** @typedef {{ room?: RoomJson, entry?: RoomEntryJson | null }} Watched both are unset until read; `entry` may be null */
+
+/**
+ * @typedef {object} Watched
+ * @property {RoomJson} [room] unset until it is read
+ * @property {RoomEntryJson | null} [entry] unset until it is read; null if the buyer has none
+ * @property {number} [retryMs] the least pause, after a read that has failed
+ */
 
 export const ROOMS = 'room.RoomService';
 
@@ -36,20 +42,30 @@ function isOutdated(room, entry) {
  * @type {(name: string, known: Watched) => Promise<Watched>}
  */
 async function read(name, known) {
+  let retryMs = 0;
   /** @type {RoomJson | undefined} */
-  const room = await callCached(ROOMS, 'GetRoom', { name }).catch((/** @type {CallError} */ { code }) =>
-    code === 'not_found' ? { state: /** @type {const} */ ('STATE_ENDED') } : known.room,
+  const room = await callCached(ROOMS, 'GetRoom', { name }, { isOnce: Boolean(known.room) }).catch(
+    (/** @type {CallError} */ error) => {
+      retryMs = error.retryMs;
+      return error.code === 'not_found' ? { state: /** @type {const} */ ('STATE_ENDED') } : undefined;
+    },
   );
-  if (!room) return known;
+  if (!room) return { ...known, retryMs };
   const kept = known.entry && (await withLot(room, known.entry));
   if (!isOutdated(room, kept)) return { room, entry: kept };
-  if (!hasSession()) return { room, entry: null };
+  // The proxy lets the next call through, since it begins a turn. So a crowd must not make it as its pages load.
+  if (!user.value) {
+    await awaitUser();
+    // A user that has become known begins the watch anew.
+    return { room, entry: hasSession() ? kept : null };
+  }
   // Each node has its own share of the provider's rate.
   if (kept?.state === 'STATE_WAITING') returnToFirstNode();
-  const entry = await call(ROOMS, 'GetRoomEntry', { name }).catch((/** @type {CallError} */ { code }) =>
-    NO_ENTRY.includes(code) ? null : kept,
-  );
-  return { room, entry };
+  const entry = await call(ROOMS, 'GetRoomEntry', { name }).catch((/** @type {CallError} */ error) => {
+    retryMs = error.retryMs;
+    return NO_ENTRY.includes(error.code) ? null : kept;
+  });
+  return { room, entry, retryMs };
 }
 
 /**
@@ -95,7 +111,7 @@ export function useRoom(name) {
       last.room = next.room;
       last.entry = next.entry ?? undefined;
       setWatched((shown) => (next.entry === undefined ? shown : next));
-      timer = setTimeout(poll, pauseMs(next), next);
+      timer = setTimeout(poll, Math.max(pauseMs(next), next.retryMs ?? 0), next);
     };
     poll(last);
     // Another tab may have entered, and the timers of a hidden tab are slow.
@@ -107,5 +123,11 @@ export function useRoom(name) {
       document.removeEventListener('visibilitychange', onVisible);
     };
   }, [name, person?.name, reads]);
-  return { ...watched, refresh };
+  /** @param {RoomEntryJson} entry the answer to entering, which saves a read */
+  const showEntry = (entry) => {
+    last.entry = entry;
+    setWatched((shown) => ({ ...shown, entry }));
+    refresh();
+  };
+  return { ...watched, showEntry };
 }

@@ -2,6 +2,7 @@
 import { useAction } from '../shared/action.js';
 import { newRequestId } from '../shared/ids.js';
 import { Note, Refusal, Waiting } from '../shared/parts.js';
+import { usePoll } from '../shared/poll.js';
 import { html, useEffect, useRef, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { call } from '../shared/rpc.js';
@@ -36,10 +37,7 @@ export function LinkedWish({ event, token: mailed, children }) {
     read();
   }, []);
   const waits = Boolean(wish && isOpen(wish));
-  useEffect(() => {
-    const timer = waits ? setInterval(() => document.hidden || read(), POLL_MS) : 0;
-    return () => clearInterval(timer);
-  }, [waits]);
+  usePoll(waits, read, () => POLL_MS);
   const toOffer = useAction(async () => {
     if (await becomeOwner(token.current).finally(read)) navigate(`/${wish?.hold}`);
   });

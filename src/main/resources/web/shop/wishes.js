@@ -1,7 +1,8 @@
 /** The buyer's wishes on waiting lists: their places and offers, and leaving. */
 import { useAction } from '../shared/action.js';
 import { announce, Note, Refusal } from '../shared/parts.js';
-import { html, useEffect, useState } from '../shared/preact.js';
+import { usePoll } from '../shared/poll.js';
+import { html, useEffect, useRef, useState } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
 import { isAccount, user, withSession } from '../shared/session.js';
 import { useLoaded, useStore } from '../shared/store.js';
@@ -29,24 +30,19 @@ export function useWishes(parent) {
   const buyer = useStore(user);
   const offers = useStore(reservations).filter(({ offer }) => offer).length;
   const [wishes, setWishes] = useState(/** @type {WishJson[] | undefined} */ (undefined));
-  const [reads, setReads] = useState(0);
-  const reload = () => setReads((count) => count + 1);
-  useEffect(() => {
-    if (!isAccount(buyer)) return setWishes([]);
-    let isCurrent = true;
-    call(WAITLIST, 'ListWishes', { parent, pageSize: 500 }).then(
-      (answer) => isCurrent && setWishes(answer.wishes ?? []),
-      () => isCurrent && setWishes((known) => known ?? []),
+  const reads = useRef(0);
+  const reload = async () => {
+    const read = ++reads.current;
+    if (!isAccount(user.value)) return setWishes([]);
+    await call(WAITLIST, 'ListWishes', { parent, pageSize: 500 }).then(
+      (answer) => read === reads.current && setWishes(answer.wishes ?? []),
+      () => read === reads.current && setWishes((known) => known ?? []),
     );
-    return () => {
-      isCurrent = false;
-    };
-  }, [parent, buyer?.name, isAccount(buyer), offers, reads]);
-  const hasOpen = wishes?.some(isOpen);
+  };
   useEffect(() => {
-    const timer = hasOpen ? setInterval(() => document.hidden || reload(), POLL_MS) : 0;
-    return () => clearInterval(timer);
-  }, [hasOpen]);
+    reload();
+  }, [parent, buyer?.name, isAccount(buyer), offers]);
+  usePoll(wishes?.some(isOpen), reload, () => POLL_MS);
   return { wishes, reload };
 }
 

@@ -7,7 +7,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
 import com.google.rpc.ErrorInfo;
+import com.google.rpc.RetryInfo;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.BookingServiceGrpc.BookingServiceBlockingStub;
@@ -16,6 +18,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
 import java.util.Scanner;
 import java.util.Set;
+import java.util.concurrent.ThreadLocalRandom;
 
 /** Books a seat for each line of input: REQUEST_ID EVENT SEAT CARD. */
 public final class Book {
@@ -41,10 +44,10 @@ public final class Book {
     }
   }
 
-  /** Repeats the same request until it has an outcome. */
+  /** Repeats the same request until it has an outcome, with pauses that grow. */
   static String book(BookingServiceBlockingStub bookings, CreateBookingRequest request)
       throws InterruptedException, InvalidProtocolBufferException {
-    while (true) {
+    for (long seconds = 1; ; seconds = Math.min(2 * seconds, 16)) {
       try {
         var booking = bookings.withDeadlineAfter(10, SECONDS).createBooking(request);
         var state = booking.getState();
@@ -52,7 +55,7 @@ public final class Book {
           return state + " " + booking.getName();
         }
       } catch (StatusRuntimeException error) {
-        var info = errorInfo(error);
+        var info = detail(error, ErrorInfo.getDefaultInstance());
         if (info.getMetadataOrDefault("final", "").equals("true")) {
           return "REFUSED " + info.getReason();
         }
@@ -61,19 +64,24 @@ public final class Book {
           throw error; // An earlier attempt may still book, so keep the request id.
         }
         System.err.println("Repeating after " + error.getMessage());
+        var named = detail(error, RetryInfo.getDefaultInstance()).getRetryDelay();
+        seconds = Math.max(seconds, named.getSeconds());
       }
-      SECONDS.sleep(1);
+      Thread.sleep(seconds * ThreadLocalRandom.current().nextLong(1_000, 1_500));
     }
   }
 
-  /** Returns an empty reason if the error does not come from Usher, as when a connection breaks. */
-  static ErrorInfo errorInfo(StatusRuntimeException error) throws InvalidProtocolBufferException {
+  /**
+   * Returns the empty message if the error does not come from Usher, as when a connection breaks.
+   */
+  static <T extends Message> T detail(StatusRuntimeException error, T empty)
+      throws InvalidProtocolBufferException {
     var status = StatusProto.fromStatusAndTrailers(error.getStatus(), error.getTrailers());
     for (var detail : status.getDetailsList()) {
-      if (detail.is(ErrorInfo.class)) {
-        return detail.unpack(ErrorInfo.class);
+      if (detail.isSameTypeAs(empty)) {
+        return detail.unpackSameTypeAs(empty);
       }
     }
-    return ErrorInfo.getDefaultInstance();
+    return empty;
   }
 }

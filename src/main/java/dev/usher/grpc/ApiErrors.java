@@ -182,13 +182,13 @@ public final class ApiErrors {
   }
 
   /** The call has waited as long as it could, and others are still ahead of it. */
-  static CallException inLine(int place) {
+  static CallException inLine(String line, int place) {
     return of(
         ErrorReason.OVERLOADED,
         "You are number "
             + place
             + " in line at this node. This call did nothing; repeat it here to keep your place.",
-        Map.of("place", Integer.toString(place)));
+        Map.of("place", Integer.toString(place), "line", line));
   }
 
   static CallException unavailable(GroupUnavailableException failure) {

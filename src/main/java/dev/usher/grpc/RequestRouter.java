@@ -5,6 +5,7 @@ import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.limit.ClientAddress;
 import dev.usher.grpc.policy.ApiDescriptors;
 import dev.usher.grpc.policy.MethodPolicy;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -100,7 +101,12 @@ public final class RequestRouter {
     if (lines.admission().isRush()) {
       return "rush";
     }
-    return limits.crowd().isThere() || limits.callers().areMany() ? "crowd" : "calm";
+    return limits.crowd().isThere() ? "crowd" : "calm";
+  }
+
+  /** How long the caller may pass the proxy's bounds. Empty if it may not. */
+  public Optional<Duration> passOf(HttpRequest request) {
+    return limits.visits().passOf(clientOf(request));
   }
 
   public ClientAddress clientOf(HttpRequest request) {
@@ -160,9 +166,10 @@ public final class RequestRouter {
       limited = limited.removeHeader("grpc-accept-encoding");
     }
     Handler start = call -> drainControl.admit(service, call, handler, this::reject);
-    // A place in line would keep a page at a node that is cut off.
+    // A place in line would keep a page at a node that is cut off. A health check must not wait
+    // either.
     var admitted =
-        isCutOff
+        isCutOff || DrainControl.SERVED_WHILE_DRAINING.contains(service)
             ? start
             : lines.inLine(
                 MethodPolicy.declaredFor(method),

@@ -3,6 +3,7 @@ package dev.usher.grpc;
 import dev.usher.api.policy.v1.Policy;
 import dev.usher.grpc.CallContext.CallDeadline;
 import dev.usher.grpc.admission.Admission;
+import dev.usher.grpc.admission.ProxyLane;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.limit.ClientAddress;
 import dev.usher.grpc.port.HangUp;
@@ -30,18 +31,23 @@ public record WaitingCalls(Admission admission, CallLimiter limits, LongSupplier
       ClientAddress client,
       RequestRouter.Handler handler,
       DrainControl.RejectionHandler rejections) {
-    if (policy.getLine() == Policy.Line.LINE_UNSPECIFIED) {
-      return handler;
-    }
-    return request ->
-        // One response to a GET is shared by all who ask, so it is nobody's turn.
-        policy.getCacheSeconds() > 0 && request.method().equals(HttpMethods.GET)
-            ? handler.apply(request)
-            : await(policy.getLine(), client, request, handler, rejections);
+    return request -> {
+      var lane = ProxyLane.of(request);
+      var line = Admission.LineName.of(policy.getLine(), lane);
+      // One response to a GET is shared by all who ask, so it is nobody's turn.
+      if (line.isEmpty()
+          || (policy.getCacheSeconds() > 0 && request.method().equals(HttpMethods.GET))) {
+        return handler.apply(request);
+      }
+      if (lane == ProxyLane.BUYER) {
+        limits.visits().choosesSeats(client);
+      }
+      return await(line.get(), client, request, handler, rejections);
+    };
   }
 
   private CompletionStage<HttpResponse> await(
-      Policy.Line line,
+      Admission.LineName line,
       ClientAddress client,
       HttpRequest request,
       RequestRouter.Handler handler,
@@ -61,7 +67,7 @@ public record WaitingCalls(Admission admission, CallLimiter limits, LongSupplier
             answer ->
                 switch (answer) {
                   case Admission.StillWaiting waiting ->
-                      rejections.reject(request, ApiErrors.inLine(waiting.place()));
+                      rejections.reject(request, ApiErrors.inLine(line.label(), waiting.place()));
                   case Admission.Admitted admitted ->
                       handler
                           .call(withTimeLeft(request, header, startNanos))

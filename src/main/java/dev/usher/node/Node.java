@@ -272,6 +272,7 @@ public final class Node {
     stops.push(() -> closeEdge(edge));
     clientPort = edge;
     services.giveWayTo(edge.lines());
+    replication.node().setBusy(edge.lines()::isRush);
     replication.setActiveCalls(edge::activeCalls);
     replication.drainStatus().subscribe(edge::setDraining);
     running =

@@ -86,6 +86,9 @@ public sealed interface Input {
    */
   record LagChanged(boolean isLagging) implements Input {}
 
+  /** This node has begun or ceased to be busy: its callers wait, and so do its own threads. */
+  record LoadChanged(boolean isBusy) implements Input {}
+
   /** The leader of {@code term} has told its log time. Call it before the request that had it. */
   record LogTimeReported(long term, long timeMs) implements Input {}
 

@@ -19,15 +19,15 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Moves the rooms on, each second. The leader of the system group draws the lots, gives turns and
- * repairs the marks of events; every node reports when its authorizations wait. The log refuses
- * what a former leader proposes too late.
+ * repairs the marks of events; every node reports when its buyers wait. The log refuses what a
+ * former leader proposes too late.
  */
 public final class RoomKeeper implements AutoCloseable {
   /**
    * At the full rate, chance alone gives one node a queue of some seconds, and a pause then leaves
-   * the shares of the others unused. A page repeats its call after eight seconds.
+   * the shares of the others unused.
    */
-  static final Duration MAX_AUTHORIZATION_WAIT = Duration.ofSeconds(6);
+  static final Duration MAX_BUYERS_WAIT = Duration.ofSeconds(6);
 
   private static final Logger log = LoggerFactory.getLogger(RoomKeeper.class);
   private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -36,7 +36,7 @@ public final class RoomKeeper implements AutoCloseable {
   private final WaitingRooms rooms;
   private final TurnPacer pacer;
   private final TurnReminders reminders = new TurnReminders();
-  private final Supplier<Duration> authorizationWait;
+  private final Supplier<Duration> buyersWait;
   private final InstantSource clock;
 
   /** Two threads, so that a silent beacon does not stop the turns of other rooms. */
@@ -48,16 +48,17 @@ public final class RoomKeeper implements AutoCloseable {
 
   /**
    * @param turnsPerSecond of all rooms together
-   * @param authorizationWait how long this node's authorizations wait to be sent
+   * @param buyersWait how long a hold and its payment wait at this node, in line and for the
+   *     provider
    */
   public RoomKeeper(
       WaitingRooms rooms,
       double turnsPerSecond,
-      Supplier<Duration> authorizationWait,
+      Supplier<Duration> buyersWait,
       InstantSource clock) {
     this.rooms = rooms;
     this.pacer = new TurnPacer(rooms, turnsPerSecond, clock);
-    this.authorizationWait = authorizationWait;
+    this.buyersWait = buyersWait;
     this.clock = clock;
     this.draws = new BackgroundLoop(rooms.environment(), "room-draws");
     this.turns = new BackgroundLoop(rooms.environment(), "room-turns");
@@ -132,7 +133,7 @@ public final class RoomKeeper implements AutoCloseable {
 
   /** One round of turns. Blocks. */
   public void admit() {
-    if (authorizationWait.get().compareTo(MAX_AUTHORIZATION_WAIT) > 0
+    if (buyersWait.get().compareTo(MAX_BUYERS_WAIT) > 0
         && all().stream().anyMatch(RoomKeeper::givesTurns)) {
       var report = ReportBusyPayments.getDefaultInstance();
       await(rooms.propose(RoomCommand.newBuilder().setReportBusyPayments(report), TIMEOUT));

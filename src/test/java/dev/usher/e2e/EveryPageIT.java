@@ -20,7 +20,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Opens each path of the two {@code pages.json} with each thing of a {@link FullHouse} that fits
- * it, and presses each switch there.
+ * it, and presses each switch there. Then it counts the requests of each page of the shop while the
+ * house fails.
  */
 @OnOneNode
 class EveryPageIT {
@@ -28,6 +29,15 @@ class EveryPageIT {
   private static final Pattern PATH = Pattern.compile("(/office/|/counter/|/)(.*:\\w+)(.*)");
 
   private static final Path WATCH = Path.of("src/test/resources/dev/usher/e2e/watch-page.js");
+
+  private static final Path FAILING_HOUSE = WATCH.resolveSibling("failing-house.js");
+  private static final long MINUTE_MS = 60_000;
+
+  /** The first repetitions follow soon, since the next node may answer. */
+  private static final int MAX_MORE_REQUESTS_AT_FIRST = 10;
+
+  /** A stream that costs no request in a calm house must be opened again. */
+  private static final int MAX_MORE_REQUESTS_LATER = 4;
 
   private final Set<String> faults = new LinkedHashSet<>();
 
@@ -45,7 +55,11 @@ class EveryPageIT {
 
       var shop = open(fixture, house.customerToken, "/");
       var published = house.names.stream().filter(name -> !name.endsWith("-draft")).toList();
-      addresses("shop", published, house.onlyAddresses).forEach(address -> visit(shop, address));
+      var addresses = addresses("shop", published, house.onlyAddresses);
+      addresses.forEach(address -> visit(shop, address));
+      shop.context().addInitScript(FAILING_HOUSE);
+      shop.clock().install();
+      addresses.forEach(address -> countRequests(shop, fixture.site() + address));
       shop.close();
     }
     assertThat(String.join("\n", faults)).isEmpty();
@@ -102,6 +116,40 @@ class EveryPageIT {
     page.evaluate("(address) => watched.go(address)", address);
     check(page);
     pressTheSwitches(page);
+  }
+
+  /** On a simulated clock, each page has a calm minute, and then two minutes of each failure. */
+  private void countRequests(Page page, String address) {
+    page.navigate("about:blank");
+    page.navigate(address);
+    check(page);
+    page.evaluate("house.become('calm')");
+    page.clock().runFor(MINUTE_MS / 3);
+    page.evaluate("house.takeRequests()");
+    var calm = requestsOfAMinute(page);
+    for (var failure : List.of("cut", "late", "refuses")) {
+      page.evaluate("(failure) => house.become(failure)", failure);
+      for (int more : List.of(MAX_MORE_REQUESTS_AT_FIRST, MAX_MORE_REQUESTS_LATER)) {
+        var requests = requestsOfAMinute(page);
+        System.out.println("COUNT " + address + " " + failure + " " + calm.size() + " " + requests);
+        boolean hasNewCall =
+            requests.stream()
+                .anyMatch(request -> !calm.contains(request) && !request.equals("POST WatchSeats"));
+        if (hasNewCall || requests.size() > calm.size() + more) {
+          fault(
+              page,
+              "%s in a minute of '%s', and %s in a calm one".formatted(requests, failure, calm));
+        }
+      }
+    }
+    if (calm.contains("POST Check")) {
+      fault(page, "asks for a node's health while it is idle");
+    }
+  }
+
+  private static List<?> requestsOfAMinute(Page page) {
+    page.clock().runFor(MINUTE_MS);
+    return (List<?>) page.evaluate("house.takeRequests()");
   }
 
   private void pressTheSwitches(Page page) {

@@ -75,8 +75,6 @@ class ShopIT {
     page.locator("canvas").waitFor();
     page.waitForCondition(
         () -> paths.stream().filter(path -> path.endsWith(".bundle.js")).count() == 4);
-    // An open map asks this once a second, so it depends on the time whether it has yet.
-    paths.remove("/grpc.health.v1.Health/Check");
 
     assertThat(paths)
         .hasSizeLessThanOrEqualTo(16)

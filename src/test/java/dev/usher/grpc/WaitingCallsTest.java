@@ -6,6 +6,7 @@ import com.google.rpc.ErrorInfo;
 import com.typesafe.config.ConfigFactory;
 import dev.usher.api.policy.v1.Policy;
 import dev.usher.grpc.admission.Admission;
+import dev.usher.grpc.admission.ProxyLane;
 import dev.usher.grpc.limit.CallLimiter;
 import dev.usher.grpc.limit.ClientAddress;
 import dev.usher.grpc.limit.LimitSettings;
@@ -28,6 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class WaitingCallsTest {
   private static final Policy LOGIN =
       Policy.newBuilder().setLine(Policy.Line.LINE_PASSWORD).build();
+  private static final ClientAddress CLIENT = new ClientAddress("192.0.2.1", true);
   private static final String TIMEOUT = "grpc-timeout";
 
   private long nanos;
@@ -92,15 +94,46 @@ class WaitingCallsTest {
     assertThat(started).extracting(call -> call.getUri().path()).containsExactly("/next");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "LINE_UNSPECIFIED, '',      false, false",
+    "LINE_UNSPECIFIED, arrival, true,  false",
+    "LINE_UNSPECIFIED, room,    true,  false",
+    "LINE_ENTRY,       arrival, true,  false",
+    "LINE_ENTRY,       '',      false, false",
+    "LINE_ENTRY,       buyer,   false, true",
+    "LINE_PAYMENT,     '',      false, false"
+  })
+  void theProxysLaneDecidesWhoWaitsWithTheArrivalsAndWhoGetsAPass(
+      Policy.Line declared, String lane, boolean waits, boolean hasPass) throws Exception {
+    for (int call = 0; call < 100; call++) {
+      send(
+          Policy.getDefaultInstance(),
+          HttpRequest.POST("/").addHeader(RawHeader.create(ProxyLane.HEADER, "arrival")));
+    }
+    started.clear();
+
+    send(
+        Policy.newBuilder().setLine(declared).build(),
+        HttpRequest.POST("/").addHeader(RawHeader.create(ProxyLane.HEADER, lane)));
+
+    assertThat(started.isEmpty()).isEqualTo(waits);
+    assertThat(limits.visits().passOf(CLIENT).isPresent()).isEqualTo(hasPass);
+  }
+
   private static HttpRequest withTimeout(String timeout) {
     return HttpRequest.POST("/").addHeader(RawHeader.create(TIMEOUT, timeout));
   }
 
   private void send(HttpRequest request) throws Exception {
+    send(LOGIN, request);
+  }
+
+  private void send(Policy policy, HttpRequest request) throws Exception {
     calls
         .inLine(
-            LOGIN,
-            new ClientAddress("192.0.2.1", true),
+            policy,
+            CLIENT,
             call -> {
               started.add(call);
               responses.add(new CompletableFuture<>());

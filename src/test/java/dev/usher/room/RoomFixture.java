@@ -42,7 +42,7 @@ public final class RoomFixture {
   private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
   public final WaitingRooms rooms;
-  public Duration authorizationWait = Duration.ZERO;
+  public Duration buyersWait = Duration.ZERO;
 
   private final List<LocalReplica<?>> replicas;
   private final InstantSource clock;
@@ -87,7 +87,7 @@ public final class RoomFixture {
   }
 
   private RoomKeeper keeper(double turnsPerSecond) {
-    return new RoomKeeper(rooms, turnsPerSecond, () -> authorizationWait, clock);
+    return new RoomKeeper(rooms, turnsPerSecond, () -> buyersWait, clock);
   }
 
   /** The keeper forgets everything, as when another node leads. */

@@ -133,15 +133,15 @@ class RoomKeeperTest {
   }
 
   @Test
-  void nobodyIsAdmittedWhileAuthorizationsWaitOverSixSeconds() {
+  void nobodyIsAdmittedWhileBuyersWaitOverSixSeconds() {
     openAndClose(100, 50);
-    node.authorizationWait = Duration.ofMillis(6_001);
+    node.buyersWait = Duration.ofMillis(6_001);
     node.second();
     node.second();
     assertThat(node.admitted(GALA)).isEqualTo(10);
     assertThat(pace()).isEqualTo(RoomPace.ROOM_PACE_PAYMENTS_BUSY);
 
-    node.authorizationWait = Duration.ofSeconds(6);
+    node.buyersWait = Duration.ofSeconds(6);
     node.second();
     node.second();
 

@@ -5,9 +5,9 @@ import java.util.random.RandomGenerator;
 import java.util.random.RandomGeneratorFactory;
 
 /**
- * Tells nodes at random that their state machines lag, in two of five runs, until the faults end.
- * Any number of nodes may lag at once. This fault has a generator of its own, so a seed without it
- * gives the same run as if the fault did not exist.
+ * Tells nodes at random that their state machines lag or that they are busy, in two of five runs,
+ * until the faults end. Any number of nodes may lag or be busy at once. This fault has a generator
+ * of its own, so a seed without it gives the same run as if the fault did not exist.
  */
 final class LagFaults {
   private final Simulation sim;
@@ -34,6 +34,12 @@ final class LagFaults {
         coverage.saw(FaultKind.LAG);
       }
       sim.step(node, new Input.LagChanged(node.isLagging));
+    }
+    boolean loadChanges =
+        sim.faultsEnded ? node.isBusy : meanTicks > 0 && random.nextInt(meanTicks) == 0;
+    if (loadChanges && node.up) {
+      node.isBusy = !node.isBusy;
+      sim.step(node, new Input.LoadChanged(node.isBusy));
     }
   }
 }

@@ -111,6 +111,7 @@ final class SimulatedNode {
 
   boolean wasDiskFull;
   boolean isLagging;
+  boolean isBusy;
 
   /** When this node last proposed to advance log time. */
   private long timeAdvancedUs;
@@ -242,6 +243,7 @@ final class SimulatedNode {
     stepDownRule = new SafetyChecker.StepDownRule(this);
     wasDiskFull = false;
     isLagging = false;
+    isBusy = false;
     seenTerm = disk.state.term();
     engine = boot(timeUs);
   }

@@ -1,10 +1,12 @@
 package dev.usher.cli.client;
 
+import com.google.common.primitives.Longs;
 import com.google.protobuf.Any;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.rpc.BadRequest;
 import com.google.rpc.ErrorInfo;
 import com.google.rpc.RetryInfo;
+import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
@@ -93,7 +95,7 @@ public final class CallFailedException extends RuntimeException {
     String reason = "";
     Map<String, String> metadata = Map.of();
     List<Violation> violations = List.of();
-    Optional<Duration> retryDelay = Optional.empty();
+    Optional<Duration> retryDelay = retryAfter(e);
     var status = StatusProto.fromThrowable(e);
     try {
       for (Any detail : status == null ? List.<Any>of() : status.getDetailsList()) {
@@ -119,6 +121,16 @@ public final class CallFailedException extends RuntimeException {
     }
     return new CallFailedException(
         code(e.getStatus()), reason, describe(e.getStatus()), metadata, violations, retryDelay);
+  }
+
+  /** A proxy names its pause in a header. */
+  private static Optional<Duration> retryAfter(StatusRuntimeException e) {
+    return Optional.ofNullable(e.getTrailers())
+        .map(
+            headers ->
+                headers.get(Metadata.Key.of("retry-after", Metadata.ASCII_STRING_MARSHALLER)))
+        .map(Longs::tryParse)
+        .map(Duration::ofSeconds);
   }
 
   /** A reason if the two sides do not agree on TLS, else empty. */

@@ -109,10 +109,17 @@ final class NodeRoute {
    * @throws Silence if the node has fallen silent before that
    */
   <T> T unlessSilent(Supplier<T> attempt) {
+    return unlessSilent(false, attempt);
+  }
+
+  /**
+   * @param isWatch the attempt is a stream that stays open, and has keep-alives
+   */
+  <T> T unlessSilent(boolean isWatch, Supplier<T> attempt) {
     var context = Context.current().withCancellation();
     IntConsumer leave = places -> context.cancel(new Silence(places));
     var outer = context.attach();
-    watch.add(leave);
+    watch.add(leave, isWatch);
     try {
       return attempt.get();
     } catch (StatusRuntimeException e) {

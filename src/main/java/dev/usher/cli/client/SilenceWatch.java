@@ -1,6 +1,7 @@
 package dev.usher.cli.client;
 
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -30,9 +31,16 @@ public final class SilenceWatch {
   /** The least time that the node still has when another one has answered. */
   private static final int LAST_CHANCE = 3;
 
+  /** An idle watch sends a keep-alive at least every 15 s. */
+  private static final int KEEP_ALIVE_MS = 16_000;
+
   private final IntFunction<CompletionStage<Boolean>> ask;
   private final BiConsumer<Duration, Runnable> timer;
   private final Set<IntConsumer> waiting = new LinkedHashSet<>();
+
+  /** Those of the waiting calls that are watches. */
+  private final Set<IntConsumer> watches = new HashSet<>();
+
   private boolean isRunning;
   private int stepMs = MIN_STEP_MS;
   private long elapsedMs;
@@ -71,11 +79,21 @@ public final class SilenceWatch {
    *
    * @param leave is told how many places further a node answers, if this one is silent
    */
-  public synchronized void add(IntConsumer leave) {
-    if (waiting.isEmpty()) {
+  public void add(IntConsumer leave) {
+    add(leave, false);
+  }
+
+  /**
+   * @param isWatch once the node has been heard, nothing is asked before its keep-alive is overdue
+   */
+  synchronized void add(IntConsumer leave, boolean isWatch) {
+    if (hasOnlyWatches()) {
       beginRound(0);
     }
     waiting.add(leave);
+    if (isWatch) {
+      watches.add(leave);
+    }
     if (!isRunning) {
       isRunning = true;
       timer.accept(Duration.ofMillis(stepMs), this::step);
@@ -84,6 +102,11 @@ public final class SilenceWatch {
 
   public synchronized void remove(IntConsumer leave) {
     waiting.remove(leave);
+    watches.remove(leave);
+  }
+
+  private boolean hasOnlyWatches() {
+    return watches.containsAll(waiting);
   }
 
   /** Something has come from the node. */
@@ -91,7 +114,7 @@ public final class SilenceWatch {
     if (quiet == 0) {
       stepMs = Math.max(MIN_STEP_MS, stepMs / 2);
     }
-    beginRound(0);
+    beginRound(!waiting.isEmpty() && hasOnlyWatches() ? -KEEP_ALIVE_MS / stepMs : 0);
   }
 
   private void beginRound(int firstStep) {

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.time.format.DateTimeFormatter;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -82,7 +83,7 @@ public final class UsherClient {
   /** A larger request can keep a slow connection so busy that its node seems silent. */
   private static final int LARGE_REQUEST_BYTES = 16 << 10;
 
-  private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(20), Duration.ofMillis(250));
+  private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(20), Duration.ofSeconds(2));
 
   private final NodeChannels channels;
   private final ClientClock clock;
@@ -265,6 +266,7 @@ public final class UsherClient {
         (route, watch) -> {
           reader.onStart(channels.nodes().get(route.node()));
           return route.unlessSilent(
+              Objects.requireNonNull(rpc.getBareMethodName()).startsWith("Watch"),
               () -> {
                 Iterator<A> messages =
                     ClientCalls.blockingServerStreamingCall(
@@ -333,11 +335,13 @@ public final class UsherClient {
         });
   }
 
-  /** Pause after all nodes have failed: doubles each round, or follows the server's RetryInfo. */
+  /**
+   * Pause after all nodes have failed: doubles each round, and is at least what the house has
+   * named.
+   */
   private static Duration backoff(int round, CallFailedException failure) {
     var own = BACKOFF.after(round);
-    return BACKOFF.limit(
-        failure.retryDelay().filter(asked -> asked.compareTo(own) > 0).orElse(own));
+    return Comparators.max(own, failure.retryDelay().orElse(own));
   }
 
   private Channel channel(NodeRoute route) {

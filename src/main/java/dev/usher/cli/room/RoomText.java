@@ -83,7 +83,7 @@ final class RoomText {
       case PACE_MOVING ->
           room.getAdmittedCount() < room.getEntryCount() ? "giving turns" : "nobody is waiting";
       case PACE_SALE_CLOSED -> "drawn, but no event is on sale";
-      case PACE_PAYMENTS_BUSY -> "waiting for the payment provider";
+      case PACE_PAYMENTS_BUSY -> "waiting for the payments under way";
       case PACE_SEATS_CLAIMED -> "waiting for those who are choosing or paying";
       case PACE_SOLD_OUT -> "sold out, giving turns for the waiting list";
       case PACE_UNSPECIFIED, UNRECOGNIZED -> "drawn";

@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -17,9 +19,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 
 /**
- * A node's three lines: for the processors, for password hashes and for the payment provider. Calls
- * start in the order of their callers' {@link Visits}, so a buyer who has begun is ahead of all who
- * came later, at every step. Payments take their room from the calls of newcomers. Thread-safe.
+ * A node's lines: for the processors, for password hashes and for the payment provider. Calls start
+ * in the order of their callers' {@link Visits}, so a buyer who has begun is ahead of all who came
+ * later, at every step. Payments take their room from those who choose seats, and those from the
+ * people who have just arrived.
+ *
+ * <p>The wait in these lines is the node's one sign of load. Thread-safe.
  */
 public final class Admission {
   /**
@@ -34,11 +39,40 @@ public final class Admission {
   static final int MAX_PAYMENT_CALLS = 128;
   static final int MIN_PAYMENT_CALLS = 8;
 
-  /** At Stripe's live limits, every fourth request of a node may be an authorization. */
-  private static final int REQUESTS_PER_PAYMENT = 4;
+  /** Their calls are cheap, and share the rounds of the log. */
+  static final int ARRIVAL_CALLS_PER_CORE = 8;
+
+  /** Each hold or payment in progress takes the room of this many arrivals. */
+  static final int ARRIVALS_PER_BUYER = 2;
 
   /** Nobody has waited for this long: the rush is over. */
   static final Duration CALM_AFTER = Duration.ofSeconds(2);
+
+  /** A line. A method's policy names one of the first three. */
+  public enum LineName {
+    PAYMENT,
+    PASSWORD,
+    ENTRY,
+    /** For the calls that the proxy has let in as {@link ProxyLane#ARRIVAL}. */
+    ARRIVAL;
+
+    /** Empty for a call that does not wait. */
+    public static Optional<LineName> of(Policy.Line declared, ProxyLane lane) {
+      boolean hasJustArrived = lane == ProxyLane.ARRIVAL;
+      return switch (declared) {
+        case LINE_PAYMENT -> Optional.of(PAYMENT);
+        case LINE_PASSWORD -> Optional.of(PASSWORD);
+        case LINE_ENTRY -> Optional.of(hasJustArrived ? ARRIVAL : ENTRY);
+        case LINE_UNSPECIFIED, UNRECOGNIZED ->
+            hasJustArrived ? Optional.of(ARRIVAL) : Optional.empty();
+      };
+    }
+
+    /** As metrics and errors write it. */
+    public String label() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
 
   /** What became of a call that asked to start. */
   public sealed interface Answer {}
@@ -60,9 +94,9 @@ public final class Admission {
     Runnable after(Duration delay, Runnable task);
   }
 
-  private final Map<Policy.Line, Line> lines = new EnumMap<>(Policy.Line.class);
+  private final Map<LineName, Line> lines = new EnumMap<>(LineName.class);
   private final Line payments;
-  private final Duration timePerPayment;
+  private final Line entry;
   private final Visits visits;
   private final Alarm alarm;
   private final Executor executor;
@@ -87,20 +121,28 @@ public final class Admission {
         providerRate == 0
             ? MAX_PAYMENT_CALLS
             : Math.clamp(providerRate, MIN_PAYMENT_CALLS, MAX_PAYMENT_CALLS);
-    this.timePerPayment =
-        providerRate == 0
-            ? Duration.ZERO
-            : Duration.ofSeconds(REQUESTS_PER_PAYMENT).dividedBy(providerRate);
     this.payments = new Line(() -> paymentCalls, Duration.ofSeconds(10));
-    lines.put(Policy.Line.LINE_PAYMENT, payments);
-    lines.put(
-        Policy.Line.LINE_PASSWORD,
-        new Line(() -> hashThreads * PASSWORD_CALLS_PER_THREAD, Duration.ofSeconds(10)));
     // One call for each core is left to newcomers, so that a slow provider does not hide the shop.
-    lines.put(
-        Policy.Line.LINE_ENTRY,
+    this.entry =
         new Line(
             () -> Math.max(cores, cores * ENTRY_CALLS_PER_CORE - payments.active()),
+            Duration.ofSeconds(2));
+    lines.put(LineName.PAYMENT, payments);
+    lines.put(LineName.ENTRY, entry);
+    lines.put(
+        LineName.PASSWORD,
+        new Line(() -> hashThreads * PASSWORD_CALLS_PER_THREAD, Duration.ofSeconds(10)));
+    // One call is left to them, since another room may close meanwhile.
+    lines.put(
+        LineName.ARRIVAL,
+        new Line(
+            () ->
+                entry.length() > 0
+                    ? 1
+                    : Math.max(
+                        1,
+                        cores * ARRIVAL_CALLS_PER_CORE
+                            - ARRIVALS_PER_BUYER * (entry.active() + payments.active())),
             Duration.ofSeconds(2)));
     this.visits = visits;
     this.alarm = alarm;
@@ -114,7 +156,7 @@ public final class Admission {
         (name, line) ->
             Gauge.builder("usher.line.waiting", () -> length(line))
                 .description("Calls that wait to be admitted.")
-                .tag("line", name.name().substring("LINE_".length()).toLowerCase(Locale.ROOT))
+                .tag("line", name.label())
                 .register(registry));
   }
 
@@ -122,9 +164,10 @@ public final class Admission {
     return line.length();
   }
 
-  /** About how long the provider's rate keeps the last payment in line. */
-  public Duration paymentWait() {
-    return timePerPayment.multipliedBy(length(payments));
+  /** How long a buyer's hold and payment wait now. Further buyers would only add to that. */
+  public synchronized Duration buyersWait() {
+    long nowNanos = nanoTime.getAsLong();
+    return entry.longestWait(nowNanos).plus(payments.longestWait(nowNanos));
   }
 
   /** Whether calls have to wait, so that work which can be put off should be. */
@@ -137,11 +180,8 @@ public final class Admission {
    * @param hangUp takes the call out of the line
    */
   public CompletionStage<Answer> enter(
-      Policy.Line name, ClientAddress client, Duration patience, CompletionStage<?> hangUp) {
-    var line = lines.get(name);
-    if (line == null) {
-      throw new IllegalArgumentException("there is no line " + name);
-    }
+      LineName name, ClientAddress client, Duration patience, CompletionStage<?> hangUp) {
+    var line = Objects.requireNonNull(lines.get(name));
     long visit = visits.numberOf(client);
     Line.Waiter waiter;
     Line.Waiter surplus;
@@ -149,7 +189,7 @@ public final class Admission {
       if (line.tryStart()) {
         return CompletableFuture.completedStage(turn(line));
       }
-      waiter = new Line.Waiter(visit, calls++, new CompletableFuture<>());
+      waiter = new Line.Waiter(visit, calls++, nanoTime.getAsLong(), new CompletableFuture<>());
       line.add(waiter);
       surplus = line.length() > Line.MAX_WAITING ? line.last() : null;
     }

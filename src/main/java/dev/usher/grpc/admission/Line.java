@@ -15,8 +15,10 @@ final class Line {
   /**
    * @param visit the number of the caller's visit; lower ones go first
    * @param number of the call, for the calls of one visit
+   * @param sinceNanos when the call began to wait
    */
-  record Waiter(long visit, long number, CompletableFuture<Admission.Answer> answer) {}
+  record Waiter(
+      long visit, long number, long sinceNanos, CompletableFuture<Admission.Answer> answer) {}
 
   private static final Comparator<Waiter> ORDER =
       Comparator.comparingLong(Waiter::visit).thenComparingLong(Waiter::number);
@@ -47,6 +49,12 @@ final class Line {
 
   int length() {
     return waiting.size();
+  }
+
+  /** How long the call has waited that has waited longest. */
+  Duration longestWait(long nowNanos) {
+    return Duration.ofNanos(
+        waiting.stream().mapToLong(waiter -> nowNanos - waiter.sinceNanos()).max().orElse(0));
   }
 
   /** Starts a call if there is room and nobody waits. */

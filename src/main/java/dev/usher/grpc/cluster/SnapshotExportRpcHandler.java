@@ -15,24 +15,33 @@ import dev.usher.replica.statemachine.StateExport;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
 import org.apache.pekko.NotUsed;
 import org.apache.pekko.stream.BackpressureTimeoutException;
+import org.apache.pekko.stream.javadsl.Flow;
 import org.apache.pekko.stream.javadsl.Source;
 
 /**
  * Serves ExportSnapshot. An export keeps the exported state in memory until the client has read it,
- * so their number is limited, and one that is not read for 60 s is cancelled.
+ * so their number is limited, and one that is not read for 60 s is cancelled. In a rush an export
+ * slows down, and leaves the processors to the buyers.
  */
 public final class SnapshotExportRpcHandler {
   static final int MAX_EXPORTS = 2;
 
   private static final Duration READ_TIMEOUT = Duration.ofSeconds(60);
 
+  /** A part has up to 256 KiB. */
+  static final Duration TIME_PER_PART_IN_RUSH = Duration.ofMillis(500);
+
   private final ClusterControl cluster;
   private final Runnable onBackup;
+  private final BooleanSupplier isRush;
   private final Semaphore permits = new Semaphore(MAX_EXPORTS);
 
-  public SnapshotExportRpcHandler(ClusterControl cluster, Runnable onBackup) {
+  public SnapshotExportRpcHandler(
+      ClusterControl cluster, Runnable onBackup, BooleanSupplier isRush) {
+    this.isRush = isRush;
     this.cluster = cluster;
     this.onBackup = onBackup;
   }
@@ -56,6 +65,7 @@ public final class SnapshotExportRpcHandler {
     return Source.completionStage(call.start(() -> state(group, call)))
         .flatMapConcat(
             state -> Source.fromIterator(() -> new SnapshotExportIterator(cluster.name(), state)))
+        .via(slowerDuring(isRush))
         .map(
             part -> {
               // A backup saves the directory last.
@@ -78,6 +88,11 @@ public final class SnapshotExportRpcHandler {
               end.whenComplete((done, failure) -> permits.release());
               return used;
             });
+  }
+
+  static <T> Flow<T, T, NotUsed> slowerDuring(BooleanSupplier isRush) {
+    return Flow.<T>create()
+        .throttle(1, TIME_PER_PART_IN_RUSH, part -> isRush.getAsBoolean() ? 1 : 0);
   }
 
   private StateExport state(GroupId group, CallContext call) {

@@ -61,7 +61,6 @@ public final class CallLimiter {
   private final GuestLimiter guests;
   private final Visits visits;
   private final WatchingCrowd crowd;
-  private final RecentCallers callers;
   private final Cache<String, Boolean> knownConversations;
   private final Cache<String, Boolean> unfinishedOrders;
   private final ConnectionLimiter connections;
@@ -92,7 +91,6 @@ public final class CallLimiter {
     this.guests = new GuestLimiter(settings.guests(), nanoTime);
     this.visits = new Visits(nanoTime);
     this.crowd = new WatchingCrowd(nanoTime);
-    this.callers = new RecentCallers(nanoTime);
     this.connections =
         new ConnectionLimiter(trusted, settings.connectionsPerAddress(), this::countConnection);
     this.floods = new FloodGuard(settings.pointsPerAddress(), nanoTime, connections::closeAll);
@@ -166,7 +164,6 @@ public final class CallLimiter {
   /** Counts a call by the address that it comes from. Empty if it may be made. */
   public Optional<Refusal> countCall(String method, ClientAddress client) {
     var network = client.network();
-    callers.add(network);
     if (!client.isLimited()) {
       return Optional.empty();
     }
@@ -353,10 +350,6 @@ public final class CallLimiter {
 
   public WatchingCrowd crowd() {
     return crowd;
-  }
-
-  public RecentCallers callers() {
-    return callers;
   }
 
   /** The key under which a caller's streams are counted. */

@@ -3,13 +3,15 @@ package dev.usher.grpc.limit;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
  * Numbers the visits of addresses in the order in which they began. The number is the visitor's
- * place in every line of the node, and the client needs no token to keep it. Thread-safe.
+ * place in every line of the node, and the client needs no token to keep it. A visit can also have
+ * a pass, with which its calls do not wait at the proxy. Thread-safe.
  */
 public final class Visits {
   /**
@@ -23,12 +25,20 @@ public final class Visits {
 
   private static final int MAX_VISITS = 100_000;
 
-  private record Visit(long number, AtomicInteger turns) {}
+  /** Long enough to choose seats, and to pay for them. */
+  static final Duration BUYERS_PASS = Duration.ofMinutes(30);
+
+  /** A shift. The counter's first call after a quiet hour may be a hold. */
+  static final Duration STAFFS_PASS = Duration.ofHours(12);
+
+  private record Visit(long number, AtomicInteger turns, long passEndNanos) {}
 
   private final AtomicLong count = new AtomicLong();
   private final Cache<String, Visit> visits;
+  private final LongSupplier nanoTime;
 
   public Visits(LongSupplier nanoTime) {
+    this.nanoTime = nanoTime;
     this.visits =
         Caffeine.newBuilder()
             .maximumSize(MAX_VISITS)
@@ -40,9 +50,11 @@ public final class Visits {
 
   /** Begins a visit if the address has none. */
   public long numberOf(ClientAddress client) {
-    return visits
-        .get(client.network(), network -> new Visit(count.incrementAndGet(), new AtomicInteger()))
-        .number();
+    return visits.get(client.network(), network -> begin()).number();
+  }
+
+  private Visit begin() {
+    return new Visit(count.incrementAndGet(), new AtomicInteger(), nanoTime.getAsLong());
   }
 
   /** A call has started that had to wait. */
@@ -56,6 +68,47 @@ public final class Visits {
 
   /** Puts an address ahead of all visitors: the counter must sell while the shop has a rush. */
   public void staffCalled(ClientAddress client) {
-    visits.put(client.network(), new Visit(0, new AtomicInteger()));
+    visits.put(client.network(), new Visit(0, new AtomicInteger(), after(STAFFS_PASS)));
+  }
+
+  /** The address has begun to choose seats. It gets a pass, or a longer one. */
+  public void choosesSeats(ClientAddress client) {
+    visits
+        .asMap()
+        .compute(client.network(), (network, known) -> withPass(known == null ? begin() : known));
+  }
+
+  /**
+   * The address has its turn in a waiting room, and gets a pass. Its visit begins anew, since the
+   * order of the draw counts from now on, and not the order in which people have entered.
+   */
+  public void hasTurn(ClientAddress client) {
+    visits
+        .asMap()
+        .compute(
+            client.network(),
+            (network, known) ->
+                known != null && passLeft(known).isPositive() ? known : withPass(begin()));
+  }
+
+  /** How long the address's pass lasts from now on. Empty if it has none. */
+  public Optional<Duration> passOf(ClientAddress client) {
+    return Optional.ofNullable(visits.getIfPresent(client.network()))
+        .map(this::passLeft)
+        .filter(Duration::isPositive);
+  }
+
+  private Visit withPass(Visit visit) {
+    return passLeft(visit).compareTo(BUYERS_PASS) > 0
+        ? visit
+        : new Visit(visit.number(), visit.turns(), after(BUYERS_PASS));
+  }
+
+  private Duration passLeft(Visit visit) {
+    return Duration.ofNanos(visit.passEndNanos() - nanoTime.getAsLong());
+  }
+
+  private long after(Duration time) {
+    return nanoTime.getAsLong() + time.toNanos();
   }
 }

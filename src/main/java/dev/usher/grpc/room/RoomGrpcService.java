@@ -34,6 +34,7 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ExceptionMapper;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.RpcRegistry;
+import dev.usher.grpc.limit.Visits;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.room.WaitingRooms;
 import java.time.Duration;
@@ -51,9 +52,11 @@ public final class RoomGrpcService {
   private static final int ENTRIES_PER_PAGE = RoomLimits.EARLIER_MAX_ENTRIES;
 
   private final WaitingRooms rooms;
+  private final Visits visits;
   private final InstantSource clock;
 
-  public RoomGrpcService(WaitingRooms rooms, InstantSource clock) {
+  public RoomGrpcService(WaitingRooms rooms, Visits visits, InstantSource clock) {
+    this.visits = visits;
     this.rooms = rooms;
     this.clock = clock;
   }
@@ -289,7 +292,14 @@ public final class RoomGrpcService {
                         () ->
                             ApiErrors.of(
                                 ErrorReason.RESOURCE_NOT_FOUND,
-                                "You have no entry in " + in.getName() + "."))));
+                                "You have no entry in " + in.getName() + "."))))
+        .thenApply(
+            entry -> {
+              if (entry.getState() == RoomEntry.State.STATE_TURN) {
+                visits.hasTurn(call.client());
+              }
+              return entry;
+            });
   }
 
   /** Stages, so that encoding the large response belongs to the caller's turn too. */

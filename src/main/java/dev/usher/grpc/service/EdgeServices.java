@@ -231,6 +231,7 @@ public final class EdgeServices {
             edge.exceptionMapper,
             deps.web(),
             edge.links::isAvailable,
+            deps.runtime().clock(),
             system);
     var busyThread =
         system.dispatchers().lookup(DispatcherSelector.fromConfig("usher.busy-caller-dispatcher"));

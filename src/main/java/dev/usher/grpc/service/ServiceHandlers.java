@@ -210,7 +210,7 @@ final class ServiceHandlers {
         deps.mail().papers().defaults().shopUrl());
     payments(cards).register(rpcs);
     new RestoreGrpcService(deps.restore(), deps.payments().client(), environment).register(rpcs);
-    new RoomGrpcService(deps.rooms(), clock).register(rpcs);
+    new RoomGrpcService(deps.rooms(), limits.visits(), clock).register(rpcs);
     new MailGrpcService(deps.mail().accounts(), deps.mail().local(), environment).register(rpcs);
     WaitlistGrpcService.register(rpcs, access, auth, links, clock);
     new ChatbotGrpcService(
@@ -273,7 +273,7 @@ final class ServiceHandlers {
     return new ClusterGrpcService(
         control,
         new MemberRpcHandler(deps.cluster().members(), control),
-        new SnapshotExportRpcHandler(control, deps.cluster().onBackup()),
+        new SnapshotExportRpcHandler(control, deps.cluster().onBackup(), admission::isRush),
         new ClusterWatch(control, ClusterWatch.Settings.DEFAULT, deps.runtime().nanoTime()),
         deps.cluster().metrics());
   }

@@ -4,6 +4,7 @@ import static dev.usher.grpc.RequestFrames.isGrpc;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Iterables;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.ExceptionMapper;
@@ -11,6 +12,7 @@ import dev.usher.grpc.RequestFrames;
 import dev.usher.grpc.RequestGuard;
 import dev.usher.grpc.RequestRouter;
 import dev.usher.grpc.payment.PaymentHttpRoutes;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -58,6 +60,7 @@ public final class WebRouter implements RequestGuard.Routes {
   private final Cors cors = new Cors(this::isAllowedOrigin);
   private final WebSettings settings;
   private final BooleanSupplier guestCheckout;
+  private final InstantSource clock;
   private final PagePolicy policy;
   private final WebFiles files;
   private final AssetResponses assets;
@@ -75,6 +78,7 @@ public final class WebRouter implements RequestGuard.Routes {
       ExceptionMapper exceptionMapper,
       WebSettings settings,
       BooleanSupplier guestCheckout,
+      InstantSource clock,
       ActorSystem<?> system) {
     this.paymentRoutes = paymentRoutes;
     this.pictures = pictures;
@@ -82,6 +86,7 @@ public final class WebRouter implements RequestGuard.Routes {
     this.connect = new ConnectProtocol(seatMaps, grpc, exceptionMapper);
     this.settings = settings;
     this.guestCheckout = guestCheckout;
+    this.clock = clock;
     this.policy = new PagePolicy(settings);
     this.files = new WebFiles(settings.directory());
     this.assets = new AssetResponses(files);
@@ -163,7 +168,9 @@ public final class WebRouter implements RequestGuard.Routes {
     }
     var response =
         METHOD_PATH.matcher(path).matches()
-            ? connect.handle(request).thenApply(this::withCallHeaders)
+            ? connect
+                .handle(request)
+                .thenApply(answer -> withPass(request, withCallHeaders(answer)))
             : CompletableFuture.completedFuture(page(request));
     return response.thenApply(r -> cors.share(request, compress(request, r)));
   }
@@ -180,6 +187,21 @@ public final class WebRouter implements RequestGuard.Routes {
     return typed
         .addHeader(RawHeader.create("Cache-Control", "no-store"))
         .addHeader(RawHeader.create("X-Accel-Buffering", "no"));
+  }
+
+  /**
+   * Only a page's call gets the cookie. The response to a read may be kept for others. It comes
+   * last, since a script may take a login's first cookie for the session.
+   */
+  private HttpResponse withPass(HttpRequest request, HttpResponse response) {
+    return isRead(request) || request.getHeader(SessionCookie.PAGE_HEADER).isEmpty()
+        ? response
+        : grpc.passOf(request)
+            .flatMap(lifetime -> PassCookie.of(request, clock.instant(), lifetime))
+            .map(
+                pass ->
+                    response.withHeaders(Iterables.concat(response.getHeaders(), List.of(pass))))
+            .orElse(response);
   }
 
   /**

@@ -299,7 +299,7 @@ public final class ApplicationActors implements AutoCloseable {
   /** Puts off mail and the turns of waiting rooms while buyers wait. */
   public void giveWayTo(Admission lines) {
     mail.giveWayTo(lines::isRush);
-    lineWait = lines::paymentWait;
+    lineWait = lines::buyersWait;
   }
 
   /** Creates the operator's account if it does not exist. */

@@ -63,6 +63,12 @@ public final class ClusteredSystem {
       int bindPort,
       Optional<PekkoRemotingTls> tls,
       double timeScale) {
+    /**
+     * With this scale a node is downed after seven seconds of silence. A busy node can be silent
+     * for some seconds, and restarting its actor system would make it busier.
+     */
+    static final double MIN_TIME_SCALE = 2.5;
+
     /** Intervals of gossip and retries are not among them: they decide nothing about a node. */
     private static final List<String> SCALED_LIMITS =
         List.of(
@@ -99,9 +105,10 @@ public final class ClusteredSystem {
       this(node, host, port, host, port, Optional.empty());
     }
 
-    /** A scale below 1 changes nothing, because the limits are as short as Pekko can keep. */
+    /** A scale below {@link #MIN_TIME_SCALE} counts as that one. */
     public ClusterSettings withTimeScale(double scale) {
-      return new ClusterSettings(node, host, port, bindHost, bindPort, tls, Math.max(1, scale));
+      return new ClusterSettings(
+          node, host, port, bindHost, bindPort, tls, Math.max(MIN_TIME_SCALE, scale));
     }
 
     private ClusterSettings withUsableHost() {

@@ -22,6 +22,19 @@ public final class Readiness {
 
   /** For the operator; empty when the node is ready. */
   public Optional<String> notReadyReason() {
+    return cannotSellReason()
+        .or(
+            () ->
+                clustered.isUp()
+                    ? Optional.empty()
+                    : Optional.of("the clustered system is not up yet: " + clustered.membership()));
+  }
+
+  /**
+   * The clustered system is no reason. It restarts within seconds, and meanwhile only conversations
+   * and unfinished payments wait for it.
+   */
+  private Optional<String> cannotSellReason() {
     return switch (replication.membershipStatus()) {
       case WAITING ->
           Optional.of(
@@ -66,7 +79,7 @@ public final class Readiness {
 
   public ShopState shopState() {
     return ShopState.of(
-        notReadyReason().isEmpty(),
+        cannotSellReason().isEmpty(),
         replication.membershipStatus() == KnownNodes.MembershipStatus.REMOVED,
         replication.closure().state());
   }
@@ -93,11 +106,8 @@ public final class Readiness {
           "group %s is catching up with its log, now at entry %d; this ends by itself"
               .formatted(behind.getKey(), behind.getValue()));
     }
-    if (replication.closure().state() == SalesClosure.State.COMPARING) {
-      return Optional.of("comparing its data with the continuous copy; this ends by itself");
-    }
-    return clustered.isUp()
-        ? Optional.empty()
-        : Optional.of("the clustered system is not up yet: " + clustered.membership());
+    return replication.closure().state() == SalesClosure.State.COMPARING
+        ? Optional.of("comparing its data with the continuous copy; this ends by itself")
+        : Optional.empty();
   }
 }

@@ -96,7 +96,7 @@ final class Leader extends RoleState {
   /** Check-quorum (thesis §6.2): a leader that a majority does not respond to steps down. */
   private boolean hasLostQuorum() {
     return state.timeoutClockMs() - replicator.quorumHeardMs()
-        >= state.settings.electionTimeoutMaxMs();
+        >= state.patienceMs(state.settings.electionTimeoutMaxMs());
   }
 
   /**
@@ -114,7 +114,7 @@ final class Leader extends RoleState {
       overtakenAfterMs = takenMs;
     }
     return write.sequence == overtakenSequence
-        && takenMs >= state.settings.electionTimeoutMaxMs()
+        && takenMs >= state.patienceMs(state.settings.electionTimeoutMaxMs())
         && takenMs >= SLOWER_DISK_FACTOR * overtakenAfterMs;
   }
 

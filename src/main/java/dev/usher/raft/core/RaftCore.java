@@ -152,6 +152,7 @@ public final class RaftCore {
       case Input.TransferLeadership request -> state.role().transferLeadership(request);
       case Input.ChangeMembership request -> state.role().changeMembership(request);
       case Input.ConditionReported report -> state.reported(report);
+      case Input.LoadChanged changed -> state.setBusy(changed.isBusy());
       case Input.LagChanged changed -> state.setLagging(changed.isLagging());
       case Input.LogTimeReported report -> {
         if (report.term() >= state.term()) {

@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 final class RaftState {
+  private static final int BUSY_ELECTION_TIMEOUTS = 5;
+
   private static final int MAX_APPLY_ENTRIES = 1024;
 
   final RaftSettings settings;
@@ -59,6 +61,7 @@ final class RaftState {
 
   private long appliedIndex;
   private boolean isLagging;
+  private boolean isBusy;
 
   private RoleState role;
 
@@ -89,7 +92,7 @@ final class RaftState {
     vote = recovered.hardState().vote().orElse(null);
     now = start;
     timeoutClockMs = start.monotonicMs();
-    leaderHeardMs = start.monotonicMs() - settings.electionTimeoutMinMs();
+    leaderHeardMs = start.monotonicMs() - busyPatienceMs();
     Invariant.check(
         term >= log.lastTerm(),
         "the recovered term is at least the last entry's (term, last term)",
@@ -246,7 +249,7 @@ final class RaftState {
 
   /** The leader has probably ended: this node may vote for another candidate immediately. */
   void forgetLeader() {
-    leaderHeardMs = now.monotonicMs() - settings.electionTimeoutMinMs();
+    leaderHeardMs = now.monotonicMs() - busyPatienceMs();
   }
 
   /**
@@ -254,7 +257,24 @@ final class RaftState {
    * within the shortest election timeout. It then does not vote, except in a leadership transfer.
    */
   boolean hasRecentLeader() {
-    return isLeader() || now.monotonicMs() - leaderHeardMs < settings.electionTimeoutMinMs();
+    return isLeader()
+        || now.monotonicMs() - leaderHeardMs < patienceMs(settings.electionTimeoutMinMs());
+  }
+
+  /**
+   * How long this node waits before it gives up a leader. The nodes of a busy house pause for some
+   * hundred milliseconds now and then, and another leader would do no better.
+   */
+  long patienceMs(long whenCalmMs) {
+    return isBusy ? busyPatienceMs() : whenCalmMs;
+  }
+
+  private long busyPatienceMs() {
+    return BUSY_ELECTION_TIMEOUTS * settings.electionTimeoutMaxMs();
+  }
+
+  void setBusy(boolean next) {
+    isBusy = next;
   }
 
   /**

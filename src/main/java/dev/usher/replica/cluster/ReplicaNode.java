@@ -35,6 +35,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -307,6 +308,11 @@ public final class ReplicaNode implements ClusterControl {
    */
   public SortedMap<GroupId, Long> catchingUp() {
     return replicas.catchingUp();
+  }
+
+  /** While the node's callers wait in line, its groups have more patience with their leaders. */
+  public void setBusy(BooleanSupplier callersWait) {
+    replicas.setBusy(callersWait);
   }
 
   /** Returns the number of entries that all groups together have applied. */

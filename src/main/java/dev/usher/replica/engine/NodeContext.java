@@ -14,12 +14,14 @@ import dev.usher.replica.peer.PeerTransport;
 import dev.usher.replica.peer.ProposalForwarder;
 import java.io.IOException;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.random.RandomGenerator;
 
 /**
  * Storage, network, clock and threads that all groups of one node share.
  *
  * @param historyGroup the group whose log has the identity of the cluster's history
+ * @param isBusy whether the node's callers wait in line
  */
 public record NodeContext(
     RaftSettings settings,
@@ -27,7 +29,8 @@ public record NodeContext(
     LogWriterActor.LogWriter logWriter,
     Peers peers,
     Environment environment,
-    GroupId historyGroup) {
+    GroupId historyGroup,
+    BooleanSupplier isBusy) {
   /** The files of all groups of a node. */
   public record Storage(
       WriteAheadLog log, SnapshotStore snapshots, HistoryIdFile history, FirstDisks firstDisks) {

@@ -181,6 +181,7 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
   private NodeCondition reported = NodeCondition.UNKNOWN;
 
   private boolean isLagging;
+  private boolean isBusy;
 
   private RaftActor(
       ActorContext<Command> context, Dependencies dependencies, RecoveredState recovered) {
@@ -316,9 +317,17 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
     }
   }
 
+  private void reportLoad() {
+    if (node.isBusy().getAsBoolean() != isBusy) {
+      isBusy = !isBusy;
+      step(new Input.LoadChanged(isBusy));
+    }
+  }
+
   private void tick() {
     reportCondition();
     reportLag();
+    reportLoad();
     long nowMs = step(new Input.Tick()).monotonicMs();
     publishClusterVersion();
     if (core.status().commitIndex() != publishedCommitIndex) {

@@ -13,6 +13,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.SocketTimeoutException;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -66,19 +67,23 @@ final class BrowserConnection implements AutoCloseable {
     return call(request, body, BrowserConnection::whole).toCompletionStage();
   }
 
-  /** Asks for all at once, and drops their bodies. Returns the highest status. */
-  int download(List<RequestOptions> requests, long timeoutMs) throws IOException {
-    var statuses =
+  /** Asks for all at once, and drops their bodies. Returns the response with the highest status. */
+  Received download(List<RequestOptions> requests, long timeoutMs) throws IOException {
+    var responses =
         requests.stream()
-            .map(
-                request ->
-                    call(
-                        request,
-                        new byte[0],
-                        response -> response.end().map(response.statusCode())))
+            .map(request -> call(request, new byte[0], BrowserConnection::head))
             .toList();
-    await(Future.all(statuses), timeoutMs);
-    return statuses.stream().mapToInt(Future::result).max().orElse(0);
+    await(Future.all(responses), timeoutMs);
+    return responses.stream()
+        .map(Future::result)
+        .max(Comparator.comparingInt(Received::status))
+        .orElseGet(() -> new Received(200, MultiMap.caseInsensitiveMultiMap(), Buffer.buffer()));
+  }
+
+  private static Future<Received> head(HttpClientResponse response) {
+    return response
+        .end()
+        .map(new Received(response.statusCode(), response.headers(), Buffer.buffer()));
   }
 
   /** Returns a stream's first frame. Further ones are received, announced and dropped. */

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.usher.cli.client.SilenceWatch;
 import dev.usher.tools.onsale.BrowserConnection.Received;
-import dev.usher.tools.onsale.StrangerBrowser.ShownError;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import java.io.IOException;
@@ -15,19 +14,18 @@ import java.util.function.IntFunction;
 /** The questions by which a page finds out that its node is silent, as in silence.js. */
 final class BrowserQuestions {
   @FunctionalInterface
-  interface Exchange<T> {
-    T make() throws IOException, ShownError;
+  interface Exchange {
+    Received make() throws IOException;
   }
 
   private final BrowserNetwork network;
   private final VisitedShop shop;
   private final int node;
   private final BrowserConnection calls;
+  private final PageRepetition page;
   private final IntFunction<RequestOptions> requestFurther;
   private final SilenceWatch watch = new SilenceWatch(this::ask);
   private final IntConsumer leaveCall = this::leave;
-  private final IntConsumer leaveStream = this::leave;
-  private volatile boolean isBusy;
   private volatile int placesToGo = 1;
 
   /**
@@ -39,7 +37,9 @@ final class BrowserQuestions {
       VisitedShop shop,
       int node,
       BrowserConnection calls,
+      PageRepetition page,
       IntFunction<RequestOptions> requestFurther) {
+    this.page = page;
     this.network = network;
     this.shop = shop;
     this.node = node;
@@ -47,8 +47,8 @@ final class BrowserQuestions {
     this.requestFurther = requestFurther;
   }
 
-  <T> T during(Exchange<T> exchange) throws IOException, ShownError {
-    if (!isBusy) {
+  Received during(Exchange exchange) throws IOException {
+    if (page.isCalm()) {
       watch.add(leaveCall);
     }
     try {
@@ -58,53 +58,13 @@ final class BrowserQuestions {
     }
   }
 
-  void streamOpened() {
-    if (!isBusy) {
-      watch.add(leaveStream);
-    }
-  }
-
-  void streamClosed() {
-    watch.remove(leaveStream);
-  }
-
   void heard() {
     watch.heard();
-  }
-
-  void heard(Received response) {
-    setBusy(tellsOfLoad(response));
-    watch.heard();
-  }
-
-  /** A question or a cached read can tell of a load, but not of its end. */
-  void noteLoad(Received response) {
-    if (tellsOfLoad(response)) {
-      setBusy(true);
-    }
-  }
-
-  private static boolean tellsOfLoad(Received response) {
-    var load = response.headers().get("usher-load");
-    return "crowd".equals(load) || "rush".equals(load);
   }
 
   /** How many places further the next node is. */
   int placesToGo() {
     return placesToGo;
-  }
-
-  boolean isBusy() {
-    return isBusy;
-  }
-
-  /** A busy house gets no questions. */
-  void setBusy(boolean busy) {
-    isBusy = busy;
-    if (busy) {
-      watch.remove(leaveStream);
-      watch.remove(leaveCall);
-    }
   }
 
   private void leave(int places) {
@@ -135,7 +95,10 @@ final class BrowserQuestions {
             })
         .thenApply(
             response -> {
-              noteLoad(response);
+              page.noteLoad(response, false);
+              if (!page.isCalm()) {
+                watch.remove(leaveCall);
+              }
               return response.body().toString().contains("\"SERVING\"");
             });
   }

@@ -12,8 +12,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -52,11 +54,15 @@ public final class LocalNginx implements AutoCloseable {
     Runtime.getRuntime().addShutdownHook(hook);
   }
 
-  /** Debian's is not on the path of ordinary users. */
   static Optional<Path> findProgram() {
+    return findProgram("nginx");
+  }
+
+  /** Debian's nginx is not on the path of ordinary users. */
+  private static Optional<Path> findProgram(String name) {
     var path = System.getenv().getOrDefault("PATH", "") + File.pathSeparator + "/usr/sbin";
     return Stream.of(path.split(File.pathSeparator))
-        .map(directory -> Path.of(directory, "nginx").toAbsolutePath())
+        .map(directory -> Path.of(directory, name).toAbsolutePath())
         .filter(file -> Files.isRegularFile(file) && Files.isExecutable(file))
         .findFirst();
   }
@@ -78,6 +84,7 @@ public final class LocalNginx implements AutoCloseable {
     Files.writeString(dir.resolve("name.conf"), "server_name localhost;\n");
     Files.writeString(dir.resolve("machines.conf"), "server 127.0.0.1:" + ports.get(1) + ";\n");
     // As setup-proxy writes them.
+    Files.writeString(dir.resolve("pass.conf"), "default " + UUID.randomUUID() + ";\n");
     Files.writeString(
         dir.resolve("nodes.conf"),
         layout.clientAddresses().stream()
@@ -86,17 +93,14 @@ public final class LocalNginx implements AutoCloseable {
                     ::formatted)
             .collect(Collectors.joining()));
     var log = dir.resolve("error.log");
-    var command =
-        List.of(
-            program.toString(),
-            "-p",
-            dir + "/",
-            "-c",
-            "nginx.conf",
-            "-e",
-            "error.log",
-            "-g",
-            givesWay ? "daemon off; worker_priority 10;" : "daemon off;");
+    var command = new ArrayList<String>();
+    if (!givesWay) {
+      // As for a service, Linux then gives it the same share of a processor as a node.
+      findProgram("setsid").ifPresent(setsid -> command.add(setsid.toString()));
+    }
+    command.addAll(
+        List.of(program.toString(), "-p", dir + "/", "-c", "nginx.conf", "-e", "error.log"));
+    command.addAll(List.of("-g", givesWay ? "daemon off; worker_priority 10;" : "daemon off;"));
     var process =
         new ProcessBuilder(command)
             .redirectErrorStream(true)

@@ -2,7 +2,6 @@ package dev.usher.tools.onsale;
 
 import dev.usher.cli.client.NodeAddress;
 import dev.usher.cli.client.TestCard;
-import dev.usher.tools.onsale.StrangerBrowser.ShownError;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import java.io.IOException;

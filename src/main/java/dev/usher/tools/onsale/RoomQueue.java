@@ -1,5 +1,6 @@
 package dev.usher.tools.onsale;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.customer.v1.CustomerServiceGrpc;
 import dev.usher.api.customer.v1.ImportCustomersRequest;
@@ -7,7 +8,6 @@ import dev.usher.api.room.v1.CreateRoomRequest;
 import dev.usher.api.room.v1.Room;
 import dev.usher.api.room.v1.RoomServiceGrpc;
 import dev.usher.cli.client.UsherClient;
-import dev.usher.tools.onsale.StrangerBrowser.ShownError;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,12 +31,12 @@ public final class RoomQueue {
   /** A session for each buyer. */
   private final List<String> tokens;
 
-  private final Optional<Mailboxes> mailboxes;
+  private final Optional<ConfirmationMails> mails;
 
-  private RoomQueue(String room, List<String> tokens, Optional<Mailboxes> mailboxes) {
+  private RoomQueue(String room, List<String> tokens, Optional<ConfirmationMails> mails) {
     this.room = room;
     this.tokens = tokens;
-    this.mailboxes = mailboxes;
+    this.mails = mails;
   }
 
   /**
@@ -78,36 +78,54 @@ public final class RoomQueue {
   }
 
   /** Lets some buyers come without an account. They find their links in this directory of mails. */
-  RoomQueue withSignUps(Path mails) {
-    return new RoomQueue(room, tokens, Optional.of(new Mailboxes(mails)));
+  RoomQueue withSignUps(Path directory) {
+    return new RoomQueue(room, tokens, Optional.of(new ConfirmationMails(directory)));
   }
 
   /** Enters, and returns the buyer's place when the turn has come. Empty if it sold out before. */
   OptionalInt awaitTurn(Stranger stranger, int buyer) throws ShownError, InterruptedException {
     var browser = stranger.browser();
     var name = Map.of("name", room);
-    if (mailboxes.isPresent() && buyer % SIGNS_UP_EVERY == SIGNS_UP_EVERY - 1) {
-      stranger.signUp("newcomer-" + buyer + "@example.org", mailboxes.get());
+    if (mails.isPresent() && buyer % SIGNS_UP_EVERY == SIGNS_UP_EVERY - 1) {
+      stranger.signUp("newcomer-" + buyer + "@example.org", mails.get());
     } else {
       stranger.resumeSession(tokens.get(buyer));
     }
     stranger.patiently(() -> findNoEntry(browser));
     var entry = stranger.patiently(() -> browser.call(ROOMS + "EnterRoom", name));
     int number = entry.path("number").asInt();
+    var status = stranger.patiently(() -> browser.callCached(ROOMS + "GetRoom", name));
     while (true) {
-      var status = stranger.patiently(() -> browser.callCached(ROOMS + "GetRoom", name));
       if (status.path("pace").asText().equals("PACE_SOLD_OUT")) {
         return OptionalInt.empty();
       }
       var polled = PolledRoom.of(status);
       if (polled.hasAdmitted(number)) {
         browser.returnToFirstNode();
-        entry = stranger.patiently(() -> browser.call(ROOMS + "GetRoomEntry", name));
+        entry =
+            stranger.patiently(
+                () ->
+                    browser.call(
+                        PageRepetition.RequestKind.IDLE_CALL, ROOMS + "GetRoomEntry", name));
       }
       if (entry.path("state").asText().equals("STATE_TURN")) {
         return OptionalInt.of(entry.path("place").asInt());
       }
-      Thread.sleep(polled.pauseMs(number, System.currentTimeMillis(), ThreadLocalRandom.current()));
+      status = poll(browser, polled, number);
+    }
+  }
+
+  /** Returns the next answer about the room. A poll that fails shows no error. */
+  private JsonNode poll(StrangerBrowser browser, PolledRoom last, int number)
+      throws InterruptedException {
+    for (long leastMs = 0; ; ) {
+      long pauseMs = last.pauseMs(number, System.currentTimeMillis(), ThreadLocalRandom.current());
+      Thread.sleep(Math.max(pauseMs, leastMs));
+      try {
+        return browser.poll(ROOMS + "GetRoom", Map.of("name", room));
+      } catch (ShownError e) {
+        leastMs = e.retryMs();
+      }
     }
   }
 

@@ -2,7 +2,6 @@ package dev.usher.tools.onsale;
 
 import dev.usher.cli.client.TestCard;
 import dev.usher.cli.local.ClusterLayout;
-import dev.usher.tools.onsale.StrangerBrowser.ShownError;
 import dev.usher.tools.scenario.Parallel;
 import java.time.Duration;
 import java.util.Optional;

@@ -2,7 +2,6 @@ package dev.usher.tools.onsale;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.usher.cli.client.TestCard;
-import dev.usher.tools.onsale.StrangerBrowser.ShownError;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -23,8 +22,12 @@ record Stranger(StrangerBrowser browser, String event, ProviderForms provider, R
   /** As often as the checkout asks about an unfinished payment. */
   private static final Duration POLL = Duration.ofMillis(1_500);
 
-  /** As often as the room's page asks whether the address has been confirmed. */
+  /**
+   * The room's page asks whether the address is confirmed after one, two and up to five of these.
+   */
   private static final Duration CONFIRMATION_POLL = Duration.ofSeconds(3);
+
+  private static final int MAX_CONFIRMATION_POLLS = 5;
 
   private static final Set<String> SOLD_OUT = Set.of("SOLD_OUT", "NOT_ENOUGH_ADJACENT_SEATS");
 
@@ -71,7 +74,7 @@ record Stranger(StrangerBrowser browser, String event, ProviderForms provider, R
     patiently(() -> browser.downloadCached(CATALOG + "GetSeatingPlan", plan));
     tally.sawMap(arrival);
     if (chooses || !seats.path("crowded").asBoolean()) {
-      patiently(() -> browser.watch(BOOKING + "WatchSeats", request));
+      browser.watch(BOOKING + "WatchSeats", request);
       patiently(browser::loadOtherPages);
     }
   }
@@ -80,7 +83,7 @@ record Stranger(StrangerBrowser browser, String event, ProviderForms provider, R
   void resumeSession(String token) throws ShownError, InterruptedException {
     browser.logIn(token);
     readUser();
-    patiently(() -> browser.call(BOOKING + "ListHolds", Map.of("parent", "events/-")));
+    browser.callInBackground(BOOKING + "ListHolds", Map.of("parent", "events/-"));
   }
 
   private void readUser() throws ShownError, InterruptedException {
@@ -88,7 +91,7 @@ record Stranger(StrangerBrowser browser, String event, ProviderForms provider, R
   }
 
   /** Makes an account, and confirms its address by the mailed link. */
-  void signUp(String email, Mailboxes mailboxes) throws ShownError, InterruptedException {
+  void signUp(String email, ConfirmationMails mails) throws ShownError, InterruptedException {
     var account = Map.of("email", email, "password", newId(), "displayName", "Buyer");
     patiently(
         () -> {
@@ -104,9 +107,9 @@ record Stranger(StrangerBrowser browser, String event, ProviderForms provider, R
           }
         });
     var token = Optional.<String>empty();
-    while (token.isEmpty()) {
-      Thread.sleep(CONFIRMATION_POLL);
-      token = mailboxes.confirmationToken(email);
+    for (int polls = 1; token.isEmpty(); polls++) {
+      Thread.sleep(CONFIRMATION_POLL.multipliedBy(Math.min(polls, MAX_CONFIRMATION_POLLS)));
+      token = mails.confirmationToken(email);
       readUser();
     }
     var link = Map.of("token", token.get());

@@ -5,92 +5,50 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.usher.tools.onsale.BrowserConnection.Received;
+import dev.usher.tools.onsale.PageRepetition.RequestKind;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import java.io.IOException;
-import java.net.SocketTimeoutException;
 import java.net.URLEncoder;
 import java.nio.ByteBuffer;
-import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
- * The browser of one visitor, with an address, a cookie and connections of its own. As the pages
- * do, it waits in line, and goes to the next node when one is silent or does not answer. For one
- * thread.
+ * The browser of one visitor, with an address, cookies and connections of its own. As the pages do,
+ * it {@linkplain PageRepetition waits and repeats}, and goes to the next node when one is silent or
+ * does not answer.
  */
-final class StrangerBrowser implements AutoCloseable {
+final class StrangerBrowser implements AutoCloseable, PageRepetition.Device {
   static final ObjectMapper MAPPER = new ObjectMapper();
-
-  // These are the times of rpc.js and line.js.
-  private static final long ATTEMPT_MS = 8_000;
-  private static final long MIN_GRACE_MS = 500;
-  private static final long MAX_GRACE_MS = 60_000;
-  private static final long SILENCE_MS = 45_000;
-  private static final long MS_PER_PLACE = 20;
-  private static final long MAX_MORE_MS = 40_000;
-  private static final long GIVE_UP_MS = 30_000;
-  private static final long FIRST_PAUSE_MS = 100;
-  private static final long MAX_PAUSE_MS = 2_000;
-  private static final long MIN_ATTEMPT_MS = 2_000;
 
   /** How long a person waits in front of a blank page. */
   private static final long PAGE_MS = 120_000;
 
   private static final int END_OF_STREAM = 2;
 
-  /** An error that the page would show. */
-  static final class ShownError extends Exception {
-    private static final long serialVersionUID = 1;
-
-    private final boolean isUnavailable;
-    private final int place;
-
-    ShownError(String reason) {
-      this(reason, false, 0);
-    }
-
-    private ShownError(String reason, boolean isUnavailable, int place) {
-      super(reason, null, false, false);
-      this.isUnavailable = isUnavailable;
-      this.place = place;
-    }
-
-    static ShownError of(JsonNode error) {
-      var info = error.at("/details/0/debug");
-      return new ShownError(
-          info.path("reason").asText(error.path("code").asText()),
-          error.path("code").asText().equals("unavailable"),
-          info.at("/metadata/place").asInt());
-    }
-
-    String reason() {
-      return String.valueOf(getMessage());
-    }
-  }
-
-  @FunctionalInterface
-  private interface Attempt<T> {
-    T make(long timeoutMs) throws IOException, ShownError;
-  }
-
   private final BrowserNetwork network;
   private final VisitedShop shop;
   private final String address;
-  private final RushTally tally;
+  private final PageRepetition repetition;
   private final int firstNode;
-  private int node;
+  private volatile int node;
 
   /** A proxy keeps the page at one node until this changes. */
-  private int route = 1;
+  private volatile int route = 1;
 
-  private long graceMs = MIN_GRACE_MS;
-  private BrowserConnection calls;
-  private BrowserConnection stream;
-  private BrowserQuestions questions;
-  private String cookie = "";
+  private volatile BrowserConnection calls;
+  private volatile BrowserConnection stream;
+  private volatile BrowserQuestions questions;
+
+  /** Each is {@code name=value}, by its name. */
+  private final Map<String, String> cookies = new ConcurrentHashMap<>();
+
+  private final List<Thread> background = new ArrayList<>();
   private List<String> otherPages = List.of();
 
   /**
@@ -104,7 +62,7 @@ final class StrangerBrowser implements AutoCloseable {
     this.firstNode = firstNode % shop.servers().size();
     this.node = this.firstNode;
     this.address = "198.%d.%d.%d".formatted(18 + (number >> 16), (number >> 8) & 255, number & 255);
-    this.tally = tally;
+    this.repetition = new PageRepetition(this, tally);
     aimAtNode();
   }
 
@@ -112,44 +70,61 @@ final class StrangerBrowser implements AutoCloseable {
     var server = shop.servers().get(node);
     calls = new BrowserConnection(network, server, shop.usesTls());
     stream = shop.usesTls() ? calls : new BrowserConnection(network, server, false);
-    beginRoute();
+    questions = newQuestions();
   }
 
-  private void beginRoute() {
+  private BrowserQuestions newQuestions() {
     int first = route;
-    questions =
-        new BrowserQuestions(
-            network,
-            shop,
-            node,
-            calls,
-            places -> request("").addHeader("usher-page", Integer.toString(first + places)));
+    return new BrowserQuestions(
+        network, shop, node, calls, repetition, places -> onRoute(request(""), first + places));
   }
 
-  void returnToFirstNode() {
+  synchronized void returnToFirstNode() {
     if (node != firstNode) {
       node = firstNode;
-      close();
+      disconnect();
       aimAtNode();
     }
   }
 
-  void logIn(String token) {
-    cookie = "usher_session=" + token;
+  @Override
+  public synchronized void leaveNode(RequestKind kind) {
+    if (hasSeveralNodes()) {
+      node = (node + questions.placesToGo()) % shop.servers().size();
+      disconnect();
+      aimAtNode();
+    } else if (kind.isCall()) {
+      route += questions.placesToGo();
+      questions = newQuestions();
+    }
   }
 
-  JsonNode callCached(String method, Map<String, ?> message)
-      throws ShownError, InterruptedException {
-    try {
-      var answer = json(read(() -> sendGet(cached(method, message), ATTEMPT_MS + graceMs)));
-      graceMs = MIN_GRACE_MS;
-      return answer;
-    } catch (IOException | ShownError e) {
-      if (e instanceof SocketTimeoutException) {
-        graceMs = Math.min(MAX_GRACE_MS, 2 * graceMs + ATTEMPT_MS);
-      }
-      return call(method, message);
-    }
+  private boolean hasSeveralNodes() {
+    return shop.servers().size() > 1;
+  }
+
+  @Override
+  public long nowMs() {
+    return System.nanoTime() / 1_000_000;
+  }
+
+  @Override
+  public void sleep(long ms) throws InterruptedException {
+    Thread.sleep(ms);
+  }
+
+  @Override
+  public double random() {
+    return ThreadLocalRandom.current().nextDouble();
+  }
+
+  void logIn(String token) {
+    keepCookie("usher_session=" + token);
+  }
+
+  private void keepCookie(String setCookie) {
+    var cookie = setCookie.split(";", 2)[0];
+    cookies.put(cookie.substring(0, cookie.indexOf('=')), cookie);
   }
 
   /**
@@ -157,10 +132,15 @@ final class StrangerBrowser implements AutoCloseable {
    *
    * @param withLogo it comes on a second connection, which is kept for the stream
    */
-  int openPage(String path, boolean withLogo) throws ShownError, InterruptedException {
-    return retry(
-        timeoutMs -> {
-          var files = network.filesOf(sendGet(path, PAGE_MS));
+  Received openPage(String path, boolean withLogo) throws ShownError, InterruptedException {
+    return repetition.repeat(
+        RequestKind.READ,
+        (limitMs, hangUpMs) -> {
+          var page = calls.send(request(path), new byte[0], PAGE_MS);
+          if (page.status() != 200) {
+            return page;
+          }
+          var files = network.filesOf(page);
           if (!shop.usesTls()) {
             return download(withLogo ? files.logo() : List.of());
           }
@@ -169,40 +149,49 @@ final class StrangerBrowser implements AutoCloseable {
         });
   }
 
-  int loadOtherPages() throws ShownError, InterruptedException {
-    return retry(timeoutMs -> download(otherPages));
+  Received loadOtherPages() throws ShownError, InterruptedException {
+    return repetition.repeat(RequestKind.READ, (limitMs, hangUpMs) -> download(otherPages));
   }
 
-  private int download(List<String> files) throws IOException, ShownError {
-    return requireOk(stream.download(files.stream().map(this::request).toList(), PAGE_MS));
+  private Received download(List<String> files) throws IOException {
+    return stream.download(files.stream().map(this::request).toList(), PAGE_MS);
+  }
+
+  JsonNode callCached(String method, Map<String, ?> message)
+      throws ShownError, InterruptedException {
+    return json(read(RequestKind.READ, method, message));
+  }
+
+  /** As {@link #callCached}, with one attempt. */
+  JsonNode poll(String method, Map<String, ?> message) throws ShownError, InterruptedException {
+    return json(read(RequestKind.POLL, method, message));
+  }
+
+  private Received read(RequestKind kind, String method, Map<String, ?> message)
+      throws ShownError, InterruptedException {
+    var path = cached(method, message);
+    return repetition.repeat(
+        kind,
+        (limitMs, hangUpMs) ->
+            watched(kind, () -> calls.send(request(path), new byte[0], hangUpMs)));
   }
 
   /** Receives a response without unpacking it, which in a real sale costs the visitor's device. */
-  int downloadCached(String method, Map<String, ?> message)
+  Received downloadCached(String method, Map<String, ?> message)
       throws ShownError, InterruptedException {
     var path = cached(method, message);
-    return retry(
-        timeoutMs ->
-            requireOk(read(() -> calls.download(List.of(request(path)), timeoutMs + graceMs))));
+    return repetition.repeat(
+        RequestKind.READ,
+        (limitMs, hangUpMs) ->
+            watched(RequestKind.READ, () -> calls.download(List.of(request(path)), hangUpMs)));
   }
 
-  /** A proxy finds a node for a cached read by itself. */
-  private <T> T read(BrowserQuestions.Exchange<T> exchange) throws IOException, ShownError {
-    return shop.servers().size() > 1 ? questions.during(exchange) : exchange.make();
-  }
-
-  private Received sendGet(String path, long timeoutMs) throws IOException, ShownError {
-    var response = calls.send(request(path), new byte[0], timeoutMs);
-    questions.noteLoad(response);
-    requireOk(response.status());
-    return response;
-  }
-
-  private static int requireOk(int status) throws ShownError {
-    if (status > 200) {
-      throw new ShownError("HTTP " + status, status >= 502, 0);
-    }
-    return status;
+  /** An idle page asks no questions, and a proxy finds a node for a cached read by itself. */
+  private Received watched(RequestKind kind, BrowserQuestions.Exchange exchange)
+      throws IOException {
+    return kind.isAwaited() && (kind.isCall() || hasSeveralNodes())
+        ? questions.during(exchange)
+        : exchange.make();
   }
 
   /** The address of a call whose response may be cached. */
@@ -215,62 +204,84 @@ final class StrangerBrowser implements AutoCloseable {
    * @param method such as {@code booking.BookingService/CreateHold}
    */
   JsonNode call(String method, Map<String, ?> message) throws ShownError, InterruptedException {
-    return retry(
-        timeoutMs -> {
-          var request =
-              post(method, "application/json")
-                  .addHeader("connect-timeout-ms", Long.toString(timeoutMs));
-          var response =
-              questions.during(
-                  () ->
-                      calls.send(request, MAPPER.writeValueAsBytes(message), timeoutMs + graceMs));
-          questions.heard(response);
-          var setCookie = response.headers().get("set-cookie");
-          if (setCookie != null) {
-            cookie = setCookie.substring(0, setCookie.indexOf(';'));
-          }
-          return json(response);
-        });
+    return call(RequestKind.CALL, method, message);
   }
 
-  private static JsonNode json(Received response) throws IOException, ShownError {
-    var json = MAPPER.readTree(response.unpacked());
-    if (response.status() != 200) {
-      throw ShownError.of(json);
+  JsonNode call(RequestKind kind, String method, Map<String, ?> message)
+      throws ShownError, InterruptedException {
+    return json(
+        repetition.repeat(
+            kind,
+            (limitMs, hangUpMs) -> {
+              var request =
+                  post(method, "application/json")
+                      .addHeader("connect-timeout-ms", Long.toString(limitMs));
+              var response =
+                  watched(
+                      kind, () -> calls.send(request, MAPPER.writeValueAsBytes(message), hangUpMs));
+              questions.heard();
+              response.headers().getAll("set-cookie").forEach(this::keepCookie);
+              return response;
+            }));
+  }
+
+  /** For a call on which the visitor's next step does not depend. Its error is not shown. */
+  void callInBackground(String method, Map<String, ?> message) {
+    background.add(
+        Thread.startVirtualThread(
+            () -> {
+              try {
+                call(method, message);
+              } catch (ShownError | InterruptedException ignored) {
+                // The page does without the answer.
+              }
+            }));
+  }
+
+  private static JsonNode json(Received response) throws ShownError {
+    try {
+      return MAPPER.readTree(response.unpacked());
+    } catch (IOException e) {
+      throw new ShownError("a response is no JSON");
     }
-    return json;
   }
 
-  /** Returns a stream's first message. The node goes on sending until {@link #closeStream}. */
-  JsonNode watch(String method, Map<String, ?> message) throws ShownError, InterruptedException {
-    return retry(
-        timeoutMs -> {
-          var json = MAPPER.writeValueAsBytes(message);
-          var frame = ByteBuffer.allocate(5 + json.length).put((byte) 0).putInt(json.length);
-          var response =
-              stream.openStream(
-                  post(method, "application/connect+json"),
-                  frame.put(json).array(),
-                  SILENCE_MS,
-                  questions::heard);
-          questions.heard(response);
-          if (response.status() != 200) {
-            return json(response);
-          }
-          var body = response.body();
-          var first =
-              MAPPER.readTree(body.getBytes(BrowserConnection.FRAME_HEADER_BYTES, body.length()));
-          if (body.getByte(0) == END_OF_STREAM) {
-            closeStream();
-            throw ShownError.of(first.path("error"));
-          }
-          questions.streamOpened();
-          return first;
-        });
+  /**
+   * Opens a stream, on which the node goes on sending until {@link #closeStream}. It makes one
+   * attempt: a page without a stream has the cached map, and its visitor goes on.
+   *
+   * @return whether the stream's first message has come
+   */
+  boolean watch(String method, Map<String, ?> message) throws InterruptedException {
+    try {
+      repetition.repeat(
+          RequestKind.POLL, (limitMs, hangUpMs) -> openStream(method, message, hangUpMs));
+      return true;
+    } catch (ShownError refused) {
+      return false;
+    }
+  }
+
+  private Received openStream(String method, Map<String, ?> message, long timeoutMs)
+      throws IOException {
+    var json = MAPPER.writeValueAsBytes(message);
+    var frame = ByteBuffer.allocate(5 + json.length).put((byte) 0).putInt(json.length);
+    var response =
+        stream.openStream(
+            post(method, "application/connect+json"),
+            frame.put(json).array(),
+            timeoutMs,
+            questions::heard);
+    var body = response.body();
+    if (response.status() != 200 || body.getByte(0) != END_OF_STREAM) {
+      return response;
+    }
+    closeStream();
+    var end = MAPPER.readTree(body.getBytes(BrowserConnection.FRAME_HEADER_BYTES, body.length()));
+    return new Received(500, response.headers(), Buffer.buffer(end.path("error").toString()));
   }
 
   void closeStream() {
-    questions.streamClosed();
     stream.closeStream();
   }
 
@@ -287,73 +298,25 @@ final class StrangerBrowser implements AutoCloseable {
   }
 
   private RequestOptions post(String method, String type) {
-    var request =
-        request(path(method))
-            .setMethod(HttpMethod.POST)
-            .addHeader("content-type", type)
-            .addHeader("usher-page", Integer.toString(route));
-    return cookie.isEmpty() ? request : request.addHeader("cookie", cookie);
+    return onRoute(request(path(method)), route)
+        .setMethod(HttpMethod.POST)
+        .addHeader("content-type", type);
   }
 
-  private <T> T retry(Attempt<T> attempt) throws ShownError, InterruptedException {
-    long moreMs = 0;
-    long startNanos = System.nanoTime();
-    long pauseMs = FIRST_PAUSE_MS;
-    while (true) {
-      long attemptNanos = System.nanoTime();
-      ShownError error;
-      try {
-        var answer = attempt.make(ATTEMPT_MS + moreMs);
-        graceMs = MIN_GRACE_MS;
-        return answer;
-      } catch (IOException e) {
-        if (Thread.interrupted()) {
-          throw new InterruptedException();
-        }
-        if (e instanceof SocketTimeoutException) {
-          tally.hungUp();
-          questions.setBusy(true);
-          graceMs = Math.min(MAX_GRACE_MS, 2 * graceMs + ATTEMPT_MS);
-        }
-        error = new ShownError("no node answers", true, 0);
-      } catch (ShownError e) {
-        graceMs = MIN_GRACE_MS;
-        error = e;
-      }
-      if (error.place > 0) {
-        tally.placeShown();
-        moreMs = Math.min(MAX_MORE_MS, error.place * MS_PER_PLACE);
-        Thread.sleep(
-            Duration.ofMillis(MIN_ATTEMPT_MS).minusNanos(System.nanoTime() - attemptNanos));
-        startNanos = System.nanoTime();
-        pauseMs = FIRST_PAUSE_MS;
-        continue;
-      }
-      if (!error.isUnavailable) {
-        throw error;
-      }
-      route += questions.placesToGo();
-      node = (node + questions.placesToGo()) % shop.servers().size();
-      boolean isBusy = questions.isBusy();
-      if (shop.servers().size() > 1) {
-        close();
-        aimAtNode();
-      } else {
-        questions.streamClosed();
-        beginRoute();
-      }
-      questions.setBusy(isBusy);
-      if (Duration.ofNanos(System.nanoTime() - startNanos).toMillis() > GIVE_UP_MS + moreMs) {
-        throw error;
-      }
-      Thread.sleep(ThreadLocalRandom.current().nextLong(pauseMs / 2, pauseMs));
-      pauseMs = Math.min(2 * pauseMs, MAX_PAUSE_MS);
-    }
+  private RequestOptions onRoute(RequestOptions request, int number) {
+    request.addHeader("usher-page", "shop-" + number);
+    return cookies.isEmpty()
+        ? request
+        : request.addHeader("cookie", String.join("; ", cookies.values()));
   }
 
   @Override
   public void close() {
-    questions.streamClosed();
+    background.forEach(Thread::interrupt);
+    disconnect();
+  }
+
+  private void disconnect() {
     calls.close();
     stream.close();
   }

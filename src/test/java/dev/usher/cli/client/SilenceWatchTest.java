@@ -71,6 +71,30 @@ class SilenceWatchTest {
   }
 
   @Test
+  void anIdleWatchAsksOnlyWhenItsKeepAliveIsOverdue() {
+    var watch = watch("- 10");
+    watch.add(call, true);
+    List.of(50, 15_050, 30_050).forEach(ms -> after(ms, watch::heard));
+
+    runAgenda();
+
+    assertThat(left).containsExactly("1 at 47100");
+    assertThat(questions).isEqualTo(2);
+  }
+
+  @Test
+  void aCallBesideAnIdleWatchIsNotKeptWaiting() {
+    var watch = watch("- 10");
+    watch.add(places -> {}, true);
+    after(50, watch::heard);
+    after(5_050, () -> watch.add(call));
+
+    runAgenda();
+
+    assertThat(left).containsExactly("1 at 6100");
+  }
+
+  @Test
   void aNodeThatAnswersOtherCallsIsNotAsked() {
     var watch = watch("- 10");
     watch.add(call);

@@ -15,6 +15,7 @@ import dev.usher.api.health.v1.HealthCheckResponse.ServingStatus;
 import dev.usher.api.health.v1.HealthGrpc;
 import dev.usher.cli.client.FakeNode.Answering;
 import dev.usher.cli.local.FreePorts;
+import io.grpc.Metadata;
 import io.grpc.Status;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -25,6 +26,8 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class UsherClientTest {
   private static final CreateBookingRequest REQUEST =
@@ -141,6 +144,36 @@ class UsherClientTest {
       assertThat(client.call(BookingServiceGrpc.getCreateBookingMethod(), REQUEST))
           .isEqualTo(BOOKING);
       assertThat(clock.pauses()).hasSize(4).isSorted();
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 2000", "5, 5000"})
+  void pausesGrowAndAreAtLeastWhatAProxyHasNamed(int namedSeconds, long lastPauseMs)
+      throws IOException {
+    var asked = new AtomicInteger();
+    var headers = new Metadata();
+    headers.put(
+        Metadata.Key.of("retry-after", Metadata.ASCII_STRING_MARSHALLER), "" + namedSeconds);
+    try (var node =
+            FakeNode.start(
+                new Answering<>(
+                    BookingServiceGrpc.getCreateBookingMethod(),
+                    request -> {
+                      if (asked.incrementAndGet() <= 10) {
+                        throw Status.UNAVAILABLE.asRuntimeException(headers);
+                      }
+                      return BOOKING;
+                    }));
+        var connections = new NodeChannels(List.of(node.address()))) {
+      var clock = new JumpingClock();
+
+      patient(connections, clock).call(BookingServiceGrpc.getCreateBookingMethod(), REQUEST);
+
+      assertThat(clock.pauses())
+          .isSorted()
+          .allMatch(pause -> pause.toSeconds() >= namedSeconds)
+          .endsWith(Duration.ofMillis(lastPauseMs));
     }
   }
 

@@ -1,11 +1,11 @@
 package dev.usher.grpc.admission;
 
-import static dev.usher.api.policy.v1.Policy.Line.LINE_ENTRY;
-import static dev.usher.api.policy.v1.Policy.Line.LINE_PASSWORD;
-import static dev.usher.api.policy.v1.Policy.Line.LINE_PAYMENT;
+import static dev.usher.grpc.admission.Admission.LineName.ARRIVAL;
+import static dev.usher.grpc.admission.Admission.LineName.ENTRY;
+import static dev.usher.grpc.admission.Admission.LineName.PASSWORD;
+import static dev.usher.grpc.admission.Admission.LineName.PAYMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.usher.api.policy.v1.Policy;
 import dev.usher.grpc.admission.Admission.Admitted;
 import dev.usher.grpc.admission.Admission.Answer;
 import dev.usher.grpc.admission.Admission.StillWaiting;
@@ -33,10 +33,10 @@ class AdmissionTest {
 
   @Test
   void waitingCallsStartInTheOrderInWhichTheirVisitsBegan() {
-    var running = fill(LINE_PASSWORD, Admission.PASSWORD_CALLS_PER_THREAD);
+    var running = fill(PASSWORD, Admission.PASSWORD_CALLS_PER_THREAD);
     visits.numberOf(address("early"));
-    var late = enter(LINE_PASSWORD, "late");
-    var early = enter(LINE_PASSWORD, "early");
+    var late = enter(PASSWORD, "late");
+    var early = enter(PASSWORD, "early");
 
     end(running.getFirst());
 
@@ -48,16 +48,16 @@ class AdmissionTest {
 
   @Test
   void aCallThatWaitedTooLongNeverStartsAndItsRepetitionKeepsThePlace() {
-    var running = fill(LINE_PASSWORD, Admission.PASSWORD_CALLS_PER_THREAD);
+    var running = fill(PASSWORD, Admission.PASSWORD_CALLS_PER_THREAD);
     var first =
         admission.enter(
-            LINE_PASSWORD, address("first"), PATIENCE.multipliedBy(5), new CompletableFuture<>());
-    var second = enter(LINE_PASSWORD, "second");
+            PASSWORD, address("first"), PATIENCE.multipliedBy(5), new CompletableFuture<>());
+    var second = enter(PASSWORD, "second");
     pass(PATIENCE.plusMillis(1));
     assertThat(second.getNow(null)).isEqualTo(new StillWaiting(2));
 
-    var third = enter(LINE_PASSWORD, "third");
-    var repeated = enter(LINE_PASSWORD, "second");
+    var third = enter(PASSWORD, "third");
+    var repeated = enter(PASSWORD, "second");
     end(running.get(0));
     end(running.get(1));
 
@@ -67,23 +67,65 @@ class AdmissionTest {
   }
 
   @Test
-  void paymentsInLineWaitAsLongAsTheProviderNeedsForThem() {
-    fill(LINE_PAYMENT, PROVIDER_RATE);
-    assertThat(admission.paymentWait()).isZero();
+  void buyersWaitAsLongAsTheOldestHoldAndTheOldestPayment() {
+    fill(PAYMENT, PROVIDER_RATE);
+    fill(ENTRY, CORES);
+    fill(PASSWORD, Admission.PASSWORD_CALLS_PER_THREAD);
+    fill(ARRIVAL, 1);
+    List.of(PASSWORD, ARRIVAL).forEach(line -> waitLong(line, "newcomer"));
+    IntStream.range(0, 40).forEach(n -> waitLong(ARRIVAL, "newcomer " + n));
+    visits.numberOf(address("early"));
+    pass(Duration.ofMillis(100));
+    assertThat(admission.buyersWait()).isZero();
 
-    for (int i = 0; i < 20; i++) {
-      assertThat(enter(LINE_PAYMENT, "buyer " + i)).isNotDone();
-    }
+    waitLong(PAYMENT, "payer");
+    pass(Duration.ofMillis(300));
+    waitLong(PAYMENT, "early");
+    waitLong(ENTRY, "chooser");
+    pass(Duration.ofMillis(500));
 
-    assertThat(admission.paymentWait()).hasSeconds(8);
+    assertThat(admission.buyersWait()).hasMillis(800 + 500);
+  }
+
+  @Test
+  void thoseWhoHaveJustArrivedGetOneCallAtATimeWhileBuyersWait() {
+    var arrivals = fill(ARRIVAL, CORES * Admission.ARRIVAL_CALLS_PER_CORE);
+    var choosing = fill(ENTRY, ENTRY_CALLS);
+    var chooser = enter(ENTRY, "chooser");
+    var next = enter(ARRIVAL, "next");
+    var last = enter(ARRIVAL, "last");
+
+    arrivals.forEach(AdmissionTest::end);
+    assertThat(next).isDone();
+    assertThat(last).isNotDone();
+
+    end(choosing.getFirst());
+    assertThat(chooser).isDone();
+    assertThat(last).as("there is room again").isDone();
+  }
+
+  @Test
+  void thoseWithATurnStartInTheOrderOfTheirTurns() {
+    var running = fill(ENTRY, ENTRY_CALLS);
+    List.of("entered first", "entered last").forEach(name -> visits.numberOf(address(name)));
+    // The third is a reload.
+    List.of("entered last", "entered first", "entered last")
+        .forEach(name -> visits.hasTurn(address(name)));
+    var secondTurn = enter(ENTRY, "entered first");
+    var firstTurn = enter(ENTRY, "entered last");
+
+    end(running.getFirst());
+
+    assertThat(firstTurn).isDone();
+    assertThat(secondTurn).isNotDone();
   }
 
   @Test
   void paymentsTakeTheRoomOfNewcomersButForAFew() {
-    var payments = fill(LINE_PAYMENT, PROVIDER_RATE);
-    assertThat(enter(LINE_PAYMENT, "one more")).isNotDone();
-    fill(LINE_ENTRY, CORES);
-    var newcomer = enter(LINE_ENTRY, "newcomer");
+    var payments = fill(PAYMENT, PROVIDER_RATE);
+    assertThat(enter(PAYMENT, "one more")).isNotDone();
+    fill(ENTRY, CORES);
+    var newcomer = enter(ENTRY, "newcomer");
     assertThat(newcomer).isNotDone();
 
     payments.subList(0, 4).forEach(AdmissionTest::end);
@@ -93,18 +135,18 @@ class AdmissionTest {
 
   @Test
   void newcomersDoNotHoldUpAPayment() {
-    fill(LINE_ENTRY, ENTRY_CALLS);
-    assertThat(enter(LINE_ENTRY, "newcomer")).isNotDone();
+    fill(ENTRY, ENTRY_CALLS);
+    assertThat(enter(ENTRY, "newcomer")).isNotDone();
 
-    assertThat(enter(LINE_PAYMENT, "buyer")).isDone();
+    assertThat(enter(PAYMENT, "buyer")).isDone();
   }
 
   @Test
   void staffGoAheadOfEveryVisitor() {
-    var running = fill(LINE_ENTRY, ENTRY_CALLS);
-    var visitor = enter(LINE_ENTRY, "visitor");
+    var running = fill(ENTRY, ENTRY_CALLS);
+    var visitor = enter(ENTRY, "visitor");
     visits.staffCalled(address("counter"));
-    var counter = enter(LINE_ENTRY, "counter");
+    var counter = enter(ENTRY, "counter");
 
     end(running.getFirst());
 
@@ -114,13 +156,13 @@ class AdmissionTest {
 
   @Test
   void anEarlyAddressCannotStayInFront() {
-    var running = fill(LINE_ENTRY, ENTRY_CALLS).getFirst();
+    var running = fill(ENTRY, ENTRY_CALLS).getFirst();
     visits.numberOf(address("greedy"));
-    var patient = enter(LINE_ENTRY, "patient");
+    var patient = enter(ENTRY, "patient");
 
     int overtakes = 0;
     while (!patient.isDone()) {
-      var next = enter(LINE_ENTRY, "greedy");
+      var next = enter(ENTRY, "greedy");
       end(running);
       running = next;
       overtakes += next.isDone() ? 1 : 0;
@@ -131,34 +173,34 @@ class AdmissionTest {
 
   @Test
   void callsThatHangGiveUpTheirRoomOnce() {
-    var hanging = fill(LINE_ENTRY, ENTRY_CALLS);
+    var hanging = fill(ENTRY, ENTRY_CALLS);
     pass(Duration.ofSeconds(3));
     hanging.forEach(AdmissionTest::end);
 
-    fill(LINE_ENTRY, ENTRY_CALLS);
-    assertThat(enter(LINE_ENTRY, "one more")).isNotDone();
+    fill(ENTRY, ENTRY_CALLS);
+    assertThat(enter(ENTRY, "one more")).isNotDone();
   }
 
   @Test
   void aFullLineAnswersItsLastAtOnce() {
-    fill(LINE_ENTRY, ENTRY_CALLS);
+    fill(ENTRY, ENTRY_CALLS);
     visits.numberOf(address("early"));
-    var waiting = IntStream.range(0, Line.MAX_WAITING).mapToObj(n -> enter(LINE_ENTRY, "w" + n));
+    var waiting = IntStream.range(0, Line.MAX_WAITING).mapToObj(n -> enter(ENTRY, "w" + n));
     var last = waiting.toList().getLast();
     var full = new StillWaiting(Line.MAX_WAITING + 1);
 
-    assertThat(enter(LINE_ENTRY, "late").getNow(null)).isEqualTo(full);
+    assertThat(enter(ENTRY, "late").getNow(null)).isEqualTo(full);
     assertThat(last).isNotDone();
-    assertThat(enter(LINE_ENTRY, "early")).isNotDone();
+    assertThat(enter(ENTRY, "early")).isNotDone();
     assertThat(last.getNow(null)).isEqualTo(full);
   }
 
   @Test
   void aRushLastsWhileCallsWait() {
-    var running = fill(LINE_PASSWORD, Admission.PASSWORD_CALLS_PER_THREAD);
+    var running = fill(PASSWORD, Admission.PASSWORD_CALLS_PER_THREAD);
     assertThat(admission.isRush()).isFalse();
 
-    assertThat(enter(LINE_PASSWORD, "waiting")).isNotDone();
+    assertThat(enter(PASSWORD, "waiting")).isNotDone();
     end(running.getFirst());
     assertThat(admission.isRush()).isTrue();
 
@@ -166,16 +208,21 @@ class AdmissionTest {
     assertThat(admission.isRush()).isFalse();
   }
 
-  private List<CompletableFuture<Answer>> fill(Policy.Line line, int calls) {
+  private List<CompletableFuture<Answer>> fill(Admission.LineName line, int calls) {
     var running = IntStream.range(0, calls).mapToObj(n -> enter(line, "running " + n)).toList();
     assertThat(running).allMatch(call -> call.getNow(null) instanceof Admitted);
     return running;
   }
 
-  private CompletableFuture<Answer> enter(Policy.Line line, String caller) {
+  private CompletableFuture<Answer> enter(Admission.LineName line, String caller) {
     return admission
         .enter(line, address(caller), PATIENCE, new CompletableFuture<>())
         .toCompletableFuture();
+  }
+
+  private void waitLong(Admission.LineName line, String caller) {
+    var unused =
+        admission.enter(line, address(caller), Duration.ofHours(1), new CompletableFuture<>());
   }
 
   private static void end(CompletableFuture<Answer> call) {

@@ -28,6 +28,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Runs the pages' rpc.js in Node.js against a node whose errors arrive without {@code debug}. */
 @Tag("slow")
 class PageCallsTest {
+  private static final List<String> MODULES =
+      List.of(
+          "rpc.js",
+          "error-details.js",
+          "idle.js",
+          "load.js",
+          "repetition.js",
+          "route.js",
+          "silence.js");
+
   private static final String SET_UP =
       """
       const node = process.argv[2];
@@ -48,31 +58,89 @@ class PageCallsTest {
       const print = (promise) => promise.catch((error) => error).then((it) => console.log(JSON.stringify(it)));
       """;
 
-  /** The function {@code play} returns the last two columns of silence.csv. */
+  /** Time passes only in {@code runUntil}, and each random number is the highest. */
   private static final String SIMULATED_TIME =
       """
-      const { SilenceWatch } = await import('./silence.js');
       const agenda = [];
-      let now = 0;
-      globalThis.setTimeout = (task, ms) => agenda.push({ task, at: now + ms });
+      let now = Date.now();
+      Date.now = () => now;
+      Math.random = () => 1;
+      globalThis.setTimeout = (task, ms) => agenda[agenda.push({ task, at: now + Math.max(0, ms) }) - 1];
+      globalThis.clearTimeout = (timer) => agenda.includes(timer) && agenda.splice(agenda.indexOf(timer), 1);
       const after = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
-      async function play(answers, begin) {
-        let [outcome, questions] = ['stays', 0];
-        const ask = (places) => {
-          questions += 1;
-          const ms = Number(answers.split(' ')[places] ?? answers.split(' ').at(-1));
-          return ms ? after(Math.abs(ms)).then(() => ms > 0) : new Promise(() => {});
-        };
-        now = 0;
-        begin(new SilenceWatch(ask, (places) => (outcome = `${places} at ${now}`)));
-        while (agenda.sort((a, b) => a.at - b.at).length > 0) {
+      const hang = (signal) => new Promise((_, fail) => signal.addEventListener('abort', fail));
+      async function runUntil(end = Infinity) {
+        for (;;) {
+          for (let i = 0; i < 5; i++) await new Promise(setImmediate);
+          if (!(agenda.sort((a, b) => a.at - b.at)[0]?.at <= end)) return;
           now = agenda[0].at;
           agenda.shift().task();
-          await new Promise(setImmediate);
         }
-        return [outcome, `${questions}`];
       }
       """;
+
+  /** The function {@code play} returns the last two columns of silence.csv. */
+  private static final String SILENCE =
+      SIMULATED_TIME
+          + """
+          const { SilenceWatch } = await import('./silence.js');
+          const { load } = await import('./load.js');
+          async function play(answers, begin) {
+            let [outcome, questions] = ['stays', 0];
+            const ask = (places) => {
+              questions += 1;
+              const ms = Number(answers.split(' ')[places] ?? answers.split(' ').at(-1));
+              return ms ? after(Math.abs(ms)).then(() => ms > 0) : new Promise(() => {});
+            };
+            now = 0;
+            begin(new SilenceWatch(ask, (places) => (outcome = `${places} at ${now}`)));
+            await runUntil();
+            return [outcome, `${questions}`];
+          }
+          """;
+
+  /** The function {@code play} returns the last two columns of repetitions.csv. */
+  private static final String REPETITIONS =
+      SIMULATED_TIME
+          + """
+          const { readCached } = await import('./rpc.js');
+          const { load } = await import('./load.js');
+          const { notePress } = await import('./idle.js');
+          const { currentRoute } = await import('./route.js');
+          const rush = { 'usher-load': 'rush' };
+          const field = (number, bytes) => [number * 8 + 2, bytes.length, ...bytes];
+          const text = (number, value) => field(number, [...Buffer.from(value)]);
+          async function answer(kind, number, { headers, signal }) {
+            const code = 'resource_exhausted';
+            if (kind === 'ok') return Response.json({});
+            if (kind === 'no') return Response.json({ code: 'not_found' }, { status: 404 });
+            if (kind === 'wait') return Response.json({ code }, { status: 429, headers: { ...rush, 'retry-after': number } });
+            if (kind === 'late') return hang(signal);
+            if (kind === 'cut') throw new TypeError();
+            if (kind !== 'place') return new Response('<h1>Bad Gateway</h1>', { status: 502 });
+            await after(headers['connect-timeout-ms'] / 2);
+            const value = Buffer.from(field(3, [...text(1, 'place'), ...text(2, number)])).toString('base64');
+            return Response.json({ code, details: [{ type: 'google.rpc.ErrorInfo', value }] }, { status: 429, headers: rush });
+          }
+          async function play(kind, heard, answers) {
+            now += 600_000;
+            const [start, firstRoute, script, made] = [now, currentRoute().number, answers.split(' '), []];
+            const isCall = kind.endsWith('CALL');
+            if (['CALL', 'READ'].includes(kind)) notePress();
+            load.state = heard === 'calm' ? 'calm' : 'busy';
+            question = () => new Promise(() => {});
+            toNode = (url, options) => {
+              const [, name, number] = /(\\D*)(\\d*)/.exec(script[made.length] ?? script.at(-1));
+              const mark = options.method === 'POST' ? ({ 8000: '', 20000: 'L' }[options.headers['connect-timeout-ms']] ?? 'P') : '';
+              made.push(`${now - start}/${currentRoute().number - firstRoute + 1}${mark}${isCall === (options.method === 'POST') ? '' : '!'}`);
+              return answer(name, number, options);
+            };
+            const sent = isCall ? call('a.B', 'C') : readCached('/', 'default', { isOnce: kind === 'POLL' });
+            const outcome = sent.then(() => 'ok', ({ code }) => code);
+            await runUntil();
+            return [made.join(' '), await outcome];
+          }
+          """;
 
   @AutoClose private static final EdgeFixture edge = new EdgeFixture();
 
@@ -172,7 +240,7 @@ class PageCallsTest {
         run(
             """
             const seen = [];
-            (await import('./line.js')).onPlace((place) => seen.push(place));
+            (await import('./repetition.js')).onPlace((place) => seen.push(place));
             const before = toNode;
             const details = [{ type: 'google.rpc.ErrorInfo', value: '%s' }];
             toNode = async (url, options) =>
@@ -188,20 +256,68 @@ class PageCallsTest {
   }
 
   @Test
-  void aPageWaitsLongerAfterEachSilenceUntilANodeAnswers() throws Exception {
-    var waits =
-        run(
-            """
-            const waits = [];
-            // Questions have 10 s.
-            AbortSignal.timeout = (ms) => (ms !== 10_000 && waits.push(ms) <= 4 ? AbortSignal.abort() : new AbortController().signal);
-            const ask = () => call('booking.BookingService', 'ListSeats', { parent: 'events/hamlet' }, { timeoutMs: 600_000 });
-            await ask();
-            await ask();
-            console.log(JSON.stringify(waits));
-            """);
+  void repetitionsAreFewAndGrowApartAndHeedAPause() throws Exception {
+    var rows = table("repetitions.csv");
 
-    assertThat(waits).hasToString("[8500,17000,34000,68000,68000,8500]");
+    var played =
+        run(
+            REPETITIONS
+                + """
+                const rows = [];
+                for (const row of %s) rows.push([...row.slice(0, 4), ...(await play(...row.slice(1)))]);
+                console.log(JSON.stringify(rows));
+                """
+                    .formatted(JSON.writeValueAsString(rows)));
+
+    assertThat(played).containsExactlyElementsOf(JSON.<JsonNode>valueToTree(rows));
+  }
+
+  /** The stream has been open for 30 s, with a keep-alive each 15 s, when the fault begins. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          calm | silent   | 16700 18400 21600 68100 114600
+          rush | silent   | 45200 120200
+          calm | cut      | 200 1000 5000 25000 55000 85000 115000
+          calm | flapping | 200 1000 5000 25000 55000 85000 115000
+          calm | refused  | 200 20200 50200 80200 110200
+          """)
+  void anIdleStreamAsksNoQuestionsAndIsOpenedAgainLessAndLessOften(
+      String load, String fault, String openings) throws Exception {
+    var seen =
+        run(
+            SIMULATED_TIME
+                + """
+                const { stream } = await import('./rpc.js');
+                const [headers, fault, seen, faultAt] = [{ 'usher-load': '%s' }, '%s', [], now + 30_000];
+                const frame = Uint8Array.of(0, 0, 0, 0, 2, ...Buffer.from('{}'));
+                const open = (signal, begin) => new Response(new ReadableStream({ start(body) {
+                  signal.addEventListener('abort', () => body.error(new TypeError()));
+                  begin(body);
+                } }), { headers });
+                question = () => new Promise(() => seen.push('question'));
+                toNode = async (url, { signal }) => {
+                  if (now < faultAt) {
+                    return open(signal, (body) => {
+                      [0, 15_000, 30_000].forEach((ms) => setTimeout(() => body.enqueue(frame), ms));
+                      if (fault !== 'silent') setTimeout(() => body.close(), 30_000);
+                    });
+                  }
+                  seen.push(now - faultAt);
+                  if (fault === 'silent') return hang(signal);
+                  if (fault === 'cut') throw new TypeError();
+                  if (fault === 'flapping') return open(signal, (body) => [body.enqueue(frame), body.close()]);
+                  return new Response('', { status: 503, headers: { 'usher-load': 'rush', 'retry-after': '10' } });
+                };
+                stream('a.B', 'WatchSeats', () => ({}), { onMessage() {} });
+                await runUntil(faultAt + 125_000);
+                console.log(JSON.stringify(seen.join(' ')));
+                """
+                    .formatted(load, fault));
+
+    assertThat(seen.asText()).isEqualTo(openings);
   }
 
   @ParameterizedTest
@@ -264,56 +380,48 @@ class PageCallsTest {
       textBlock =
           """
           opens a stream        | false | stream(service, "WatchSeats", () => ({}), {})
-          has hung up on a call | false | await once(1); once(600_000)
+          is idle               | false | now += 11_000; once(600_000)
+          has hung up on a call | false | once(1); await runUntil(now + 1); once(600_000)
           has heard of a crowd  | false | answer = { "usher-load": "crowd" }; await once(600_000); once(600_000)
-          has read of a crowd   | false | answer = { "usher-load": "crowd" }; await readCached("/"); once(600_000)
-          has read of a rush    | false | answer = { "usher-load": "rush" }; await readCached("/"); once(600_000)
+          has read of a crowd   | false | answer = { "usher-load": "crowd" }; await poll(); once(600_000)
+          has read of a rush    | false | answer = { "usher-load": "rush" }; await poll(); once(600_000)
           has heard of calm     | true  | answer = { "usher-load": "calm" }; await once(600_000); once(600_000)
-          has read of calm      | true  | answer = { "usher-load": "calm" }; await readCached("/"); once(600_000)
+          has read of calm      | true  | answer = { "usher-load": "calm" }; await poll(); once(600_000)
           """)
   void aPageThatMayBeOneOfACrowdAsksNoQuestions(String who, boolean asks, String does)
       throws Exception {
     var questions =
         run(
-            """
-            const { readCached, stream } = await import('./rpc.js');
-            const service = 'booking.BookingService';
-            const once = (attemptMs) =>
-              call(service, 'ListSeats', {}, { attemptMs, timeoutMs: attemptMs, graceMs: 0, isOnce: true }).catch(() => {});
-            setInterval(() => {}, 1_000);
-            let [answer, questions, steps] = [undefined, 0, []];
-            toNode = async (url, { signal }) => {
-              const headers = answer;
-              answer = undefined;
-              if (headers) return Response.json({ code: 'unavailable' }, { status: 503, headers });
-              return new Promise((_, fail) => signal.addEventListener('abort', fail));
-            };
-            question = () => new Promise(() => (questions += 1));
-            globalThis.setTimeout = (task, ms) => ms <= 2_000 && steps.push(task);
-            %s;
-            for (let i = 0; i < 100; i++) {
-              await new Promise(setImmediate);
-              steps.splice(0).forEach((step) => step());
-            }
-            console.log(questions);
-            process.exit();
-            """
-                .formatted(does));
+            SIMULATED_TIME
+                + """
+                const { readCached, stream } = await import('./rpc.js');
+                const service = 'booking.BookingService';
+                const once = (attemptMs) =>
+                  call(service, 'ListSeats', {}, { attemptMs, timeoutMs: attemptMs, graceMs: 0, isOnce: true }).catch(() => {});
+                const poll = () => readCached('/', 'default', { isOnce: true }).catch(() => {});
+                let [answer, questions] = [undefined, 0];
+                toNode = async (url, { signal }) => {
+                  const headers = answer;
+                  answer = undefined;
+                  return headers ? Response.json({ code: 'unavailable' }, { status: 503, headers }) : hang(signal);
+                };
+                question = () => new Promise(() => (questions += 1));
+                %s;
+                await runUntil(now + 10_000);
+                console.log(questions);
+                """
+                    .formatted(does));
 
     assertThat(questions.asInt() > 0).as("a page that %s asks", who).isEqualTo(asks);
   }
 
   @Test
   void onlyASilentNodeIsLeft() throws Exception {
-    var rows =
-        Files.readAllLines(Path.of("src/test/resources/silence.csv")).stream()
-            .filter(line -> !line.startsWith("#"))
-            .map(line -> List.of(line.split(" *\\| *", -1)))
-            .toList();
+    var rows = table("silence.csv");
 
     var played =
         run(
-            SIMULATED_TIME
+            SILENCE
                 + """
                 const rows = [];
                 for (const [name, callMs, answers] of %s) {
@@ -331,21 +439,27 @@ class PageCallsTest {
       delimiter = '|',
       textBlock =
           """
-          stream |                                       | 1 at 1100 | 2
-          stream | watch.isBusy = true                   | stays     | 0
-          stream | globalThis.document = { hidden: true } | stays     | 0
-          call   | watch.isBusy = true                   | stays     | 0
+          call   |                                       | 1 at 1100 | 2
+          call   | load.state = "busy"                   | stays     | 0
+          call   | load.state = "late"                   | stays     | 0
           call   | watch.during("transfer", after(9050)) | stays     | 0
           """)
   void aSilentNodeIsNotAskedIfThatWouldCostOrMislead(
       String wait, @Nullable String before, String outcome, String questions) throws Exception {
     var played =
         run(
-            SIMULATED_TIME
+            SILENCE
                 + "print(play('- 10', (watch) => { %s; watch.during('%s', after(9050)); }));"
                     .formatted(Objects.toString(before, ""), wait));
 
     assertThat(played).isEqualTo(JSON.valueToTree(List.of(outcome, questions)));
+  }
+
+  private static List<List<String>> table(String file) throws IOException {
+    return Files.readAllLines(Path.of("src/test/resources", file)).stream()
+        .filter(line -> !line.startsWith("#"))
+        .map(line -> List.of(line.split(" *\\| *", -1)))
+        .toList();
   }
 
   private JsonNode run(String script) throws Exception {
@@ -353,7 +467,7 @@ class PageCallsTest {
   }
 
   private JsonNode run(EdgeServer server, String script) throws Exception {
-    for (var module : List.of("rpc.js", "error-details.js", "line.js", "route.js", "silence.js")) {
+    for (var module : MODULES) {
       Files.copy(Path.of("src/main/resources/web/shared", module), directory.resolve(module));
     }
     Files.writeString(directory.resolve("package.json"), "{\"type\": \"module\"}");

@@ -6,13 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.api.booking.v1.BookingService;
 import dev.usher.api.catalog.v1.CatalogService;
-import dev.usher.grpc.limit.RecentCallers;
+import dev.usher.grpc.limit.WatchingCrowd;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.TestAccounts;
 import dev.usher.grpc.web.SharedResponses.Call;
 import io.micrometer.core.instrument.Timer;
 import java.net.URLEncoder;
-import java.util.ArrayList;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -72,15 +72,19 @@ class SharedResponsesTest {
       var tag = page.get(event).headers().firstValue("etag").orElseThrow();
       var calmAgain = page.get(event, "if-none-match", tag);
 
-      var visits = new ArrayList<String>();
-      for (int i = 0; i < RecentCallers.MANY; i++) {
-        visits.addAll(load(page.get(event, "x-forwarded-for", "198.51.100." + i)));
+      var watched = "{\"parent\":\"events/hamlet\",\"mapOnly\":true,\"allowStale\":true}";
+      for (int i = 0; i < WatchingCrowd.STREAMS; i++) {
+        page.open(
+            page.request(
+                    "/" + BookingService.name + "/WatchSeats", "content-type", "application/json")
+                .POST(BodyPublishers.ofString(watched))
+                .build());
       }
 
       assertThat(load(calm)).containsExactly("calm");
       assertThat(calmAgain.statusCode()).isEqualTo(304);
       assertThat(load(calmAgain)).containsExactly("calm");
-      assertThat(visits).startsWith("calm").endsWith("crowd");
+      assertThat(load(page.get(event))).containsExactly("crowd");
       assertThat(load(page.call(seats, map))).containsExactly("crowd");
       assertThat(load(page.call(PLAN, plan))).containsExactly("crowd");
       assertThat(load(page.get(address(PLAN, plan)))).isEmpty();

@@ -2,10 +2,10 @@ package dev.usher.house.world;
 
 import com.google.protobuf.Message;
 import dev.usher.api.booking.v1.WatchSeatsRequest;
-import dev.usher.api.policy.v1.Policy;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.admission.Admission;
+import dev.usher.grpc.admission.ProxyLane;
 import dev.usher.grpc.limit.ClientAddress;
 import dev.usher.grpc.policy.MethodPolicy;
 import dev.usher.grpc.service.EdgeServices;
@@ -70,12 +70,12 @@ public final class SimulatedPort {
     }
     Supplier<CompletionStage<Object>> work =
         () -> services.rpcs().call(policy.name(), request, metadata);
-    var line = policy.declared().getLine();
-    if (line == Policy.Line.LINE_UNSPECIFIED) {
+    var line = Admission.LineName.of(policy.declared().getLine(), ProxyLane.OTHER);
+    if (line.isEmpty()) {
       return work.get();
     }
     return lines
-        .enter(line, client, MAX_WAIT, new CompletableFuture<>())
+        .enter(line.get(), client, MAX_WAIT, new CompletableFuture<>())
         .thenCompose(
             answer ->
                 switch (answer) {

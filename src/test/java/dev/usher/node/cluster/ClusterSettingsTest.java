@@ -2,7 +2,6 @@ package dev.usher.node.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.typesafe.config.ConfigFactory;
 import dev.usher.node.cluster.ClusteredSystem.ClusterSettings;
 import dev.usher.raft.NodeId;
 import java.time.Duration;
@@ -24,27 +23,17 @@ class ClusterSettingsTest {
         .isEqualTo(Duration.ofSeconds(8));
     var resolver = new SplitBrainResolverSettings(config);
     assertThat(resolver.DowningStableAfter().toMillis()).isEqualTo(8_000);
-    assertThat(resolver.DownAllWhenUnstable().toMillis()).isEqualTo(6_000);
   }
 
   @ParameterizedTest
-  @ValueSource(doubles = {1, 0.1})
-  void aTimeScaleOfOneOrLessChangesNoLimit(double scale) {
-    var written =
-        ConfigFactory.parseResources("usher-cluster.conf")
-            .withFallback(ConfigFactory.defaultReferenceUnresolved())
-            .resolve()
-            .getConfig("pekko.cluster")
-            .withoutPath("roles");
+  @ValueSource(doubles = {2.5, 1, 0.1})
+  void noTimeScaleDownsANodeThatIsLateByFiveSeconds(double scale) {
+    var config = SETTINGS.withTimeScale(scale).toConfig();
 
-    var scaled = SETTINGS.withTimeScale(scale).toConfig().getConfig("pekko.cluster");
-
-    assertThat(written.entrySet())
-        .filteredOn(entry -> !entry.getValue().equals(scaled.getValue(entry.getKey())))
-        .allSatisfy(
-            entry ->
-                assertThat(scaled.getDuration(entry.getKey()))
-                    .isEqualTo(written.getDuration(entry.getKey())));
+    var resolver = new SplitBrainResolverSettings(config);
+    var pause = config.getDuration("pekko.cluster.failure-detector.acceptable-heartbeat-pause");
+    assertThat(pause.plusMillis(resolver.DowningStableAfter().toMillis())).hasSeconds(5);
+    assertThat(resolver.DownAllWhenUnstable().toMillis()).as("it never downs all").isZero();
   }
 
   @ParameterizedTest

@@ -100,6 +100,7 @@ class ReadinessTest {
     var unused = first.directory().readStale(view -> mayApply.join());
     var readiness = readinessOf(first);
     awaitReason(readiness, "group seats-0 has no known leader");
+    assertThat(readiness.shopState()).isEqualTo(Readiness.ShopState.NOT_NOW);
 
     var control = start(2, false).memberControl();
     start(3, false);
@@ -107,6 +108,13 @@ class ReadinessTest {
 
     mayApply.complete(true);
     awaitReason(readiness, LAST_REASON);
+    kit.createTestProbe()
+        .awaitAssert(
+            TIMEOUT,
+            () ->
+                assertThat(readiness.shopState())
+                    .as("without Pekko's cluster")
+                    .isEqualTo(Readiness.ShopState.YES));
 
     TimedWait.await(control.drain(first.self(), TIMEOUT), TIMEOUT, "the drain");
     awaitReason(readiness, "drained: usher cluster undrain node-1");

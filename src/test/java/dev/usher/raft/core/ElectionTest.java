@@ -58,6 +58,43 @@ class ElectionTest {
   }
 
   @Test
+  void busyNodesKeepALeaderThatIsLateByASecondAndReplaceOneThatStaysSilent() {
+    RaftTestCluster cluster = new RaftTestCluster(3);
+    TestNode first = cluster.awaitLeader();
+    cluster.run(100);
+    RaftStatus before = first.status();
+    cluster.nodes.forEach(node -> node.step(new Input.LoadChanged(true)));
+
+    cluster.isolate(first);
+    cluster.run(1_000);
+    cluster.heal();
+    cluster.run(200);
+    assertThat(first.status()).isEqualTo(before);
+    assertThat(cluster.nodes).allMatch(node -> node.status().leader().equals(before.leader()));
+
+    cluster.isolate(first);
+    cluster.run(3_000);
+    assertThat(first.status().role()).isNotEqualTo(RaftStatus.Role.LEADER);
+    assertThat(cluster.others(first))
+        .anyMatch(node -> node.status().role() == RaftStatus.Role.LEADER);
+  }
+
+  @Test
+  void busyNodesReplaceALeaderThatHasEndedAtOnce() {
+    RaftTestCluster cluster = new RaftTestCluster(3);
+    TestNode first = cluster.awaitLeader();
+    cluster.run(100);
+    cluster.nodes.forEach(node -> node.step(new Input.LoadChanged(true)));
+
+    cluster.crash(first);
+    cluster.others(first).forEach(node -> node.step(new Input.Disconnected(first.id)));
+    cluster.run(140);
+
+    assertThat(cluster.others(first))
+        .anyMatch(node -> node.status().role() == RaftStatus.Role.LEADER);
+  }
+
+  @Test
   void aLeaderIsElectedAlthoughAllNodesLag() {
     RaftTestCluster cluster = new RaftTestCluster(3);
     TestNode first = cluster.awaitLeader();

@@ -55,9 +55,11 @@ class LocalNginxTest {
       var event = seats.next().event();
       var watcher = new StrangerBrowser(network, VisitedShop.of(layout), 0, 1_000, new RushTally());
       for (int i = 0; i < WatchingCrowd.STREAMS; i++) {
-        watcher.watch(
-            "booking.BookingService/WatchSeats",
-            Map.of("parent", event, "mapOnly", true, "allowStale", true));
+        assertThat(
+                watcher.watch(
+                    "booking.BookingService/WatchSeats",
+                    Map.of("parent", event, "mapOnly", true, "allowStale", true)))
+            .isTrue();
       }
 
       var plan = new Rush.RushPlan(2, 20, 2, Duration.ZERO, 0);
@@ -76,6 +78,10 @@ class LocalNginxTest {
       assertThat(requests.atNodes()).isPositive().isLessThan(requests.all() / 2);
 
       try (var restarted = LocalNginx.start(program.get(), layout, false)) {
+        var proxy = new ProxyChecks(network, restarted.shop().servers().getFirst());
+        proxy.linksWithParametersShareOnePage("/" + event);
+        proxy.missesShareAConnection(layout.clientAddresses().getFirst());
+        proxy.newcomersWaitBeyondTheBoundsAndNobodyElse(layout);
         theExamplesBookOverTls(layout, restarted, organizer(layout, channels).client(), event);
       }
     } finally {

@@ -86,7 +86,7 @@ class RoomBudgetTest {
       leader.closeAndDraw(GALA, ByteString.copyFrom(randomness));
       while (authorizations.size() < SEATS) {
         assertThat(nowMs).isLessThan(600_000);
-        leader.authorizationWait = authorizationWait();
+        leader.buyersWait = authorizationWait();
         leader.second();
         pollUntil(nowMs + 1_000);
       }

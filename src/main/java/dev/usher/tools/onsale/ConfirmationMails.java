@@ -13,14 +13,14 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Finds the confirmation links in the mail directory of a local cluster. Thread-safe. */
-final class Mailboxes {
+final class ConfirmationMails {
   private static final Pattern LINK = Pattern.compile("/account/confirm#(\\S+)");
 
   private final MailDirectory directory;
   private final Set<Path> read = new HashSet<>();
   private final Map<String, String> tokens = new HashMap<>();
 
-  Mailboxes(Path directory) {
+  ConfirmationMails(Path directory) {
     this.directory = new MailDirectory(directory);
   }
 
