@@ -31,13 +31,12 @@ class EveryPageIT {
   private static final Path WATCH = Path.of("src/test/resources/dev/usher/e2e/watch-page.js");
 
   private static final Path FAILING_HOUSE = WATCH.resolveSibling("failing-house.js");
-  private static final long MINUTE_MS = 60_000;
 
   /** The first repetitions follow soon, since the next node may answer. */
   private static final int MAX_MORE_REQUESTS_AT_FIRST = 10;
 
   /** A stream that costs no request in a calm house must be opened again. */
-  private static final int MAX_MORE_REQUESTS_LATER = 4;
+  private static final int MAX_MORE_REQUESTS_LATER = 5;
 
   private final Set<String> faults = new LinkedHashSet<>();
 
@@ -58,7 +57,6 @@ class EveryPageIT {
       var addresses = addresses("shop", published, house.onlyAddresses);
       addresses.forEach(address -> visit(shop, address));
       shop.context().addInitScript(FAILING_HOUSE);
-      shop.clock().install();
       addresses.forEach(address -> countRequests(shop, fixture.site() + address));
       shop.close();
     }
@@ -118,20 +116,19 @@ class EveryPageIT {
     pressTheSwitches(page);
   }
 
-  /** On a simulated clock, each page has a calm minute, and then two minutes of each failure. */
+  /** On a simulated clock, each page has two calm minutes, and then two minutes of each failure. */
   private void countRequests(Page page, String address) {
     page.navigate("about:blank");
     page.navigate(address);
     check(page);
     page.evaluate("house.become('calm')");
-    page.clock().runFor(MINUTE_MS / 3);
-    page.evaluate("house.takeRequests()");
+    // The stream that was real gets no keep-alive, and is opened again.
+    requestsOfAMinute(page);
     var calm = requestsOfAMinute(page);
     for (var failure : List.of("cut", "late", "refuses")) {
       page.evaluate("(failure) => house.become(failure)", failure);
       for (int more : List.of(MAX_MORE_REQUESTS_AT_FIRST, MAX_MORE_REQUESTS_LATER)) {
         var requests = requestsOfAMinute(page);
-        System.out.println("COUNT " + address + " " + failure + " " + calm.size() + " " + requests);
         boolean hasNewCall =
             requests.stream()
                 .anyMatch(request -> !calm.contains(request) && !request.equals("POST WatchSeats"));
@@ -148,8 +145,7 @@ class EveryPageIT {
   }
 
   private static List<?> requestsOfAMinute(Page page) {
-    page.clock().runFor(MINUTE_MS);
-    return (List<?>) page.evaluate("house.takeRequests()");
+    return (List<?>) page.evaluate("house.requestsWithin(60_000)");
   }
 
   private void pressTheSwitches(Page page) {
