@@ -30,7 +30,8 @@ import { Signs } from './map-signs.js';
 import { placeSectionNames, placeSigns } from './names.js';
 import { FREE, KINDS, Plan, changeStates, seatStates } from './plan.js';
 import { LETTERS_FROM, NUMBERS_FROM, SeatLayer } from './seat-layer.js';
-import { FONT, boxOf, contains } from './shapes.js';
+import { FONT, contains } from './shape-painting.js';
+import { boxOf } from './shapes.js';
 import { translated } from './translated.js';
 
 const FRAME_BUDGET_MS = 8;

@@ -1,5 +1,5 @@
 /** Signs that stay readable wherever the map is moved: names of rows and of the stage, prices, standing areas. */
-import { FONT } from './shapes.js';
+import { FONT } from './shape-painting.js';
 
 /** @import { Box, Point } from './shapes.js' */
 /** @typedef {{ ink: string, soft: string, surface: string, line: string, stage: string }} Colours */

@@ -108,7 +108,6 @@ export class Failures {
   }
 
   end() {
-    if (this.#forgetMs === Number.NEGATIVE_INFINITY) return;
     this.#forgetMs = Number.NEGATIVE_INFINITY;
     this.#end.abort();
     this.#end = new AbortController();

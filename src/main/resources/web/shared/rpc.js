@@ -265,7 +265,9 @@ export function stream(service, method, request, { onMessage, onError = () => fa
         hurriedMs = failure.isSilence ? [...AFTER_SILENCE_MS] : [];
       } else if (shortMs && failure.isSilence) failures.end();
       const pauseMs = failures.add(failure, false);
-      await pause(pauseMs, closed.signal, failure.mustWait ? undefined : failedCalls.ended);
+      // The answer to a call shows that a lost connection is back.
+      const isLost = failure.code === 'unavailable' && !failure.mustWait;
+      await pause(pauseMs, closed.signal, isLost ? failedCalls.ended : undefined);
     }
     showPlace(closed, 0);
   })();

@@ -3,7 +3,7 @@
  * picture at another place and size instead of painting 20,000 seats again.
  */
 import { BOOKED, FREE, KINDS } from './plan.js';
-import { FONT, paintShapes, pathOf } from './shapes.js';
+import { FONT, paintShapes, pathOf } from './shape-painting.js';
 
 /** Distances between seats in CSS pixels from which on rows have names, and then seats have numbers. */
 export const LETTERS_FROM = 13;

@@ -1,5 +1,6 @@
 /** An event's waiting room. It has a page of its own, so that those who wait do not watch the seats. */
 import { useAction } from '../shared/action.js';
+import { Lazy } from '../shared/page-loader.js';
 import { announce, Refusal, Waiting } from '../shared/parts.js';
 import { usePoll } from '../shared/poll.js';
 import { html, useEffect, useState } from '../shared/preact.js';
@@ -8,7 +9,6 @@ import { call } from '../shared/rpc.js';
 import { askForLogin, callPublic, isAccount, loadUser, sendsMail, user, withSession } from '../shared/session.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { dateAndTime, duration, number } from '../shared/words.js';
-import { EventFrame } from './event-intro.js';
 import { NotFound } from './pages.js';
 import { isQueued, positionOf } from './room-place.js';
 import { DrawProof } from './room-proof.js';
@@ -85,9 +85,9 @@ export function RoomPage({ id }) {
   if (error) return html`<div class="narrow"><${Refusal} error=${error} retry=${reload} /></div>`;
   if (!event) return html`<div class="narrow"><${Waiting} lines=${5} /></div>`;
   const isOver = !event.room || event.saleState === 'SALE_STATE_ENDED';
-  return isOver
-    ? html`<${Forward} to="/${name}" />`
-    : html`<${EventFrame} event=${event}><${Room} event=${event} /><//>`;
+  if (isOver) return html`<${Forward} to="/${name}" />`;
+  const props = { event, children: html`<${Room} event=${event} />` };
+  return html`<${Lazy} module="event-intro.js" component="EventFrame" props=${props} />`;
 }
 
 /** @param {{ event: EventJson }} props */

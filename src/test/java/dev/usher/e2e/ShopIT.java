@@ -75,6 +75,8 @@ class ShopIT {
     page.locator("canvas").waitFor();
     page.waitForCondition(
         () -> paths.stream().filter(path -> path.endsWith(".bundle.js")).count() == 4);
+    // A read that is slow causes this question.
+    paths.remove("/grpc.health.v1.Health/Check");
 
     assertThat(paths)
         .hasSizeLessThanOrEqualTo(16)

@@ -66,6 +66,7 @@ final class ProxyChecks {
       program             | catalog.v1.CatalogService/ListEvents      | 200
       shop                | booking.v1.BookingService/CreateBooking   | 401
       shop                | booking.v1.BookingService/GetHold         | 401
+      shop                | booking.v1.BookingService/GetBooking      | 401
       shop                | room.v1.RoomService/GetRoomEntry          | 401
       """;
 
