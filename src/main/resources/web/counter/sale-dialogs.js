@@ -4,11 +4,10 @@ import { CustomerField } from '../office/customer-field.js';
 import { useInvoiceTerms } from '../office/invoice-dialogs.js';
 import { t as invoiceWords } from '../office/invoice-words.js';
 import { t as reservationWords } from '../office/reservation-words.js';
-import { newRequestId } from '../shared/ids.js';
-import { html, useMemo } from '../shared/preact.js';
+import { html, useRef } from '../shared/preact.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { language } from '../shared/words.js';
-import { api } from '../staff/api.js';
+import { api, useRequestId } from '../staff/api.js';
 import { Confirm, Dialog } from '../staff/dialog.js';
 import { TextField, TimeField, useValues } from '../staff/fields.js';
 import { Loaded } from '../staff/layout.js';
@@ -26,9 +25,28 @@ import { t } from './words.js';
 /** @import { Content } from '../staff/layout.js' */
 
 /**
- * @typedef {{ sale: Sale, shift: ShiftJson, quote: HoldJson, choice: SeatChoiceJson, onClose: () => void,
- *   onDone: (booking: BookingJson, change?: Money) => void }} Props
+ * @typedef {{ sale: Sale, shift: ShiftJson, quote: HoldJson, choice: SeatChoiceJson, nextBest?: SeatChoiceJson,
+ *   onClose: () => void, onDone: (booking: BookingJson, change?: Money) => void }} Props
  */
+
+/**
+ * Makes a call with the quoted seats. If those were the best ones and others were faster, the next press asks for the
+ * best seats that are free by then.
+ *
+ * @param {SeatChoiceJson | undefined} nextBest
+ */
+function useNextBest(nextBest) {
+  const isTaken = useRef(false);
+  return {
+    texts: { ...t.problems, ...(nextBest && { SEAT_UNAVAILABLE: t.takeNextBest }) },
+    /** @type {<Answer>(call: (instead: { choice?: SeatChoiceJson }) => Promise<Answer>) => Promise<Answer>} */
+    attempt: (call) =>
+      call(isTaken.current && nextBest ? { choice: nextBest } : {}).catch((error) => {
+        isTaken.current ||= error.reason === 'SEAT_UNAVAILABLE';
+        throw error;
+      }),
+  };
+}
 
 /**
  * @param {Props & { title: string, label?: string, text?: string, total?: Money, disabled?: boolean, needsName?: boolean,
@@ -37,16 +55,19 @@ import { t } from './words.js';
 function SaleDialog({ sale, quote, onClose, onDone, total, needsName, method, request, change, children, ...dialog }) {
   const chosen = useStore(caller);
   const field = html`<${CustomerField} value=${chosen ?? undefined} onChange=${caller.set} required=${needsName} />`;
+  const { texts, attempt } = useNextBest(dialog.nextBest);
   const action = async () => {
     const customer = chosen ? { user: chosen.name } : { displayName: dialog.payer, language: language.value };
-    const booking = await send(method ?? 'SellTickets', { parent: sale.name, customer, ...request });
+    const booking = await attempt((instead) =>
+      send(method ?? 'SellTickets', { parent: sale.name, customer, ...request, ...instead }),
+    );
     caller.set(null);
     onDone(booking, change);
   };
   return html`
     <${Confirm} title=${dialog.title} text=${dialog.text} label=${dialog.label ?? t.confirm} action=${action} onClose=${onClose} disabled=${dialog.disabled}
       head=${html`<${Performance} event=${sale.event} isSale />`}
-      sums=${[[t.tickets, quote.seats?.length], total && [t.total, exactMoney(total)]]} texts=${t.problems}>
+      sums=${[[t.tickets, quote.seats?.length], total && [t.total, exactMoney(total)]]} texts=${texts}>
       ${needsName && field}
       ${children}
       ${!needsName && html`<details open=${Boolean(chosen)}><summary>${t.customer}</summary>${field}</details>`}
@@ -70,14 +91,19 @@ export function CashDialog(props) {
 
 /** @param {Props} props has neither quote nor choice after a reload */
 export function TerminalDialog(props) {
-  const requestId = useMemo(newRequestId, []);
+  const once = useRequestId();
+  const { texts, attempt } = useNextBest(props.nextBest);
   const held = useLoaded(async () => {
     const kept = terminalHold.get();
     const isOfThisEvent = kept?.name?.startsWith(`${props.sale.name}/`);
     const hold =
       kept && isOfThisEvent
         ? kept
-        : await api(COUNTER, 'HoldSeats', { parent: props.sale.name, choice: props.choice, requestId });
+        : await attempt((instead) =>
+            once({ parent: props.sale.name, choice: props.choice, ...instead }, (request) =>
+              api(COUNTER, 'HoldSeats', request),
+            ),
+          );
     terminalHold.set(hold);
     return hold;
   }, []);
@@ -93,11 +119,11 @@ export function TerminalDialog(props) {
   if (!hold) {
     return html`
       <${Dialog} title=${t.terminalTitle} onClose=${close}>
-        ${held.error ? html`<${Problem} error=${held.error} retry=${held.reload} texts=${t.problems} />` : html`<${Loaded} state=${held} />`}
+        ${held.error ? html`<${Problem} error=${held.error} retry=${held.reload} texts=${texts} />` : html`<${Loaded} state=${held} />`}
       <//>`;
   }
   return html`
-    <${SaleDialog} ...${props} quote=${hold} title=${t.terminalTitle} text=${t.terminalText} total=${hold.total} onClose=${close}
+    <${SaleDialog} ...${props} quote=${hold} nextBest=${undefined} title=${t.terminalTitle} text=${t.terminalText} total=${hold.total} onClose=${close}
       request=${{ hold: hold.name, tender }} disabled=${isWrong}>
       ${fields}
     <//>`;

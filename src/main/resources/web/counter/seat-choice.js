@@ -164,6 +164,12 @@ export function useSeatChoice(sale, { first = NOTHING, follows, reservation, bes
     canSell: isValid && !loaded.error,
     /** What was quoted: the best seats are named, so that no others are sold. */
     request: { ...(isBest ? { seats: quote?.seats } : asked), kindIds, promoCode: promoCode || carriedCode },
+    /** The best seats at the time of the sale, in the quoted category. It replaces `request` if others were faster. */
+    nextBest: asked.bestAvailable &&
+      seats.length > 0 && {
+        ...asked,
+        bestAvailable: { ...asked.bestAvailable, category: plan.seats[seats[0]].category },
+      },
     clear: () => {
       setWish(NOTHING);
       setCode(NO_CODE);

@@ -108,7 +108,7 @@ function Selling({ sale, shift }) {
         </div>
       </div>
       ${plan.numbered > 0 && html`<div class="stack"><${ChoiceMap} sale=${sale} choice=${choice} /></div>`}
-      ${isAsking && html`<${way.Dialog} ...${{ sale, shift, onDone, onClose }} quote=${choice.quote} choice=${choice.request} next=${'next' in way && way.next} />`}
+      ${isAsking && html`<${way.Dialog} ...${{ sale, shift, onDone, onClose }} quote=${choice.quote} choice=${choice.request} nextBest=${choice.nextBest} next=${'next' in way && way.next} />`}
     </div>`;
 }
 

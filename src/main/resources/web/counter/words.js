@@ -228,6 +228,7 @@ export const t = ownWords({
     correct: 'Correct',
     corrected: 'Corrected.',
     paidOut: 'Paid out.',
+    takeNextBest: ['These seats were taken a moment ago', 'Press again for the best free seats at the same price.'],
     problems: {
       SEAT_UNAVAILABLE: ['A seat was taken a moment ago', 'Nothing was sold. Choose other seats.'],
       SOLD_OUT: ['No such seat is free', 'Choose another category, or offer blocked seats.'],
@@ -496,6 +497,7 @@ export const t = ownWords({
     correct: 'Korrigieren',
     corrected: 'Korrigiert.',
     paidOut: 'Ausgezahlt.',
+    takeNextBest: ['Diese Plätze wurden gerade vergeben', 'Drücken Sie noch einmal für die besten freien Plätze zum selben Preis.'],
     problems: {
       SEAT_UNAVAILABLE: ['Ein Platz wurde gerade vergeben', 'Nichts wurde verkauft. Wählen Sie andere Plätze.'],
       SOLD_OUT: [

@@ -8,6 +8,7 @@ import { ownWords } from '../shared/own-words.js';
 import { Lazy } from '../shared/page-loader.js';
 import { Refusal } from '../shared/parts.js';
 import { WHEELCHAIR } from '../shared/plan.js';
+import { load } from '../shared/load.js';
 import { call } from '../shared/rpc.js';
 import { describeSeats, isFree, money, price, sum, w } from '../shared/words.js';
 import { priceWith } from './promo-code.js';
@@ -149,7 +150,8 @@ export function BestSeats({ sale, limit, chosen, isQuiet, promo, follows, onFoun
       setFound({ except, offers: offers.flatMap((offer) => (isGone(offer) ? fresh.splice(0, 1) : [offer])) });
     };
     const check = () => {
-      if (offers.some(isGone)) timer ??= setTimeout(refresh, REFRESH_MS);
+      // In a rush the next offers would be gone as soon.
+      if (offers.some(isGone) && load.state === 'calm') timer ??= setTimeout(refresh, REFRESH_MS);
     };
     check();
     const stop = sale.subscribe(check);

@@ -6,7 +6,7 @@ import { Lazy } from '../shared/page-loader.js';
 import { Note, Refusal, Title, Waiting } from '../shared/parts.js';
 import { html, useRef, useState } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
-import { sendsMail } from '../shared/session.js';
+import { callPublic, sendsMail } from '../shared/session.js';
 import { tabStorage } from '../shared/storage.js';
 import { useLoaded } from '../shared/store.js';
 import {
@@ -111,7 +111,7 @@ const grouped = (items, keyOf) =>
 async function load(name, link) {
   const bill = await call('order.OrderService', 'GetBill', { name }, { link });
   const { reservations = [], closed = [], extras = [], maskedEmail } = bill;
-  const eventOf = (name = '') => call('catalog.CatalogService', 'GetEvent', { name: name.split('/bookings/')[0] });
+  const eventOf = (name = '') => callPublic('catalog.CatalogService', 'GetEvent', { name: name.split('/bookings/')[0] });
   const [lines, over, hasMail] = await Promise.all([
     Promise.all(
       reservations.map(async (each) => ({

@@ -3,7 +3,7 @@ import { hasSeats, statusOf } from '../shared/booking-status.js';
 import { forgetBooking, keepBooking, keptBookings } from '../shared/kept-bookings.js';
 import { useEffect, useLayoutEffect, useState } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
-import { user, withSession } from '../shared/session.js';
+import { callPublic, user, withSession } from '../shared/session.js';
 import { eventOf } from './holds.js';
 
 /** @import { BookingCopy } from '../shared/kept-bookings.js' */
@@ -84,9 +84,9 @@ export class BookingSource {
     const get = (/** @type {{ link?: string }} */ options) =>
       call('booking.BookingService', 'GetBooking', { name, includeQrCodes: true, includeSeats: true }, options);
     const readEvent = async () => {
-      const event = await call('catalog.CatalogService', 'GetEvent', { name: eventOf({ name }) });
+      const event = await callPublic('catalog.CatalogService', 'GetEvent', { name: eventOf({ name }) });
       if (this.shown.isLive) return { event, address: before?.address };
-      const venue = await call('catalog.CatalogService', 'GetVenue', { name: event.venue }).catch(() => before);
+      const venue = await callPublic('catalog.CatalogService', 'GetVenue', { name: event.venue }).catch(() => before);
       return { event, address: venue?.address };
     };
     // Nobody is asked for a password while there are tickets to show.

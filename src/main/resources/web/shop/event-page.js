@@ -16,8 +16,10 @@ import { CodeNote, EventCodeField, priceWith, usePromo, VoucherNotes } from './p
 import { reserve } from './reserving.js';
 import { StandingAreas } from './standing.js';
 import { WheelchairQuestion } from './wheelchair-question.js';
+import { useAction } from '../shared/action.js';
 import { HallView, Legend } from '../shared/hall-view.js';
 import { newRequestId } from '../shared/ids.js';
+import { load } from '../shared/load.js';
 import { t } from '../shared/map-words.js';
 import { ownWords } from '../shared/own-words.js';
 import { Lazy, loadAhead } from '../shared/page-loader.js';
@@ -43,6 +45,7 @@ const words = ownWords({
     justTaken: (seats) => `${seats.join('; ')}: taken in the meantime.`,
     offer: (seats) => `Still free: ${seats.join('; ')}.`,
     takeThem: (n) => (n === 1 ? 'Take this seat' : 'Take these seats'),
+    takeBest: (n) => `Reserve the best ${w.seatCount(n)} at this price`,
     limit: (n) => `You can book up to ${w.seatCount(n)} at once.`,
     limitNext: 'Remove one to choose another, or book the others afterwards.',
   },
@@ -60,6 +63,7 @@ const words = ownWords({
     justTaken: (seats) => `${seats.join('; ')}: inzwischen vergeben.`,
     offer: (seats) => `Noch frei: ${seats.join('; ')}.`,
     takeThem: (n) => (n === 1 ? 'Diesen Platz nehmen' : 'Diese Plätze nehmen'),
+    takeBest: (n) => `${w.seatCount(n)} zu diesem Preis reservieren`,
     limit: (n) => `Sie können bis zu ${w.seatCount(n)} auf einmal buchen.`,
     limitNext: 'Entfernen Sie einen, um einen anderen zu wählen, oder buchen Sie die übrigen danach.',
   },
@@ -111,6 +115,8 @@ function Choosing({ sale, promo, held }) {
   const [unmet, setUnmet] = useState();
   // Reserved seats are not free either, and the stream may say so before the answer arrives.
   const isReserving = useRef(false);
+  /** How often the buyer has lost seats, and the wish that the last choice stands for. */
+  const losses = useRef({ count: 0 });
   const most = promo.offer?.ticketLimit || sale.event.seatLimitPerBooking || DEFAULT_LIMIT;
   // Beside a full hold, more seats get one of their own.
   const joins = !replaces && held?.seats.length < most;
@@ -139,6 +145,7 @@ function Choosing({ sale, promo, held }) {
     setProblem(null);
     setChosen(seats);
     setFocus(shown);
+    losses.current.best = undefined;
   };
   const { plan } = sale;
   const nameOf = (seat) => describeSeats([plan.seats[seat]])[0];
@@ -170,11 +177,17 @@ function Choosing({ sale, promo, held }) {
   const lose = async (lost, receipt) => {
     const told = { title: words.justTaken(describeSeats(lost.map((seat) => plan.seats[seat]))), lost, receipt };
     const accessible = chosen.some((seat) => plan.access[seat]);
+    const isFirst = !losses.current.best;
+    const best = (losses.current.best ??= { count: chosen.length, category: plan.seats[chosen[0]].category });
+    losses.current.count += isFirst;
+    // Where seats go faster than a person presses, another offer would be gone too.
+    const isRace = (losses.current.count > 1 || load.state !== 'calm') && !accessible && !held && count === chosen.length;
     setChosen(without(lost));
-    setProblem(told);
+    setProblem(isRace ? { ...told, best } : told);
     // The stream does not say when somebody takes a seat that the code opens.
     if (promo.offer?.openedSeats) promo.reload();
     refreshReservations();
+    if (isRace) return;
     // A refusal can arrive before this node's replica knows that these seats are taken.
     const wish = { count: chosen.length, near: lost[0], accessible, except: lost };
     const [offer] = await findOffers(sale, wish).catch(() => []);
@@ -194,7 +207,8 @@ function Choosing({ sale, promo, held }) {
         }
         <${StandingAreas} sale=${sale} standing=${standing} placesLeft=${placesLeft} onCount=${countPlaces} />
         <${Waitlist} sale=${sale} unmet=${unmet} />
-        ${isProblem && html`<${Problem} sale=${sale} problem=${problem} onTake=${(seats) => choose(seats, seats)} />`}
+        ${isProblem && html`<${Problem} sale=${sale} problem=${problem} onTake=${(seats) => choose(seats, seats)}
+          onBest=${(bestAvailable) => reserveAndGoOn(sale, promo, { seats: [], bestAvailable, follows: traded, requestId: newRequestId() })} />`}
       </section>
       ${
         hasSeats &&
@@ -251,7 +265,18 @@ export function Hall(props) {
     </section>`;
 }
 
-function Problem({ sale, problem: { title, text, offer = [], receipt }, onTake }) {
+/** Makes the hold, and opens its checkout or the basket. */
+async function reserveAndGoOn(sale, promo, wanted) {
+  const promoCode = promo.offer?.promoCode;
+  const { name } = await reserve(sale, { ...wanted, promoCode });
+  if (promoCode) await spreadCode(promoCode, reservations.value.filter((hold) => eventOf(hold) !== sale.name));
+  setChoice(null);
+  const isAdded = reservations.value.some((hold) => eventOf(hold) !== sale.name && hold.state !== 'STATE_PAYING');
+  navigate(isAdded && name.includes('/holds/') ? '/basket' : `/${name}`);
+}
+
+function Problem({ sale, problem: { title, text, offer = [], best, receipt }, onTake, onBest }) {
+  const { run, isBusy, error } = useAction(onBest);
   return html`
     <${Note} title=${title}>
       <p>${text} ${offer.length > 0 && words.offer(describeSeats(offer.map((seat) => sale.plan.seats[seat])))}</p>
@@ -259,8 +284,10 @@ function Problem({ sale, problem: { title, text, offer = [], receipt }, onTake }
         offer.length > 0 &&
         html`<button class="quiet" onClick=${() => onTake(offer)}>${words.takeThem(offer.length)}</button>`
       }
+      ${best && html`<button class="primary" disabled=${isBusy} onClick=${() => run(best)}>${words.takeBest(best.count)}</button>`}
       <${Receipt} ...${receipt} />
-    <//>`;
+    <//>
+    ${error && html`<${Refusal} error=${error} />`}`;
 }
 
 function Choice({ sale, chosen, standing, count, old, joins, follows, promo, isReserving, onRemove, onRemoveArea, onLost }) {
@@ -279,12 +306,7 @@ function Choice({ sale, chosen, standing, count, old, joins, follows, promo, isR
     try {
       isReserving.current = true;
       const seats = lines.flatMap((line) => line.seats).map((seat) => sale.seatName(seat));
-      const promoCode = promo.offer?.promoCode;
-      const { name } = await reserve(sale, { seats, old, joins, follows, promoCode, requestId: requestId.current });
-      if (promoCode) await spreadCode(promoCode, reservations.value.filter((hold) => eventOf(hold) !== sale.name));
-      setChoice(null);
-      const isAdded = reservations.value.some((hold) => eventOf(hold) !== sale.name && hold.state !== 'STATE_PAYING');
-      navigate(isAdded && name.includes('/holds/') ? '/basket' : `/${name}`);
+      await reserveAndGoOn(sale, promo, { seats, old, joins, follows, requestId: requestId.current });
     } catch (refusal) {
       // The hold may exist although its answer was lost.
       refreshReservations();

@@ -6,7 +6,7 @@ import { Note, Refusal, Title, Waiting } from '../shared/parts.js';
 import { html, useEffect, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { call } from '../shared/rpc.js';
-import { askForLogin, isAccount, loadUser, user } from '../shared/session.js';
+import { askForLogin, callPublic, isAccount, loadUser, user } from '../shared/session.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { describeSeats, translated, w } from '../shared/words.js';
 import { EventFacts } from './event-facts.js';
@@ -23,7 +23,7 @@ export function ExchangePage({ id, booking: bookingId }) {
   const load = () =>
     Promise.all([
       call('booking.BookingService', 'GetBooking', { name: bookingName(id, bookingId), includeSeats: true }),
-      call('catalog.CatalogService', 'GetEvent', { name: `events/${id}` }),
+      callPublic('catalog.CatalogService', 'GetEvent', { name: `events/${id}` }),
     ]);
   const reader = useStore(user);
   const { value, error, reload } = useLoaded(load, [reader?.name, reader?.emailConfirmed]);

@@ -6,7 +6,7 @@ import { Refusal, Waiting } from '../shared/parts.js';
 import { html, useEffect, useMemo, useRef, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { call } from '../shared/rpc.js';
-import { withSession } from '../shared/session.js';
+import { callPublic, withSession } from '../shared/session.js';
 import { useLoaded } from '../shared/store.js';
 import { dateAndTime, describeSeats, difference, money, nanos, translated, w } from '../shared/words.js';
 import { changeExtras } from './extras.js';
@@ -63,7 +63,7 @@ const t = ownWords({
 async function load(name, makeUp) {
   const { nights = [] } = await call(SERIES, 'ListNights', { name, withDifferences: true, makeUp });
   const events = await Promise.all(
-    nights.map(({ event }) => call('catalog.CatalogService', 'GetEvent', { name: event })),
+    nights.map(({ event }) => callPublic('catalog.CatalogService', 'GetEvent', { name: event })),
   );
   return nights.map((night, i) => ({ night, event: events[i] }));
 }

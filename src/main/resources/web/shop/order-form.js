@@ -3,7 +3,7 @@ import { Note, Title, Waiting } from '../shared/parts.js';
 import { html, useLayoutEffect, useRef } from '../shared/preact.js';
 import { explain } from '../shared/refusals.js';
 import { call } from '../shared/rpc.js';
-import { user, withSession } from '../shared/session.js';
+import { callPublic, user, withSession } from '../shared/session.js';
 import { site } from '../shared/site.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { isFree, shortDate, sum, translated, w } from '../shared/words.js';
@@ -173,7 +173,7 @@ export function RefusedOrder({ refusal, retry }) {
   const { title } = explain(refusal);
   // Its hold may have left the basket.
   const name = refusal.metadata?.part;
-  const { value: event } = useLoaded(async () => name && call('catalog.CatalogService', 'GetEvent', { name }), [name]);
+  const { value: event } = useLoaded(async () => name && callPublic('catalog.CatalogService', 'GetEvent', { name }), [name]);
   return html`
     <${Note} title=${event ? `${performanceName(event)}: ${title}` : title}>
       <p>${!retry && t.nothingBought} ${refusal.reason !== 'PRICE_CHANGED' && adviceOn(refusal, event || undefined)}</p>

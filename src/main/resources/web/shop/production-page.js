@@ -1,7 +1,7 @@
 /** A production: its picture and description, all its dates, and where it is played. */
 import { Refusal, Title, Waiting } from '../shared/parts.js';
 import { html } from '../shared/preact.js';
-import { call } from '../shared/rpc.js';
+import { callPublic } from '../shared/session.js';
 import { useLoaded } from '../shared/store.js';
 import { dateRange, translated, w } from '../shared/words.js';
 import { DateList, Offer } from './date-list.js';
@@ -32,7 +32,7 @@ const Loading = () => html`<div class="wide"><${Waiting} lines=${5} /></div>`;
  * @param {{ id: string, productions: Production[] }} props
  */
 function OfPastEvent({ id, productions }) {
-  const { value, error } = useLoaded(() => call('catalog.CatalogService', 'GetEvent', { name: `events/${id}` }), [id]);
+  const { value, error } = useLoaded(() => callPublic('catalog.CatalogService', 'GetEvent', { name: `events/${id}` }), [id]);
   if (!value && !error) return html`<${Loading} />`;
   const production = productions.find(({ dates }) =>
     dates.some(({ displayName }) => displayName === value?.displayName),

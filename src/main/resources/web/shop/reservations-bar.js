@@ -3,8 +3,7 @@ import { useAction } from '../shared/action.js';
 import { announce, Refusal } from '../shared/parts.js';
 import { html, useEffect } from '../shared/preact.js';
 import { navigate, path } from '../shared/router.js';
-import { call } from '../shared/rpc.js';
-import { user } from '../shared/session.js';
+import { callPublic, user } from '../shared/session.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { duration, isFree, shortDate, translated, w } from '../shared/words.js';
 import { changeSeats } from './choice.js';
@@ -80,7 +79,7 @@ const Basket = ({ holds }) => html`
 /** @param {{ hold: HoldJson }} props */
 function Reservation({ hold }) {
   const { name = '', seats = [] } = hold;
-  const event = useLoaded(() => call('catalog.CatalogService', 'GetEvent', { name: eventOf(hold) }), [name]);
+  const event = useLoaded(() => callPublic('catalog.CatalogService', 'GetEvent', { name: eventOf(hold) }), [name]);
   const giveBack = useAction(async () => {
     const { booking, state } = await releaseHolds(withOthers(hold, reservations.value));
     if (state === 'STATE_BOOKED') navigate(`/${booking?.name}`);

@@ -4,12 +4,13 @@ import { withBuyer } from '../shared/session.js';
 import { setChoice } from './choice.js';
 import { holdSeats, releaseHold } from './holds.js';
 
-/** @import { FollowsJson, HoldJson } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { BestAvailableJson, FollowsJson, HoldJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { Sale } from '../shared/sale.js' */
 
 /**
  * @typedef {object} Reservation
  * @property {string[]} seats their names. Of standing places only the number counts.
+ * @property {BestAvailableJson} [bestAvailable] in place of `seats`
  * @property {HoldJson} [old] is given up, and the new hold follows it
  * @property {FollowsJson} [follows] what the hold follows if there is no `old`
  * @property {string} [promoCode] by default the code of what the hold follows
@@ -17,13 +18,13 @@ import { holdSeats, releaseHold } from './holds.js';
  */
 
 /** @type {(sale: Sale, reservation: Reservation) => Promise<HoldJson>} */
-function createHold(sale, { seats, follows, promoCode, requestId }) {
+function createHold(sale, { seats, bestAvailable, follows, promoCode, requestId }) {
   const areaOf = (name = '') => sale.seatsOf([name])[0]?.standingArea;
   const areas = [...new Set(seats.map(areaOf).filter(Boolean))];
   const standing = areas.map((areaId) => ({ areaId, count: seats.filter((name) => areaOf(name) === areaId).length }));
   return holdSeats({
     parent: sale.name,
-    hold: { seats: seats.filter((name) => !areaOf(name)) },
+    ...(bestAvailable ? { bestAvailable } : { hold: { seats: seats.filter((name) => !areaOf(name)) } }),
     ...(areas.length > 0 && { standing }),
     follows,
     promoCode,

@@ -6,7 +6,7 @@ import { usePoll } from '../shared/poll.js';
 import { html, useEffect, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { call } from '../shared/rpc.js';
-import { askForLogin, callPublic, isAccount, loadUser, sendsMail, user, withSession } from '../shared/session.js';
+import { askForLogin, callPublic, hasAccount, isAccount, loadUser, sendsMail, user, withSession } from '../shared/session.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { dateAndTime, duration, number } from '../shared/words.js';
 import { NotFound } from './pages.js';
@@ -110,9 +110,10 @@ function Entrance({ event, room, onEntered }) {
   const person = useStore(user);
   const [isWanted, setWanted] = useState(false);
   const enter = useAction(async () => {
-    if (!isAccount(user.value) && !(await askForLogin({ why: 'room' }))) return;
+    if (!hasAccount() && !(await askForLogin({ why: 'room' }))) return;
     setWanted(true);
-    if (!user.value?.emailConfirmed) return;
+    // In a rush the user may not be read before the room closes. The server then decides.
+    if (user.value && !user.value.emailConfirmed) return;
     const entry = await withSession(() => call(ROOMS, 'EnterRoom', { name: room.name }));
     announce(t.youAreIn);
     onEntered(entry);

@@ -1,5 +1,6 @@
 /** Follows a waiting room and the buyer's entry. The room is a cached document; the entry is read again at its turn. */
 import { useEffect, useMemo, useState } from '../shared/preact.js';
+import { pause } from '../shared/repetition.js';
 import { call, callCached, returnToFirstNode, serverNow } from '../shared/rpc.js';
 import { awaitUser, hasSession, user } from '../shared/session.js';
 import { useStore } from '../shared/store.js';
@@ -55,9 +56,11 @@ async function read(name, known) {
   if (!isOutdated(room, kept)) return { room, entry: kept };
   // The proxy lets the next call through, since it begins a turn. So a crowd must not make it as its pages load.
   if (!user.value) {
-    await awaitUser();
+    // Nobody may miss the draw for want of an answer, and entering twice does no harm.
+    const isOpen = room.state === 'STATE_OPEN';
+    await (isOpen ? Promise.race([awaitUser(), pause(POLL_MS)]) : awaitUser());
     // A user that has become known begins the watch anew.
-    return { room, entry: hasSession() ? kept : null };
+    return { room, entry: hasSession() && (user.value || !isOpen) ? kept : null };
   }
   // Each node has its own share of the provider's rate.
   if (kept?.state === 'STATE_WAITING') returnToFirstNode();

@@ -7,7 +7,7 @@ import { html, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { call, serverNow } from '../shared/rpc.js';
 import { dateCount, listSeries, loadDates, SERIES } from '../shared/series.js';
-import { askForLogin, isAccount, loadUser, user, withSession } from '../shared/session.js';
+import { askForLogin, callPublic, isAccount, loadUser, user, withSession } from '../shared/session.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { dateAndTime, describeSeats, isFree, nanos, price, translated, w } from '../shared/words.js';
 import { refreshReservations, reservations } from './holds.js';
@@ -97,7 +97,7 @@ export function SeriesPage({ id }) {
     const series = (await listPublished()).find((each) => each.name === name);
     const renews = series && isAhead(series.renewBlockEndTime) && isAccount(user.value);
     const own = renews ? await call(SERIES, 'GetSeriesSeats', { name }).catch(() => undefined) : undefined;
-    return { series, dates: await loadDates(series ?? {}), reservation: own?.reservation };
+    return { series, dates: await loadDates(series ?? {}, callPublic), reservation: own?.reservation };
   }, [buyer?.name]);
   if (!value) return html`<div class="narrow"><${error ? Refusal : Waiting} error=${error} retry=${reload} /></div>`;
   const { series, dates } = value;

@@ -4,7 +4,7 @@ import { announce, Note, Refusal } from '../shared/parts.js';
 import { usePoll } from '../shared/poll.js';
 import { html, useEffect, useRef, useState } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
-import { isAccount, user, withSession } from '../shared/session.js';
+import { callPublic, isAccount, user, withSession } from '../shared/session.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { describeWish } from '../shared/wish-words.js';
 import { dateAndTime, number, translated } from '../shared/words.js';
@@ -61,7 +61,7 @@ export function OwnWishes() {
 /** @param {{ wish: WishJson, onChange: () => void }} props */
 function WishOfEvent({ wish, onChange }) {
   const name = eventOf(wish);
-  const { value: event } = useLoaded(() => call('catalog.CatalogService', 'GetEvent', { name }), [name]);
+  const { value: event } = useLoaded(() => callPublic('catalog.CatalogService', 'GetEvent', { name }), [name]);
   if (!event) return null;
   return html`
     <${WishCard} wish=${wish} event=${event} onChange=${onChange}>

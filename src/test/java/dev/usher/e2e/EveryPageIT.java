@@ -55,6 +55,13 @@ class EveryPageIT {
       var shop = open(fixture, house.customerToken, "/");
       var published = house.names.stream().filter(name -> !name.endsWith("-draft")).toList();
       var addresses = addresses("shop", published, house.onlyAddresses);
+      // A call would wait in the crowd's queue, also on the page of tickets that are paid.
+      shop.onRequest(
+          request -> {
+            if (request.method().equals("POST") && request.url().endsWith("/GetEvent")) {
+              fault(shop, "reads an event past the proxy's cache");
+            }
+          });
       addresses.forEach(address -> visit(shop, address));
       shop.context().addInitScript(FAILING_HOUSE);
       addresses.forEach(address -> countRequests(shop, fixture.site() + address));
