@@ -10,8 +10,9 @@ import { w } from '../shared/words.js';
 import { inArea } from '../staff/area.js';
 import { Loaded } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
+import { isSending } from '../staff/unsaved.js';
 import { CloseShift, OpenShift } from './shift.js';
-import { hasUnanswered, isSending, isUnansweredPayment, repeatUnanswered, useShifts } from './till.js';
+import { hasUnanswered, isUnansweredPayment, repeatUnanswered, useShifts } from './till.js';
 import { t } from './words.js';
 
 /** @import { ShiftJson } from '@api/counter/v1/counter_service_pb.js' */

@@ -15,7 +15,7 @@ import { Problem } from '../staff/notice.js';
 import { Performance } from '../staff/performance.js';
 import { houseZone } from '../staff/words.js';
 import { ReasonField, useTender } from './parts.js';
-import { COUNTER, caller, hasUnanswered, isSending, send, terminalHold } from './till.js';
+import { COUNTER, caller, hasUnanswered, send, terminalHold } from './till.js';
 import { t } from './words.js';
 
 /** @import { BookingJson, HoldJson } from '@api/booking/v1/booking_service_pb.js' */
@@ -110,7 +110,7 @@ export function TerminalDialog(props) {
   const hold = held.value;
   const { tender, fields, isWrong } = useTender(hold?.total, { shift: props.shift, method: 'terminal' });
   const close = () => {
-    if (terminalHold.get() && !isSending.value && !hasUnanswered()) {
+    if (terminalHold.get() && !hasUnanswered()) {
       api(COUNTER, 'ReleaseSeats', { name: terminalHold.get()?.name }).catch(() => {}); // It also ends by itself.
     }
     terminalHold.set(null);

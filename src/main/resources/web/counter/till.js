@@ -1,10 +1,12 @@
 /** The till of this browser, and the calls that move money. */
+
 import { lastPart, newRequestId } from '../shared/ids.js';
 import { navigate } from '../shared/router.js';
 import { deviceStorage, tabStorage } from '../shared/storage.js';
 import { Store, useLoaded } from '../shared/store.js';
 import { sum } from '../shared/words.js';
 import { api, staff } from '../staff/api.js';
+import { isSending } from '../staff/unsaved.js';
 
 /** @import { BookingJson, HoldJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
@@ -144,9 +146,7 @@ export const eventsOf = (items) => items.flatMap(({ event, subscription }) => su
 /** What the page of an order shows only right after its payment. */
 export const lastOrder = new Store(/** @type {{ gifts?: OrderJson['gifts'], change?: Money }} */ ({}));
 
-/** Whether a call is on its way. If none is and one is unanswered, the counter does nothing but repeat it. */
-export const isSending = new Store(false);
-
+/** While a call is unanswered and none is on its way, the counter does nothing but repeat it. */
 export const hasUnanswered = () => Boolean(unanswered.get());
 
 /** Whether the call that has no answer yet takes or pays any money. */

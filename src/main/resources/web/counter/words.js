@@ -497,7 +497,10 @@ export const t = ownWords({
     correct: 'Korrigieren',
     corrected: 'Korrigiert.',
     paidOut: 'Ausgezahlt.',
-    takeNextBest: ['Diese Plätze wurden gerade vergeben', 'Drücken Sie noch einmal für die besten freien Plätze zum selben Preis.'],
+    takeNextBest: [
+      'Diese Plätze wurden gerade vergeben',
+      'Drücken Sie noch einmal für die besten freien Plätze zum selben Preis.',
+    ],
     problems: {
       SEAT_UNAVAILABLE: ['Ein Platz wurde gerade vergeben', 'Nichts wurde verkauft. Wählen Sie andere Plätze.'],
       SOLD_OUT: [

@@ -28,7 +28,7 @@ export const dateCount = ({ choiceCount, events = [] }) => choiceCount || events
 /**
  * By their start. One that is deleted or hidden has only its name, and comes last.
  *
- * @type {(series: SeriesJson, send?: typeof call) => Promise<EventJson[]>}
+ * @type {(series: SeriesJson, send?: typeof import('./rpc.js').callCached) => Promise<EventJson[]>}
  */
 export async function loadDates({ events = [] }, send = call) {
   /** @type {(name: string) => Promise<EventJson>} */

@@ -9,6 +9,7 @@ export function hasSession(): boolean;
 export class SessionDeclined extends Error {}
 export class CookiesBlocked extends Error {}
 export function isAccount(person: UserJson | null): boolean;
+export function hasAccount(): boolean;
 export function sendsMail(): Promise<boolean>;
 export function setUser(person: UserJson | null): void;
 export function loadUser(): Promise<void>;

@@ -151,7 +151,7 @@ export function askForLogin({ why, mode } = {}) {
 export const hasSession = () => Boolean(user.value || deviceStorage.getItem(KEY));
 
 /** Whether this device's session is an account's. That is known before its user is. */
-export const hasAccount = () => isAccount(user.value) || (!user.value && deviceStorage.getItem(KEY)?.endsWith(' true'));
+export const hasAccount = () => (user.value ? isAccount(user.value) : / true$/.test(deviceStorage.getItem(KEY)));
 
 /** As `callCached`. What the public cannot see, such as a draft, is read again with the session if there is one. */
 export const callPublic = (service, method, message, options) =>

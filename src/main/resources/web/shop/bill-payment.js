@@ -111,7 +111,8 @@ const grouped = (items, keyOf) =>
 async function load(name, link) {
   const bill = await call('order.OrderService', 'GetBill', { name }, { link });
   const { reservations = [], closed = [], extras = [], maskedEmail } = bill;
-  const eventOf = (name = '') => callPublic('catalog.CatalogService', 'GetEvent', { name: name.split('/bookings/')[0] });
+  const eventOf = (name = '') =>
+    callPublic('catalog.CatalogService', 'GetEvent', { name: name.split('/bookings/')[0] });
   const [lines, over, hasMail] = await Promise.all([
     Promise.all(
       reservations.map(async (each) => ({

@@ -7,7 +7,7 @@ import { MailFacts } from './booking-mail.js';
 import { useBooking } from './booking-source.js';
 import { EventFacts } from './event-facts.js';
 import { CancelledNote, MovedNote } from './event-status.js';
-import { cancelPayment } from './holds.js';
+import { cancelPayment, forgetHoldOf } from './holds.js';
 import { useLinkToken } from './link-token.js';
 import { keptBookings } from '../shared/kept-bookings.js';
 import { Refusal, Title, Waiting } from '../shared/parts.js';
@@ -67,6 +67,9 @@ function Booking(props) {
   useEffect(() => {
     if (onward) navigate(onward, { replace: true });
   }, [onward]);
+  useEffect(() => {
+    if (!checkout) forgetHoldOf(booking);
+  }, [booking.hold, checkout]);
   const hasMail = useHasMail();
 
   if (onward) return html`<${Waiting} lines=${5} />`;

@@ -130,6 +130,12 @@ export const UNREAD = [];
 /** The buyer's holds that have not ended; `UNREAD` until they are known, and while nobody is logged in. */
 export const reservations = new Store(UNREAD);
 
+/** A booking shows that its hold has ended, even while the list cannot be read. @param {BookingJson} booking */
+export function forgetHoldOf({ hold }) {
+  const others = reservations.value.filter(({ name }) => name !== hold);
+  if (others.length < reservations.value.length) reservations.set(others);
+}
+
 let reads = 0;
 let timer = 0;
 let newest = Promise.resolve();

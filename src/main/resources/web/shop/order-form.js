@@ -173,7 +173,10 @@ export function RefusedOrder({ refusal, retry }) {
   const { title } = explain(refusal);
   // Its hold may have left the basket.
   const name = refusal.metadata?.part;
-  const { value: event } = useLoaded(async () => name && callPublic('catalog.CatalogService', 'GetEvent', { name }), [name]);
+  const { value: event } = useLoaded(
+    async () => name && callPublic('catalog.CatalogService', 'GetEvent', { name }),
+    [name],
+  );
   return html`
     <${Note} title=${event ? `${performanceName(event)}: ${title}` : title}>
       <p>${!retry && t.nothingBought} ${refusal.reason !== 'PRICE_CHANGED' && adviceOn(refusal, event || undefined)}</p>

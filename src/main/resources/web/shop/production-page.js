@@ -32,7 +32,10 @@ const Loading = () => html`<div class="wide"><${Waiting} lines=${5} /></div>`;
  * @param {{ id: string, productions: Production[] }} props
  */
 function OfPastEvent({ id, productions }) {
-  const { value, error } = useLoaded(() => callPublic('catalog.CatalogService', 'GetEvent', { name: `events/${id}` }), [id]);
+  const { value, error } = useLoaded(
+    () => callPublic('catalog.CatalogService', 'GetEvent', { name: `events/${id}` }),
+    [id],
+  );
   if (!value && !error) return html`<${Loading} />`;
   const production = productions.find(({ dates }) =>
     dates.some(({ displayName }) => displayName === value?.displayName),

@@ -6,7 +6,16 @@ import { usePoll } from '../shared/poll.js';
 import { html, useEffect, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { call } from '../shared/rpc.js';
-import { askForLogin, callPublic, hasAccount, isAccount, loadUser, sendsMail, user, withSession } from '../shared/session.js';
+import {
+  askForLogin,
+  callPublic,
+  hasAccount,
+  isAccount,
+  loadUser,
+  sendsMail,
+  user,
+  withSession,
+} from '../shared/session.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { dateAndTime, duration, number } from '../shared/words.js';
 import { NotFound } from './pages.js';

@@ -8,7 +8,7 @@ import { Form } from './fields.js';
 import { Icon } from './icons.js';
 import { Facts } from './layout.js';
 import { notify, Problem } from './notice.js';
-import { useUnsaved } from './unsaved.js';
+import { isSending, useUnsaved } from './unsaved.js';
 
 /** @import { Content, FactRows } from './layout.js' */
 
@@ -27,11 +27,11 @@ export function Dialog({ title, onClose, isWide, children }) {
     return () => shown?.hasAttribute('open') && queueMicrotask(() => opener?.focus());
   }, []);
   // The browser reports that a frame later, when another dialog may have taken this one's place.
-  const onClosed = () => dialog.current && onClose();
+  const onClosed = () => dialog.current && (isSending.value ? dialog.current.showModal() : onClose());
   return html`
     <dialog ref=${dialog} class="sheet" data-wide=${isWide} aria-labelledby=${id} onClose=${onClosed} onInput=${() => setTouched(true)}>
       <div class="stack"><h2 id=${id}>${title}</h2>${children}</div>
-      <button type="button" class="icon-button close" aria-label=${w.close} onClick=${onClose}><${Icon} name="close" /></button>
+      <button type="button" class="icon-button close" aria-label=${w.close} onClick=${() => isSending.value || onClose()}><${Icon} name="close" /></button>
     </dialog>`;
 }
 

@@ -7,6 +7,7 @@
  *     <${AmountField} label="Price" currency="EUR" ...${field('price')} />
  *   <//>`
  */
+
 import { useAction } from '../shared/action.js';
 import { html, useLayoutEffect, useRef, useState } from '../shared/preact.js';
 import { language, number } from '../shared/words.js';
@@ -14,6 +15,7 @@ import { useElementId } from './element-id.js';
 import { checkFields, showRefusal, useFieldFault } from './field-faults.js';
 import { Problem } from './notice.js';
 import { formatAmount, instantsOf, parseAmount, parseClock, toLocal } from './typed.js';
+import { isSending } from './unsaved.js';
 import { s } from './words.js';
 
 /** @import { Money } from '../shared/words.js' */
@@ -71,7 +73,7 @@ export function Form({ action, label, isDanger, disabled, onCancel, cancelLabel,
       <div class="cluster form-buttons">
         <button class=${isDanger ? 'primary danger' : 'primary'} disabled=${disabled} aria-busy=${isBusy}>${label}</button>
         ${buttons}
-        ${onCancel && html`<button type="button" class="quiet" onClick=${onCancel}>${cancelLabel ?? s.cancel}</button>`}
+        ${onCancel && html`<button type="button" class="quiet" onClick=${() => isSending.value || onCancel()}>${cancelLabel ?? s.cancel}</button>`}
       </div>
     </form>`;
 }

@@ -3,6 +3,7 @@
  * `main.js` imports it first.
  */
 import { useLayoutEffect } from '../shared/preact.js';
+import { Store } from '../shared/store.js';
 import { s } from './words.js';
 
 /**
@@ -21,6 +22,9 @@ export function useUnsaved(isChanged) {
     return () => unsaved.delete(address);
   }, [isChanged]);
 }
+
+/** Whether a call that moves money or seats is on its way. Its dialog then stays open, to show the outcome. */
+export const isSending = new Store(false);
 
 export const hasUnsaved = () => unsaved.size > 0;
 

@@ -20,10 +20,10 @@ class FasterCrowdIT {
 
   /** Takes the seats that a JSON object names, as a faster buyer would. */
   private static void take(EndToEndFixture fixture, String event, String json) throws IOException {
-    new TextClient(fixture.sale().operator())
+    new TextClient(fixture.sale().operator().withToken(CounterIT.newClerk(fixture)))
         .call(
-            "BlockSeats",
-            "parent: 'events/%s' label: 'Faster' selector { seats: %s }",
+            "SellTickets",
+            "parent: 'events/%s' free_reason: 'Faster' choice { seats: %s }",
             event,
             JSON.readTree(json).required("seats"));
   }
