@@ -16,10 +16,12 @@ import dev.usher.raft.NodeId;
 import dev.usher.raft.RaftSettings;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.replica.ProposalOutcome;
+import dev.usher.replica.statemachine.ListStateMachine;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
@@ -125,10 +127,21 @@ class MembershipClusterTest {
   @Test
   void aLearnerThatLacksTooMuchIsNotPromotedInTime() {
     try (ReplicaTestCluster cluster = new ReplicaTestCluster(KIT, directory, OFTEN)) {
-      cluster.awaitLeader();
+      NodeId leader = cluster.awaitLeader();
       cluster.startEmpty(FOUR);
       assertThat(add(cluster, FOUR)).isEqualTo(DONE);
       cluster.network.isolate(FOUR);
+      // It may have caught up before it was cut off.
+      long lacking =
+          cluster.status(leader).lastIndex()
+              + ReplicaTestCluster.raftSettings(leader).maxInFlightProposals();
+      while (cluster.status(leader).commitIndex() <= lacking) {
+        IntStream.range(0, 1_000)
+            .mapToObj(
+                any -> cluster.replica(leader).propose(ListStateMachine.proposal("", "x"), TIMEOUT))
+            .toList()
+            .forEach(ReplicaTestCluster::get);
+      }
 
       MemberControl.MemberOutcome outcome =
           get(members(cluster).promote(FOUR, Duration.ofSeconds(2)));
