@@ -27,10 +27,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Passes on what a new booking inherits from the one that it replaces, joins or renews: the email
- * address, the buyer on its receipt, the telephone number and the note. Call it before the new
- * booking is made, so that its first mail and receipt have them. A repeated call leaves alone what
- * was corrected since.
+ * Passes on what a new booking inherits from the one that it replaces or joins: the email address,
+ * the buyer on its receipt, the telephone number and the note. Call it before the new booking is
+ * made, so that its first mail and receipt have them. A repeated call leaves alone what was
+ * corrected since.
  */
 public record Successor(BookingRecord old, CallContext call) {
   /**
@@ -73,6 +73,16 @@ public record Successor(BookingRecord old, CallContext call) {
   public void passAddressOn(BookingRef next) {
     call.readDirectory(view -> address(old.getUserId(), List.of(next), view))
         .ifPresent(this::store);
+  }
+
+  /**
+   * Passes on what a renewal inherits. It is a new sale, so it reads the person as they are today,
+   * and keeps only the address at which the subscription is mailed.
+   *
+   * @param userId the new bookings' user. Another user than the old one keeps their own address.
+   */
+  public void passOnToRenewal(String userId, List<BookingRef> next) {
+    call.readDirectory(view -> address(userId, next, view)).ifPresent(this::store);
   }
 
   /** Returns the link of each of these old tickets; none unless they are a subscriber's. */

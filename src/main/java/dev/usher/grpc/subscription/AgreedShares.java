@@ -16,13 +16,26 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * What a seat of a subscription costs at an agreed date. Dates that are over or cancelled keep
  * their shares, so a change costs only what is left of the season.
  */
 final class AgreedShares {
-  private record Agreed(SubscriptionRow row, AgreedSeat seat) {
+  /**
+   * @param isImported whether another system has set the seat's price
+   */
+  private record Agreed(SubscriptionRow row, AgreedSeat seat, boolean isImported) {
+    /**
+     * An imported price belongs to its seat. A patron who came in at 0.00 keeps that price on
+     * another seat, and pays the series' price for a further one.
+     */
+    boolean setsPriceOf(AgreedSeat other) {
+      return !isImported || seat.getKey() == other.getKey();
+    }
+
     Optional<Long> at(String eventId) {
       int at = row.getEventIdsList().indexOf(eventId);
       return at < 0 ? Optional.empty() : Optional.of(seat.getSharesMinor(at));
@@ -37,8 +50,12 @@ final class AgreedShares {
 
   AgreedShares(HeldSubscription held, CallContext call) {
     series = held.series();
+    var importedKeys = importedKeys(held.holder());
     for (var row : held.rows()) {
-      SeriesHolder.withKeys(row).getSeatsList().forEach(seat -> agreed.add(new Agreed(row, seat)));
+      for (var seat : SeriesHolder.withKeys(row).getSeatsList()) {
+        boolean isImported = !row.getImportId().isEmpty() || importedKeys.contains(seat.getKey());
+        agreed.add(new Agreed(row, seat, isImported));
+      }
     }
     var ids = new LinkedHashSet<>(held.eventIds());
     held.changingDates().stream()
@@ -54,6 +71,17 @@ final class AgreedShares {
             view -> ids.stream().flatMap(id -> view.event(id).stream()).toList(),
             Comparator.comparingLong(SeatGroupView.Event::startTimeMs)
                 .thenComparing(SeatGroupView.Event::eventId));
+  }
+
+  /** A change joins all rows in one, so only their first tickets still tell the imported seats. */
+  private static Set<Long> importedKeys(SeriesHolder holder) {
+    return holder.bookings().stream()
+        .filter(booking -> booking.getCounter().getImported())
+        .flatMap(
+            booking ->
+                booking.getLinesList().stream()
+                    .map(line -> holder.standsFor(booking, line).getSeatKey()))
+        .collect(Collectors.toSet());
   }
 
   /** Returns the share that an old seat has at a date, if that is one of its dates. */
@@ -72,6 +100,7 @@ final class AgreedShares {
    */
   Optional<Long> of(AgreedSeat seat, String eventId, long singleMinor) {
     return agreed.stream()
+        .filter(each -> each.setsPriceOf(seat))
         .filter(each -> each.seat().getCategory().equals(seat.getCategory()))
         .filter(each -> each.seat().getKindId().equals(seat.getKindId()))
         .sorted(Comparator.comparing(each -> each.seat().getKey() != seat.getKey()))
@@ -82,7 +111,7 @@ final class AgreedShares {
                 priceOf(seat)
                     .map(
                         price ->
-                            inProportion(price, eventId)
+                            inProportion(price, seat, eventId)
                                 .orElseGet(() -> split(price, seat, eventId, singleMinor))));
   }
 
@@ -95,7 +124,7 @@ final class AgreedShares {
    * Once the series has lost an agreed date, its price may be for other dates than the
    * subscriber's. A new seat then relates to an agreed one as their prices in the series do.
    */
-  private Optional<Long> inProportion(long priceMinor, String eventId) {
+  private Optional<Long> inProportion(long priceMinor, AgreedSeat seat, String eventId) {
     for (var each : agreed) {
       var dates = each.row().getEventIdsList();
       var shares = each.seat().getSharesMinorList();
@@ -103,6 +132,7 @@ final class AgreedShares {
       long listed = priceOf(each.seat()).orElse(0L);
       if (!series.getEventIdsList().containsAll(dates)
           && dates.contains(eventId)
+          && (each.setsPriceOf(seat) || sum == listed)
           && sum > 0
           && listed > 0) {
         long minor =

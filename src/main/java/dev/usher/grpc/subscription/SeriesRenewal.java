@@ -528,7 +528,8 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
   private static void passOn(
       SeriesHolder former, Subscribers.Recipient to, OrderTerms.Builder terms, CallContext call) {
     new Successor(former.firstBooking().toBuilder().clearOrderId().build(), call)
-        .passOn(to.user().userId(), Lists.transform(terms.getPartsList(), OrderPart::getBooking));
+        .passOnToRenewal(
+            to.user().userId(), Lists.transform(terms.getPartsList(), OrderPart::getBooking));
   }
 
   /** The kind that the seat had, unless the new series has no price for it. */

@@ -451,11 +451,17 @@ final class SubscriptionOffice {
 
   /** Imports a file that gives these seats to one customer number, at 100 euros each. */
   String importLines(String who, List<String> seats) {
+    return importLines(who, seats, 100);
+  }
+
+  String importLines(String who, List<String> seats, int price) {
     var lines =
         seats.stream()
             .map(
                 seat ->
-                    ("tickets { line: %d place: 'hall-%s' kind: '%s' price: '100' customer_number:"
+                    ("tickets { line: %d place: 'hall-%s' kind: '%s' price: '"
+                            + price
+                            + "' customer_number:"
                             + " '%s$n' display_name: '%4$s' email: '%s' }")
                         .formatted(
                             seats.indexOf(seat) + 2,

@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.base.Splitter;
 import com.google.protobuf.TextFormat;
 import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.BookingPdf;
 import dev.usher.api.order.v1.ListNightsResponse;
+import dev.usher.api.order.v1.SettleResponse;
 import dev.usher.api.report.v1.BookingHistory;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.ReceiptBuyer;
+import dev.usher.document.TestPdfs;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.Interruption;
@@ -92,6 +95,12 @@ class SuccessorTest {
   /** What the tickets of {@link #current} must stand for. */
   private List<StandsFor> links = List.of();
 
+  /**
+   * A renewal is a new sale, and has nothing that was entered for an earlier booking. It shows the
+   * telephone number because the person has no other.
+   */
+  private boolean isRenewed;
+
   /** The next pair of seats in the stalls that nobody has had yet. */
   private int freshSeat;
 
@@ -105,6 +114,7 @@ class SuccessorTest {
     office = new SubscriptionOffice(edge).withAccount();
     scene = office.scene;
     replaced.clear();
+    isRenewed = false;
     freshSeat = 3;
   }
 
@@ -187,6 +197,38 @@ class SuccessorTest {
 
           go(way);
         });
+  }
+
+  @Test
+  void aRenewalIsInvoicedToTheCustomerAsSheIsToday() {
+    begin(true);
+    var today = "display_name: 'Ann Moss' postal_address: '2 New Road' telephone: '0113 777'";
+    scene.call("clerk", "SaveCustomer", "customer { name: '$user' " + today + " }");
+    var first = renew();
+    var named = "name: '%s'".formatted(office.ticketsOf(WHO, office.event(first)));
+
+    long due =
+        scene
+            .call(SettleResponse.class, "clerk", "Settle", named + " validate_only: true")
+            .getBalance()
+            .getToSettle()
+            .getUnits();
+
+    assertThat(
+            office.clerk(
+                "Settle",
+                named
+                    + " expected_balance %s received %s $cash"
+                        .formatted(SubscriptionOffice.euros(due), SubscriptionOffice.euros(40))))
+        .isEmpty();
+
+    var invoice =
+        scene.call(
+            BookingPdf.class, "clerk", "GetBookingPdf", named + " content: CONTENT_RECEIPTS");
+    assertThat(TestPdfs.text(invoice.getContent()))
+        .contains("Ann Moss", "2 New Road")
+        .doesNotContain("Hill School");
+    assertThat(scene.field("clerk", "GetBookingHistory telephone", named)).isEqualTo("0113 777");
   }
 
   @Test
@@ -353,6 +395,7 @@ class SuccessorTest {
                 each -> !before.contains(each.getBookingId()) || way == Way.CHANGED_SUBSCRIPTION)
             .collect(onlyElement());
     current = made;
+    isRenewed |= way == Way.RENEWAL;
     check(way, old);
     if (way != Way.RENEWAL && way != Way.ADDED_TICKETS && !old.equals(name())) {
       replaced.add(old);
@@ -393,7 +436,10 @@ class SuccessorTest {
                 history.getNote(),
                 receiptBuyer.map(ReceiptBuyer::getDisplayName).orElse("")))
         .as("after %s", way)
-        .containsExactly(office.email("school"), "0113 496", "By the aisle", "Hill School");
+        .isEqualTo(
+            isRenewed
+                ? List.of(office.email("school"), "0113 496", "", "")
+                : List.of(office.email("school"), "0113 496", "By the aisle", "Hill School"));
     if (way == Way.RENEWAL) {
       links = linksOf(current);
       assertThat(links).hasSize(2).allMatch(each -> each.getSeatKey() != 0);
