@@ -82,7 +82,7 @@ const otherPerson = ({ user, otherLine }) =>
     ? html` <a href=${customerPath(user)} target="_blank">${t.openCustomer}</a>`
     : otherLine && ` (${t.line} ${otherLine})`;
 
-/** CHANGED is a warning if only the kind differs. @param {LineProblemJson} problem */
+/** CHANGED is a warning if only the kind or the order differs. @param {LineProblemJson} problem */
 const causeOf = ({ code = '', warning, description }) =>
   code === 'CHANGED' && warning ? t.otherKind : (Reflect.get(t.faults, code) ?? description);
 

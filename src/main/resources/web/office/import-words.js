@@ -44,7 +44,7 @@ export const t = ownWords({
     openCustomer: 'Open the customer',
     kept: 'Stays:',
     otherKind:
-      'The stored ticket has another kind, and keeps it. If that is wrong, take its booking back under “Earlier imports”, then import it again.',
+      'The stored ticket has another kind or order, and keeps it. If that is wrong, take its booking back under “Earlier imports”, then import it again.',
     others: {
       VALUE_REPLACED: 'Before:',
       EMAIL_REPLACED: 'Before:',
@@ -174,7 +174,7 @@ export const t = ownWords({
     openCustomer: 'Person öffnen',
     kept: 'Es bleibt:',
     otherKind:
-      'Die gespeicherte Karte hat eine andere Kartenart und behält sie. Ist das falsch, nehmen Sie ihre Buchung unter „Frühere Importe“ zurück und importieren Sie erneut.',
+      'Die gespeicherte Karte hat eine andere Kartenart oder Bestellung und behält sie. Ist das falsch, nehmen Sie ihre Buchung unter „Frühere Importe“ zurück und importieren Sie erneut.',
     others: {
       VALUE_REPLACED: 'Bisher:',
       EMAIL_REPLACED: 'Bisher:',

@@ -21,8 +21,10 @@ public interface ImportView {
    *
    * @param seriesId empty unless it was imported for a subscriber
    * @param line the ticket as its booking has it now
+   * @param order the other system's number of the order; absent for a booking that was free
    */
-  record Stored(ImportedTicket row, String userId, String seriesId, TicketLine line) {
+  record Stored(
+      ImportedTicket row, String userId, String seriesId, TicketLine line, Optional<String> order) {
     public boolean isReturned() {
       return line.getReturned();
     }

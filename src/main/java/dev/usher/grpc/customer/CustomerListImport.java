@@ -4,6 +4,7 @@ import static dev.usher.directory.AccountDirectoryLimits.MAX_BUYER_NAME_LENGTH;
 import static dev.usher.directory.AccountDirectoryLimits.MAX_TELEPHONE_LENGTH;
 import static dev.usher.environment.Waiting.await;
 
+import com.google.common.collect.Lists;
 import dev.usher.api.imports.v1.ImportCustomerListRequest;
 import dev.usher.api.imports.v1.ImportCustomerListResponse;
 import dev.usher.api.imports.v1.ImportServiceGrpc;
@@ -43,10 +44,12 @@ import dev.usher.upload.table.TableMapping;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -54,6 +57,7 @@ import java.util.stream.Stream;
 /** One call of ImportCustomerList. It decides about every line before it saves anything. */
 public final class CustomerListImport {
   private static final int MAX_PROBLEMS = 5_000;
+  private static final int NUMBERS_PER_READ = 1_000;
 
   /**
    * A line whose texts can be stored.
@@ -138,9 +142,10 @@ public final class CustomerListImport {
       return report.addAllQuestions(file.getQuestionsList()).setMapping(file.getMapping()).build();
     }
     boolean hasEmails = file.containsColumns(PersonColumns.EMAIL.key());
+    var knownNumbers = isByNumber ? knownNumbers(file.getCustomers()) : Set.<String>of();
     var lines =
         file.getCustomers().getLinesList().stream()
-            .flatMap(line -> check(line, hasEmails).stream())
+            .flatMap(line -> check(line, hasEmails, knownNumbers).stream())
             .toList();
     var placement =
         isByNumber ? new ByNumber() : new SimilarityImport(isUnproved, problems, report, call);
@@ -258,8 +263,37 @@ public final class CustomerListImport {
     }
   }
 
+  /** Returns the keys of those numbers that name a customer, for the lines without a name. */
+  private Set<String> knownNumbers(OldCustomers file) {
+    var keys =
+        file.getLinesList().stream()
+            .map(OldCustomers.Line::getContact)
+            .filter(contact -> contact.getDisplayName().isBlank())
+            .map(contact -> Characters.singleSpaced(contact.getCustomerNumber()))
+            .filter(number -> !numbers.isCollective(number))
+            .map(CustomerNumbers::key)
+            .filter(key -> !key.isEmpty())
+            .toList();
+    var known = new HashSet<String>();
+    for (var some : Lists.partition(keys, NUMBERS_PER_READ)) {
+      ScanPool.requireWanted(call);
+      known.addAll(
+          call.readDirectory(
+              view ->
+                  some.stream()
+                      .filter(
+                          key ->
+                              view.userByImportKey(key)
+                                  .filter(user -> user.guest() || !isUnproved.test(user))
+                                  .isPresent())
+                      .toList()));
+    }
+    return known;
+  }
+
   /** Leaves out each value that SaveCustomer would refuse. Empty for a faulty line. */
-  private Optional<Line> check(OldCustomers.Line line, boolean hasEmails) {
+  private Optional<Line> check(
+      OldCustomers.Line line, boolean hasEmails, Set<String> knownNumbers) {
     ScanPool.requireWanted(call);
     int number = line.getNumber();
     var given = line.getContact();
@@ -310,7 +344,9 @@ public final class CustomerListImport {
     if (!email.isEmpty() && details.getEmail().isEmpty()) {
       problems.add(LineFault.EMAIL_INVALID.at(number, email));
     }
-    if (details.getDisplayName().isEmpty() && details.getEmail().isEmpty()) {
+    if (details.getDisplayName().isEmpty()
+        && details.getEmail().isEmpty()
+        && !knownNumbers.contains(CustomerNumbers.key(customerNumber))) {
       problems.add(
           LineFault.NAME_MISSING.at(
               number, (given.getPostalAddress() + " " + given.getTelephone()).strip()));

@@ -117,13 +117,12 @@ final class EventImport {
           keepNew(eventId, bookings, preview(eventId, command(eventId, bookings)), isDouble));
     }
     fresh.values().forEach(some -> some.removeIf(line -> refused.contains(line.source())));
-    if (lines.stream().anyMatch(line -> !line.source().getKind().isBlank())) {
-      var had =
-          lines.stream()
-              .filter(line -> known.contains(line.source()))
-              .filter(line -> !refused.contains(line.source()));
-      problems.addAll(StoredTickets.otherKinds(had.toList(), dates, call));
-    }
+    var had =
+        lines.stream()
+            .filter(line -> known.contains(line.source()))
+            .filter(line -> !refused.contains(line.source()));
+    boolean hasKinds = lines.stream().anyMatch(line -> !line.source().getKind().isBlank());
+    problems.addAll(StoredTickets.differences(had.toList(), hasKinds, dates, call));
     people.ifPresent(found -> settle(found, lines, fresh.values()));
     checkCancelled(dates.booked().getLast().event().eventId(), refunded.refunds(), lines);
     response.setFaultyCount((int) problems.stream().filter(each -> !each.getWarning()).count());

@@ -25,8 +25,8 @@ import java.util.function.Consumer;
  */
 final class StoredTickets {
   private static final int USERS_PER_READ = 1_000;
-  private static final String OTHER_KIND =
-      "the stored ticket has another kind, and keeps it; if that is wrong, take its booking back"
+  private static final String KEEPS =
+      "the stored ticket has %s, and keeps it; if that is wrong, take its booking back"
           + " from that import, then import it again";
 
   /**
@@ -121,31 +121,51 @@ final class StoredTickets {
   }
 
   /**
-   * Returns a problem for each of these known lines whose ticket is stored with another kind. It is
-   * only a warning, since a script that repeats such a file has always succeeded.
+   * Returns a problem for each of these known lines whose ticket is stored with another kind, or in
+   * another order. It is only a warning, since a script that repeats such a file has always
+   * succeeded.
+   *
+   * @param hasKinds whether the file names any kind
    */
-  static List<LineProblem> otherKinds(List<SoldLine> lines, ImportDates dates, CallContext call) {
+  static List<LineProblem> differences(
+      List<SoldLine> lines, boolean hasKinds, ImportDates dates, CallContext call) {
     var unreported = new HashMap<String, SoldLine>();
-    lines.forEach(line -> unreported.put(line.ticket().getKey(), line));
+    lines.stream()
+        .filter(line -> hasKinds || !line.order().isEmpty())
+        .forEach(line -> unreported.put(line.ticket().getKey(), line));
     var problems = new ArrayList<LineProblem>();
     for (var date : dates.booked()) {
       if (unreported.isEmpty()) {
         break;
       }
       var eventId = date.event().eventId();
+      var firstOrders = new HashMap<String, String>();
       for (var stored : call.read(eventId, view -> view.imports().stored(eventId))) {
         var line = unreported.get(stored.row().getKey());
-        if (line != null && !stored.isReturned() && !hasKind(stored, line, date)) {
+        if (line == null || stored.isReturned()) {
+          continue;
+        }
+        // A free booking stores no order, so its tickets are compared with its first one.
+        var first = firstOrders.computeIfAbsent(stored.row().getBookingId(), any -> line.order());
+        if (hasKinds && !hasKind(stored, line, date)) {
+          problems.add(changed(line, line.source().getKind(), "another kind"));
           unreported.remove(stored.row().getKey());
-          var source = line.source();
-          var value =
-              source.getPlace() + (source.getKind().isBlank() ? "" : ", " + source.getKind());
-          var problem = LineFault.CHANGED.at(source.getLine(), value);
-          problems.add(problem.setWarning(true).setDescription(OTHER_KIND).build());
+        } else if (!line.order().isEmpty() && !line.order().equals(stored.order().orElse(first))) {
+          problems.add(changed(line, line.order(), "another order"));
+          unreported.remove(stored.row().getKey());
         }
       }
     }
     return problems;
+  }
+
+  private static LineProblem changed(SoldLine line, String value, String difference) {
+    var source = line.source();
+    return LineFault.CHANGED
+        .at(source.getLine(), source.getPlace() + (value.isBlank() ? "" : ", " + value))
+        .setWarning(true)
+        .setDescription(KEEPS.formatted(difference))
+        .build();
   }
 
   /** A kind that the event lacks is stored only by its name. */

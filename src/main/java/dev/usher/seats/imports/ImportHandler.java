@@ -4,6 +4,7 @@ import dev.usher.error.ErrorReason;
 import dev.usher.seats.ImportView;
 import dev.usher.seats.ImportView.Found;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.ImportPart;
 import dev.usher.seats.core.SeatCommandChecks;
@@ -285,8 +286,13 @@ record ImportHandler(SeatCore core, ImportedTicketTable tickets) implements Impo
 
   private Stored stored(ImportedTicket row) {
     var booking = core.bookings().get(new ResourceKey(row.getEventId(), row.getBookingId()));
+    var order =
+        BookingPayments.of(booking).stream()
+            .filter(payment -> payment.getMethod() == MoneyMovement.Method.METHOD_ELSEWHERE)
+            .map(MoneyMovement::getReference)
+            .findFirst();
     return new Stored(
-        row, booking.getUserId(), booking.getSeriesId(), booking.getLines(row.getLine()));
+        row, booking.getUserId(), booking.getSeriesId(), booking.getLines(row.getLine()), order);
   }
 
   @Override

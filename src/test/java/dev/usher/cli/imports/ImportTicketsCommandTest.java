@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ImportTicketsCommandTest {
   @AutoClose private final EdgeFixture edge = EdgeFixture.withEvent("one");
@@ -76,6 +78,32 @@ class ImportTicketsCommandTest {
         .contains(
             "line 2 (warning), 'A1, Pupil': the stored ticket has another kind",
             "Imported tickets: 1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"30, 2, A1", "0, 3, A2"})
+  void anotherOrderOfAStoredTicketIsAWarningToo(int price, int line, String seat)
+      throws IOException {
+    var file =
+        "Event,Order,Seat,Price,Barcode,Customer number,Name\none,1,A1,%d,81,82,Door\none,2,A2,%1$d,83,82,Door"
+            .formatted(price);
+    run(file, "--answer", "column.order=none");
+
+    var later = run(file, "--answer", "column.order=B");
+
+    assertThat(later.code()).isZero();
+    assertThat(later.out())
+        .contains(
+            "line %d (warning), '%s, %d': the stored ticket has another order"
+                .formatted(line, seat, line - 1));
+  }
+
+  @Test
+  void theSameOrdersAreNoWarning() throws IOException {
+    var file = "Event,Order,Seat,Price,Barcode\none,1,A1,6,81\none,2,A2,0,82\none,2,A3,0,83";
+    run(file);
+
+    assertThat(run(file).out()).doesNotContain("warning");
   }
 
   @Test

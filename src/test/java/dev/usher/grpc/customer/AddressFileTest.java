@@ -126,6 +126,26 @@ class AddressFileTest {
   }
 
   @Test
+  void aKnownCustomerNumberIsEnoughToCorrectAnAddress() {
+    var request = ImportCustomerListRequest.newBuilder().setByCustomerNumber(true);
+    var first =
+        "Customer number,Name,Email,Street,Postcode,City\n"
+            + "7$n,Una Reed$n,una$n@example.org,2 Quay,AB1 2CD,Ely";
+    var moved =
+        "Customer number,Street,Postcode,City\n7$n,9 Hill,AB2 3EF,Ely\n98$n,1 Lane,AB3 4GH,Ely";
+    send(request.clone().setFile(ByteString.copyFromUtf8(scene.fill(first))), "clerk");
+
+    request.setFile(ByteString.copyFromUtf8(scene.fill(moved))).putAnswers("column.name", "none");
+    var report = send(request.setSkipFaulty(true), "clerk");
+
+    assertThat(outcome(report)).isEqualTo("0/1/0 NAME_MISSING VALUE_REPLACED");
+    assertThat(exported("name email postal_address"))
+        .singleElement()
+        .asString()
+        .startsWith("Una Reed|una@example.org|9 Hill");
+  }
+
+  @Test
   void thePreviewOfAKnownCustomerHasTheValuesThatStay() {
     imported("Elm$n;elm$n@example.org;;;");
 
