@@ -222,27 +222,33 @@ export function ResendDialog({ booking, buyer = {}, onDone, onClose }) {
     from: buyer.email ?? '',
     to: values.email,
     why: 'wrong',
+    hasTickets: true,
   });
+  const keepCodes = mail.move?.replaceCodes === false || undefined;
   const action = async () => {
     const { email = '' } = await (values.email === buyer.email
       ? once({ name: booking.name }, (request) => api('mail.MailService', 'ResendTickets', request))
-      : once({ name: booking.name, ...values, correctGuest: true, correctOrder: true, move: mail.move }, (request) =>
-          api(BOOKINGS, 'RedirectBooking', request),
+      : once(
+          { name: booking.name, ...values, correctGuest: true, correctOrder: true, keepCodes, move: mail.move },
+          (request) => api(BOOKINGS, 'RedirectBooking', request),
         ));
     onDone(b.resent(email));
   };
   return html`
-    <${Confirm} title=${b.resend} label=${b.resend} disabled=${!mail.isReady} action=${action} onClose=${onClose} texts=${b.problems}>
+    <${Confirm} title=${b.resend} label=${b.resend} disabled=${!mail.isReady} action=${action} onClose=${onClose} texts=${{ ...b.problems, ...mail.texts }}>
       <${TextField} label=${b.email} hint=${buyer.guest ? b.correctHint : b.accountHint} inputmode="email" required
         readonly=${!buyer.guest} ...${field('email')} />
       ${mail.fields}
     <//>`;
 }
 
-/** @param {DialogProps} props */
-export function ReissueDialog({ booking, buyer = {}, onDone, onClose }) {
+/** @param {DialogProps & { toBuyer?: boolean }} props with `toBuyer` it begins with the tickets that were sent on */
+export function ReissueDialog({ booking, buyer = {}, toBuyer = false, onDone, onClose }) {
   const once = useRequestId();
-  const { values, field } = useValues({ seats: unusedSeats(booking), toBuyer: false });
+  const sent = unusedSeats(booking).filter((seat) => ticketOf(booking, seat)?.transferred);
+  const { values, field } = useValues({ seats: toBuyer && sent.length > 0 ? sent : unusedSeats(booking), toBuyer });
+  /** @param {string} seat */
+  const holderOf = (seat) => sent.includes(seat) && b.sentTo(ticketOf(booking, seat)?.recipientEmail ?? b.erased);
   const action = async () => {
     const reissue = { name: booking.name, ...values, endGuestSessions: true };
     await once(reissue, (request) => api(BOOKINGS, 'ReissueTicket', request));
@@ -252,8 +258,8 @@ export function ReissueDialog({ booking, buyer = {}, onDone, onClose }) {
     <${Dialog} title=${b.reissueTitle} onClose=${onClose}>
       <${Form} label=${b.reissueTitle} action=${action} disabled=${values.seats.length === 0} onCancel=${onClose} texts=${b.problems}>
         <p>${b.reissueText}</p>
-        <${TicketChoice} booking=${booking} seats=${unusedSeats(booking)} ...${field('seats')} />
-        ${booking.tickets?.some(({ transferred }) => transferred) && html`<${CheckField} label=${b.toBuyer(buyer.displayName || buyer.email)} ...${field('toBuyer')} />`}
+        <${TicketChoice} booking=${booking} seats=${unusedSeats(booking)} hint=${holderOf} ...${field('seats')} />
+        ${sent.length > 0 && html`<${CheckField} label=${b.toBuyer(buyer.displayName || buyer.email)} ...${field('toBuyer')} />`}
       <//>
     <//>`;
 }

@@ -29,12 +29,14 @@ import { History } from './booking-history.js';
 import { BookingBadge, nameOf, seatText, ticketOf } from './booking-parts.js';
 import { b } from './booking-words.js';
 import { BuyerCard } from './buyer-card.js';
+import { c } from './customer-words.js';
 import { FailedRefund } from './failed-refunds.js';
 import { loadHall } from './hall-places.js';
 import { TermsDialog } from './invoice-dialogs.js';
 import { t as invoiceWords } from './invoice-words.js';
 import { SeriesOfPart, VoucherRefunds } from './order-parts.js';
 import { o } from './order-words.js';
+import { PayerDialog } from './payer-dialog.js';
 import { PurchaseMembers } from './purchase-members.js';
 import { ReceiptBuyerDialog } from './receipt-buyer.js';
 import { REPORTS } from './report-parts.js';
@@ -79,6 +81,9 @@ function LiveBooking({ event, booking }) {
   return html`<${Loaded} state=${{ ...state, value: state.value ?? last }}>${show}<//>`;
 }
 
+/** @param {object} props */
+const TakeBackDialog = (props) => html`<${ReissueDialog} ...${props} toBuyer />`;
+
 /** @param {{ shown: Shown, reload: () => void }} props */
 function Booking({ shown, reload }) {
   const { booking, buyer = {}, event = {}, entries } = shown;
@@ -86,6 +91,7 @@ function Booking({ shown, reload }) {
   const { open, onDone, dialog } = useDialogs(shown, reload, {
     '#settle': offers(booking, 'ACTION_SETTLE') && SettleDialog,
     '#return': canReturn && ReturnDialog,
+    '#take-back': can(booking, 'ACTION_REISSUE') && TakeBackDialog,
   });
   const isReserved = offers(booking, 'ACTION_CHANGE_RESERVATION');
   const change = isReserved
@@ -106,6 +112,7 @@ function Booking({ shown, reload }) {
     can(booking, 'ACTION_PRINT') && [b.pdf, pdf.run],
     (booking.balance?.invoiced || booking.counter?.invoiceDueTime) && [invoiceWords.print, invoice.run],
     booking.balance?.invoiced && [invoiceWords.terms, open(TermsDialog)],
+    buyer.replaceable && !isReserved && hasRole('BOX_OFFICE') && [c.replace, open(PayerDialog)],
     booking.receipts && [buyerWords.title, open(ReceiptBuyerDialog)],
     can(booking, 'ACTION_CREDIT') && [b.credit, open(CreditDialog)],
   ];

@@ -183,8 +183,7 @@ export const b = ownWords({
     writeOffText:
       'The house no longer owes this refund. No money moves, and this cannot be undone. To pay the buyer, use Settle instead.',
     resend: 'Send tickets again',
-    correctHint:
-      'With a corrected address this purchase always gets a new link and new codes. The earlier mail stops working.',
+    correctHint: 'If the address is wrong, correct it here.',
     accountHint: 'Only its owner can change the address of an account.',
     resent: (/** @type {string} */ email) => `The tickets are queued for ${email}.`,
     reissue: 'Reissue',
@@ -388,8 +387,7 @@ export const b = ownWords({
     writeOffText:
       'Das Haus schuldet diese Erstattung nicht mehr. Es fließt kein Geld, und das ist endgültig. Zum Auszahlen wählen Sie stattdessen Abrechnen.',
     resend: 'Karten erneut senden',
-    correctHint:
-      'Mit einer korrigierten Adresse bekommt dieser Kauf immer einen neuen Link und neue Codes. Die frühere E-Mail gilt nicht mehr.',
+    correctHint: 'Wenn die Adresse falsch ist, korrigieren Sie sie hier.',
     accountHint: 'Die Adresse eines Kontos kann nur ändern, wem es gehört.',
     resent: (email) => `Die Karten gehen an ${email}.`,
     reissue: 'Neu ausstellen',

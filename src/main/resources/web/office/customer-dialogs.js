@@ -19,6 +19,7 @@ import { c } from './customer-words.js';
 import { useMailMove } from './mail-move.js';
 
 /** @import { CustomerFileJson, CustomerRecordJson as Customer, ErasureJson } from '@api/customer/v1/customer_service_pb.js' */
+/** @import { Content } from '../staff/layout.js' */
 
 /** @typedef {{ customer: Customer, onDone: (customer: Customer) => void, onClose: () => void }} Props */
 
@@ -28,6 +29,21 @@ function payersOf({ customer, merged = [], orders = [] } = {}) {
     email && state === 'STATE_CONFIRMED' && !customer?.email ? [email] : [],
   );
   return [...new Set(paid)].filter((email) => !merged.some((each) => each.email === email));
+}
+
+/** After a step against a thief, says what is left to do. @param {Props & { rest: Content }} props */
+function RestDialog({ rest, customer, onDone, onClose }) {
+  const close = () => {
+    onClose();
+    onDone(customer);
+  };
+  return html`
+    <${Dialog} title=${c.leftToDo} onClose=${close}>
+      <div class="stack">
+        ${rest}
+        <div><button class="quiet" onClick=${close}>${c.nothingLeft}</button></div>
+      </div>
+    <//>`;
 }
 
 /** @param {Props & { file?: CustomerFileJson, typed?: string }} props a customer without `name` is new */
@@ -45,6 +61,7 @@ export function EditDialog({ customer, file, typed = '', onDone, onClose }) {
     why: payers.length > 0 ? 'wrong' : '',
     payers,
   });
+  const [rest, setRest] = useState(/** @type {Content} */ (null));
   const action = async () => {
     const { name, etag } = stored;
     if (!name && !(await isNew())) return;
@@ -61,13 +78,15 @@ export function EditDialog({ customer, file, typed = '', onDone, onClose }) {
       });
     }
     notify(c.saved);
+    if (mail.rest) return setRest(mail.rest);
     onDone(saved);
     onClose();
   };
+  if (rest) return html`<${RestDialog} rest=${rest} customer=${stored} ...${{ onDone, onClose }} />`;
   const email = customer.account ? { disabled: true, hint: c.ownEmail } : customer.email && { hint: c.emailHint };
   return html`
     <${Dialog} title=${customer.name ? c.edit : c.add} onClose=${onClose}>
-      <${Form} label=${label} texts=${c.problems} action=${action} disabled=${!mail.isReady} onCancel=${onClose}>
+      <${Form} label=${label} texts=${{ ...c.problems, ...mail.texts }} action=${action} disabled=${!mail.isReady} onCancel=${onClose}>
         <${CustomerDetails} field=${field} name=${{ required: !values.email || Boolean(stored.name && !stored.email) }} ...${{ email, stored }} />
         ${!values.email && payers.map((each) => html`<div key=${each}><button type="button" class="link" onClick=${() => field('email').onChange(each)}>${c.takePayersAddress(each)}</button></div>`)}
         ${mail.fields}
@@ -158,7 +177,7 @@ export function EndLinksDialog({ customer, onDone, onClose }) {
     onDone(customer);
   };
   return html`
-    <${Confirm} title=${c.endLinks} label=${c.endLinks} disabled=${!mail.isReady} isDanger texts=${c.problems} ...${{ action, onClose }}
+    <${Confirm} title=${c.endLinks} label=${c.endLinks} disabled=${!mail.isReady} isDanger texts=${{ ...c.problems, ...mail.texts }} ...${{ action, onClose }}
       head=${html`<${CustomerSummary} customer=${customer} />`} text=${c.endLinksText}>
       <${CheckField} label=${c.replaceCodes} hint=${c.replaceCodesHint} value=${replaceCodes} onChange=${setReplaceCodes} />
       ${mail.fields}
@@ -173,17 +192,20 @@ export function GiveBackDialog({ customer, onDone, onClose }) {
   const { values, field } = useValues(() => ({ email: '', removeSecondFactor: false }));
   const once = useRequestId();
   const mail = useMailMove({ user: customer.name, to: '', why: 'wrong' });
+  const [rest, setRest] = useState(/** @type {Content} */ (null));
   const action = async () => {
     await once({ name: customer.name, ...values, move: mail.move }, (request) =>
       api('auth.AuthService', 'GiveBackAccount', request),
     );
     notify(c.givenBack);
+    if (mail.rest) return setRest(mail.rest);
     onClose();
     onDone(customer);
   };
+  if (rest) return html`<${RestDialog} ...${{ rest, customer, onDone, onClose }} />`;
   return html`
     <${Dialog} title=${c.giveBack} onClose=${onClose}>
-      <${Form} label=${c.giveBack} disabled=${!mail.isReady} isDanger texts=${c.problems} action=${action} onCancel=${onClose}>
+      <${Form} label=${c.giveBack} disabled=${!mail.isReady} isDanger texts=${{ ...c.problems, ...mail.texts }} action=${action} onCancel=${onClose}>
         <${CustomerSummary} customer=${customer} />
         <p>${c.giveBackText}</p>
         <${TextField} label=${c.ownersEmail} hint=${c.ownersEmailHint} required inputmode="email" autocomplete="off" ...${field('email')} />

@@ -92,7 +92,7 @@ function CustomerFile({ file, onDone, onErased }) {
   const { customer = {}, bookings = [], orders, vouchers = [], unpaid = [], owed = [], donated = [] } = file;
   const [dialog, setDialog] = useState(/** @type {Content} */ (null));
   const props = { customer, onDone, onClose: () => setDialog(null) };
-  const account = [customer, ...(file.merged ?? [])].find((each) => each.account);
+  const accounts = [customer, ...(file.merged ?? [])].filter((each) => each.account);
   const download = () =>
     saveFile(new File([JSON.stringify(file, null, 2)], 'customer.json', { type: 'application/json' }));
   const rows = foldSubscriptions(bookings);
@@ -122,7 +122,7 @@ function CustomerFile({ file, onDone, onErased }) {
       ${hasRole('BOX_OFFICE') && customer.hasProfile && html`<button class="quiet" onClick=${() => beginSale(customer)}>${t.newSale}</button>`}
       ${hasRole('BOX_OFFICE') && html`<button class="quiet" onClick=${() => setDialog(html`<${EditDialog} ...${props} file=${file} />`)}>${c.edit}</button>`}
       ${hasRole('BOX_OFFICE') && html`<button class="quiet" name="endLinks" onClick=${() => setDialog(html`<${EndLinksDialog} ...${props} />`)}>${c.endLinks}</button>`}
-      ${hasRole('OPERATOR') && account && html`<button class="quiet" name="giveBack" onClick=${() => setDialog(html`<${GiveBackDialog} ...${props} customer=${account} onDone=${() => onDone(customer)} />`)}>${c.giveBack}</button>`}
+      ${hasRole('OPERATOR') && accounts.map((account) => html`<button class="quiet" name="giveBack" onClick=${() => setDialog(html`<${GiveBackDialog} ...${props} customer=${account} onDone=${() => onDone(customer)} />`)}>${c.giveBack}${accounts.length > 1 && `: ${account.email}`}</button>`)}
       <button class="quiet" onClick=${download}>${c.export}</button>
       ${hasRole('OPERATOR') && html`<button class="quiet" onClick=${() => setDialog(html`<${EraseDialog} ...${props} file=${file} onDone=${onErased} />`)}>${c.erase}</button>`}
     <//>
@@ -145,6 +145,7 @@ function CustomerFile({ file, onDone, onErased }) {
 function Contact({ customer = {}, merged = [], subscriptions, waitingFor, newsletterEmails }) {
   const lines = (text = '') => text && html`<bdi class="customer-lines">${text}</bdi>`;
   const numbers = new Set([customer, ...merged].map((each) => each.customerNumber));
+  const formerEmails = [customer, ...merged].flatMap((each) => each.formerEmails ?? []);
   const subscribed = subscriptions?.map(({ series, displayName, dateCount = 0 }) => {
     const title = html`<bdi>${displayName || c.subscription}</bdi>`;
     return html`<p>${displayName && hasRole('BOX_OFFICE') ? html`<a href="/office/${series}">${title}</a>` : title} · ${c.dates(dateCount)}</p>`;
@@ -158,6 +159,7 @@ function Contact({ customer = {}, merged = [], subscriptions, waitingFor, newsle
       customer.email &&
         html`${lines(customer.email)}${customer.unprovedAddress && html`<p class="hint">${c.unprovedText}</p>`}`,
     ],
+    [c.formerEmails, lines([...new Set(formerEmails)].filter((each) => each !== customer.email).join(', '))],
     [c.note, lines(customer.note)],
     [c.subscriptions, subscribed],
     [

@@ -95,7 +95,7 @@ export function ReservationDialog({
     <${TextField} label=${counterWords.email} hint=${t.emailHint} required=${Boolean(stored.email)} inputmode="email" ...${field('email')} />
     ${mail.fields}`;
   return html`
-    <${Confirm} title=${t.edit} label=${t.save} disabled=${!mail.isReady} ...${{ action, onClose }} texts=${counterWords.problems}>
+    <${Confirm} title=${t.edit} label=${t.save} disabled=${!mail.isReady} ...${{ action, onClose }} texts=${{ ...counterWords.problems, ...mail.texts }}>
       <${TimeField} label=${counterWords.payBy} required zone=${event?.timeZone ?? houseZone()} ...${field('payByTime')} />
       ${buyer.guest && guest}
       ${buyer.user && !buyer.erased && html`<${ContactFields} ...${{ field, telephone }} />`}

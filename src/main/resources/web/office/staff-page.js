@@ -57,11 +57,9 @@ const t = ownWords({
     reset: ['Reset the password', 'Ends their sessions, and gives you a temporary password for them.', 'Reset'],
     dropFactor: ['Remove the second factor', 'For a lost phone. Ends their sessions.', 'Remove'],
     enable: ['Enable the account', 'It cannot log in at the moment.', 'Enable'],
-    remove: [
-      'Remove from the staff',
-      'They lose all roles at once, and keep a buyer’s account. The books still name them.',
-      'Remove',
-    ],
+    remove: ['Remove from the staff', 'They lose all roles at once. The books still name them.', 'Remove'],
+    disable: 'Also disable the account',
+    disableHint: 'Otherwise they keep a buyer’s account, which lists all that is sold to this email address.',
     theirKeys: 'API keys that they made stay valid',
     toKeys: 'Revoke them, or give them a new secret',
     problems: {
@@ -110,9 +108,12 @@ const t = ownWords({
     enable: ['Konto entsperren', 'Es kann sich zurzeit nicht anmelden.', 'Entsperren'],
     remove: [
       'Aus dem Team entfernen',
-      'Alle Rollen entfallen sofort, das Konto bleibt. Die Bücher nennen die Person weiter.',
+      'Alle Rollen entfallen sofort. Die Bücher nennen die Person weiter.',
       'Entfernen',
     ],
+    disable: 'Auch das Konto sperren',
+    disableHint:
+      'Sonst behält die Person ein Konto im Shop, das alles zeigt, was an diese E-Mail-Adresse verkauft wird.',
     theirKeys: 'Die API-Schlüssel, die die Person erstellt hat, bleiben gültig',
     toKeys: 'Widerrufen oder ein neues Geheimnis vergeben',
     problems: {
@@ -165,7 +166,7 @@ const setRoles = ({ name, etag }, roles, foundByEmail = false) =>
     foundByEmail,
   });
 
-/** @type {Record<'reset' | 'dropFactor' | 'enable' | 'remove', { fits: (person: UserJson) => unknown, run: (person: UserJson) => Promise<unknown> }>} */
+/** @type {Record<'reset' | 'dropFactor' | 'enable' | 'remove', { fits: (person: UserJson) => unknown, run: (person: UserJson, disables?: boolean) => Promise<unknown> }>} */
 const ACTIONS = {
   enable: {
     fits: ({ disabled }) => disabled,
@@ -176,7 +177,15 @@ const ACTIONS = {
     fits: ({ name, totpEnabled }) => totpEnabled && name !== staff.value?.name,
     run: ({ name }) => api(AUTH, 'DisableTotp', { name }),
   },
-  remove: { fits: () => true, run: ({ name }) => setRoles({ name }, []) },
+  remove: {
+    fits: () => true,
+    run: ({ name }, disables) =>
+      api(AUTH, 'UpdateUser', {
+        user: { name, roles: ['ROLE_CUSTOMER'], disabled: disables },
+        updateMask: disables ? 'roles,disabled' : 'roles',
+        requestId: newRequestId(),
+      }),
+  },
 };
 
 export function StaffPage() {
@@ -187,6 +196,7 @@ export function StaffPage() {
   const [secret, setSecret] = useState(
     /** @type {{ email?: string, temporaryPassword?: string, expireTime?: string }} */ ({}),
   );
+  const [disables, setDisables] = useState(true);
   const mayChange = hasRole('OPERATOR');
   /** @type {(Column<UserJson> | false)[]} */
   const columns = [
@@ -208,7 +218,10 @@ export function StaffPage() {
       cell: (person) => html`<button class="quiet" onClick=${() => setDialog({ person })}>${s.edit}</button>`,
     },
   ];
-  const onClose = () => setDialog(undefined);
+  const onClose = () => {
+    setDialog(undefined);
+    setDisables(true);
+  };
   /** @type {(person: UserJson, result: unknown) => Promise<void>} */
   const onDone = async (person, result) => {
     if (Object(result).temporaryPassword) setSecret({ email: person.email, ...Object(result) });
@@ -229,8 +242,8 @@ export function StaffPage() {
       person &&
       action &&
       html`<${Confirm} title="${t[action][0]}: ${nameOf(person)}" text=${t[action][1]} label=${t[action][2]} isDanger=${action !== 'enable'} texts=${t.problems}
-        action=${async () => onDone(person, await ACTIONS[action].run(person))} onClose=${onClose}>
-        ${action === 'remove' && html`<${KeysMadeBy} person=${person} />`}
+        action=${async () => onDone(person, await ACTIONS[action].run(person, disables))} onClose=${onClose}>
+        ${action === 'remove' && html`<${CheckField} label=${t.disable} hint=${t.disableHint} value=${disables} onChange=${setDisables} /><${KeysMadeBy} person=${person} />`}
       <//>`
     }
     ${

@@ -3,7 +3,7 @@ import { useAction } from '../shared/action.js';
 import { describeRecord, hasCodes } from '../shared/mail-record.js';
 import { ownWords } from '../shared/own-words.js';
 import { Note, Refusal, Title, Waiting } from '../shared/parts.js';
-import { html, useState } from '../shared/preact.js';
+import { html, useLayoutEffect, useState } from '../shared/preact.js';
 import { CallError, call } from '../shared/rpc.js';
 import { askForLogin, loadUser, user } from '../shared/session.js';
 import { useLoaded } from '../shared/store.js';
@@ -21,11 +21,14 @@ const m = ownWords({
   en: {
     title: 'Confirm your new address',
     text: (/** @type {string} */ from, /** @type {string} */ to) =>
-      `From now on you log in with ${to}, and our emails go there. The links in the emails to ${from} stop working.`,
-    moves: 'These move with you',
+      `From now on you log in with ${to}, and our emails go there. Your links in the emails to ${from} stop working.`,
+    moves: 'What moves with you',
     old: 'Your old address',
     account: 'Bought with your account',
     guest: 'Bought as a guest or at the box office',
+    named: (/** @type {string} */ name) => `Bought in the name of ${name}. Tick it if that is you.`,
+    newsletter: 'The newsletter ends. You can subscribe again in your account.',
+    incomplete: 'There are more purchases than can move at once. Please ask the box office about the rest.',
     shared: (/** @type {string} */ from) =>
       `If you share ${from} with somebody, untick what is theirs. It stays there.`,
     wrong: (/** @type {string} */ from) => `${from} was mistyped, or somebody else can read it`,
@@ -38,11 +41,14 @@ const m = ownWords({
   de: {
     title: 'Neue Adresse bestätigen',
     text: (from, to) =>
-      `Ab jetzt melden Sie sich mit ${to} an, und unsere E-Mails gehen dorthin. Die Links in den E-Mails an ${from} gelten nicht mehr.`,
-    moves: 'Das zieht mit um',
+      `Ab jetzt melden Sie sich mit ${to} an, und unsere E-Mails gehen dorthin. Ihre Links in den E-Mails an ${from} gelten nicht mehr.`,
+    moves: 'Was mit umzieht',
     old: 'Ihre alte Adresse',
     account: 'Mit Ihrem Konto gekauft',
     guest: 'Als Gast oder an der Kasse gekauft',
+    named: (name) => `Auf den Namen ${name} gekauft. Wählen Sie es aus, wenn Sie das sind.`,
+    newsletter: 'Der Newsletter endet. Sie können ihn in Ihrem Konto neu bestellen.',
+    incomplete: 'Es gibt mehr Käufe, als auf einmal umziehen können. Fragen Sie wegen der übrigen bitte an der Kasse.',
     shared: (from) => `Wenn Sie ${from} mit jemandem teilen, wählen Sie ab, was dieser Person gehört. Es bleibt dort.`,
     wrong: (from) => `${from} war vertippt, oder jemand anderes kann dort mitlesen`,
     newCodes:
@@ -66,10 +72,10 @@ async function confirmOrAsk(token) {
   const account = user.value;
   const isNew = account?.pendingEmail && `users/${token}`.startsWith(`${account.name}.`);
   /** @type {PreviewMailMoveResponseJson} */
-  const { records = [] } = isNew ? await call(AUTH, 'PreviewMailMove', { name: 'users/me' }) : {};
-  const listed = records.filter((each) => !each.own || hasCodes(each));
+  const preview = isNew ? await call(AUTH, 'PreviewMailMove', { name: 'users/me' }) : {};
+  const listed = (preview.records ?? []).filter((each) => !each.own || hasCodes(each));
   if (listed.length === 0) await confirm(token);
-  return { account: account ?? {}, records: listed };
+  return { account: account ?? {}, records: listed, newsletter: preview.newsletter, incomplete: preview.incomplete };
 }
 
 export function ConfirmPage() {
@@ -89,7 +95,7 @@ function Confirmation({ token }) {
   if (made || value?.records.length === 0) {
     const exchange = user.value?.email && wayBack(user.value.email);
     return html`
-      <${Notice} title=${t.confirmDone} text=${made?.replaceCodes && m.newCodesSent}>
+      <${Notice} title=${t.confirmDone} text=${[made?.replaceCodes && m.newCodesSent, value?.newsletter && m.newsletter].filter(Boolean).join(' ')}>
         ${exchange ? html`<a class="button primary" href=${exchange}>${t.toExchange}</a>` : toAccount}
       <//>`;
   }
@@ -97,17 +103,23 @@ function Confirmation({ token }) {
   if (isBadLink(error)) return html`<${Notice} ...${w.refusals.LINK_INVALID}>${toAccount}<//>`;
   if (value) return html`<${Choice} ...${value} ...${send} />`;
   if (error instanceof CallError && (error.reason === 'ACCOUNT_REQUIRED' || error.code === 'unauthenticated')) {
-    return html`
-      <${Notice} title=${t.confirm} text=${t.confirmLogIn}>
-        <button class="primary" onClick=${async () => (await askForLogin()) && reload()}>${w.logIn}</button>
-        <button class="quiet" onClick=${() => askForLogin({ mode: 'forgot' })}>${t.reset}</button>
-      <//>`;
+    return html`<${LogInFirst} onLogin=${reload} />`;
   }
   return html`
     <div class="narrow">
       <${Title}>${t.confirm}<//>
       ${error ? html`<${Refusal} error=${error} retry=${reload} />` : html`<${Waiting} lines=${1} />`}
     </div>`;
+}
+
+/** The page goes on after any login, also after one by the header. @param {{ onLogin: () => void }} props */
+function LogInFirst({ onLogin }) {
+  useLayoutEffect(() => user.subscribe(() => user.value && onLogin()), []);
+  return html`
+    <${Notice} title=${t.confirm} text=${t.confirmLogIn}>
+      <button class="primary" onClick=${() => askForLogin()}>${w.logIn}</button>
+      <button class="quiet" onClick=${() => askForLogin({ mode: 'forgot' })}>${t.reset}</button>
+    <//>`;
 }
 
 /** @param {{ label: string, hint: string, isOn: boolean, onChange?: () => void }} props without `onChange` it is fixed */
@@ -118,11 +130,18 @@ const Tick = ({ label, hint, isOn, onChange }) => html`
   </label>`;
 
 /**
- * @param {{ account: UserJson, records: MailRecordJson[], run: (move: MailMoveJson) => void, isBusy: boolean,
- *   error?: unknown }} props
+ * @param {{ account: UserJson, records: MailRecordJson[], incomplete?: boolean, run: (move: MailMoveJson) => void,
+ *   isBusy: boolean, error?: unknown }} props
  */
-function Choice({ account: { email = '', pendingEmail = '', emailConfirmed }, records, run, isBusy, error }) {
-  const [staying, setStaying] = useState(/** @type {MailRecordJson[]} */ ([]));
+function Choice({
+  account: { email = '', pendingEmail = '', emailConfirmed },
+  records,
+  incomplete,
+  run,
+  isBusy,
+  error,
+}) {
+  const [staying, setStaying] = useState(records.filter((each) => each.otherName));
   // Nobody has shown that an unconfirmed address is the buyer's.
   const [isWrong, setWrong] = useState(!emailConfirmed);
   const asksWhy = records.some((each) => hasCodes(each) && !staying.includes(each));
@@ -143,10 +162,11 @@ function Choice({ account: { email = '', pendingEmail = '', emailConfirmed }, re
           <h2>${m.moves}</h2>
           ${records.map(
             (each) => html`
-              <${Tick} label=${describeRecord(each)} hint=${each.own ? m.account : m.guest} isOn=${!staying.includes(each)}
+              <${Tick} label=${describeRecord(each)} hint=${each.own ? m.account : each.otherName ? m.named(each.displayName ?? '') : m.guest} isOn=${!staying.includes(each)}
                 onChange=${each.own ? undefined : () => toggle(each)} />`,
           )}
           ${records.some((each) => !each.own) && html`<p>${m.shared(email)}</p>`}
+          ${incomplete && html`<p>${m.incomplete}</p>`}
           ${asksWhy && html`<h2>${m.old}</h2><${Tick} label=${m.wrong(email)} hint=${m.newCodes} isOn=${isWrong} onChange=${() => setWrong(!isWrong)} />`}
           ${isTooOften ? html`<${Note} title=${m.tooOften} />` : error && html`<${Refusal} error=${error} />`}
           <button class="primary" disabled=${isBusy}>${m.button}</button>

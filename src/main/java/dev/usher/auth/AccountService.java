@@ -368,7 +368,7 @@ final class AccountService {
             user ->
                 setTotp(
                     user,
-                    SetTotp.newBuilder()
+                    ownChange(request.sessionId(), call)
                         .setSecret(secret.orElse(ByteString.EMPTY))
                         .addAllRecoveryCodeSha256(
                             codes.stream().map(Totp::recoveryDigest).toList()),
@@ -385,11 +385,19 @@ final class AccountService {
                 request.userId(), request.password().get(), request.clientAddress(), call)
             : user(request.userId(), call);
     // An operator removes the factor of a lost device, which may still be logged in.
-    boolean isLost = request.password().isEmpty() && call.hasSecondFactorRules();
+    var command =
+        request.password().isPresent()
+            ? ownChange(request.sessionId(), call)
+            : SetTotp.newBuilder().setEndsSessions(call.hasSecondFactorRules());
     return user.thenCompose(
-        found ->
-            setTotp(found, SetTotp.newBuilder().setEndsSessions(isLost), call)
-                .thenApply(done -> new FoundUser(found)));
+        found -> setTotp(found, command, call).thenApply(done -> new FoundUser(found)));
+  }
+
+  /** A person may change their second factor because a device is lost that is still logged in. */
+  private static SetTotp.Builder ownChange(String sessionId, DeadlineDirectoryClient call) {
+    return call.canKeepOneSession()
+        ? SetTotp.newBuilder().setEndsSessions(true).setKeptSessionId(sessionId)
+        : SetTotp.newBuilder();
   }
 
   private CompletionStage<Done> proveOwner(

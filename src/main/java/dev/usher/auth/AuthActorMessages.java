@@ -233,10 +233,12 @@ public final class AuthActorMessages {
   /**
    * Reply: {@link RecoveryCodes}.
    *
+   * @param sessionId the calling session; the account's others end
    * @param totpCode made with {@code totpSecret}
    */
   public record EnableTotp(
       String userId,
+      String sessionId,
       Secret password,
       String clientAddress,
       Secret totpSecret,
@@ -250,10 +252,12 @@ public final class AuthActorMessages {
   /**
    * Reply: {@link FoundUser}, as it was before.
    *
+   * @param sessionId the calling session; the account's others end
    * @param password of the account; empty when an operator does it for another user
    */
   public record DisableTotp(
       String userId,
+      String sessionId,
       Optional<Secret> password,
       String clientAddress,
       Duration timeout,

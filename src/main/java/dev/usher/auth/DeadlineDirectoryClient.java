@@ -68,6 +68,10 @@ record DeadlineDirectoryClient(
   }
 
   /** Whether all nodes follow {@link ClusterFeature#PROVED_SECOND_FACTORS}. */
+  boolean canKeepOneSession() {
+    return ClusterFeature.KEPT_SESSIONS.isOn(directory.replica());
+  }
+
   boolean hasSecondFactorRules() {
     return ClusterFeature.PROVED_SECOND_FACTORS.isOn(directory.replica());
   }

@@ -169,7 +169,7 @@ public final class OperatorRecovery implements AutoCloseable {
       var last =
           reset instanceof Refused
               ? reset
-              : ask(to -> new DisableTotp(userId, Optional.empty(), "", STEP_TIMEOUT, to));
+              : ask(to -> new DisableTotp(userId, "", Optional.empty(), "", STEP_TIMEOUT, to));
       if (last instanceof Refused refused) {
         outcome = refused.reason();
         return new Reply("", refused.message());

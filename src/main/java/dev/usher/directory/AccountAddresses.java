@@ -6,7 +6,6 @@ import dev.usher.directory.proto.DirectoryResult;
 import dev.usher.directory.proto.GiveBackAccount;
 import dev.usher.directory.proto.SetContact;
 import dev.usher.error.ErrorReason;
-import java.util.ArrayList;
 import java.util.Optional;
 
 /**
@@ -14,7 +13,6 @@ import java.util.Optional;
  * the account's login and the way to a new password, so a new one counts only once it is proved.
  */
 final class AccountAddresses {
-  private static final int MAX_FORMER_EMAILS = 5;
 
   private final UserTable users;
   private final ConsentTable consents;
@@ -102,20 +100,8 @@ final class AccountAddresses {
       return user.withAccount(user.account().toBuilder().setEmailConfirmed(true));
     }
     consents.addressChanged(timeMs, user);
-    var former = new ArrayList<>(user.account().getFormerEmailsList());
-    if (!former.contains(user.email())) {
-      former.add(user.email());
-    }
-    if (former.size() > MAX_FORMER_EMAILS) {
-      former.remove(1); // The first stays, however often a thief changes the address.
-    }
-    var moved = BookingAddresses.endLinks(user, email);
+    var moved = BookingAddresses.endLinks(FormerAddresses.add(user, user.email()), email);
     return moved.withAccount(
-        UserTable.nextVersion(moved)
-            .setEmailConfirmed(true)
-            .clearPendingEmail()
-            .clearByOperator()
-            .clearFormerEmails()
-            .addAllFormerEmails(former));
+        UserTable.nextVersion(moved).setEmailConfirmed(true).clearPendingEmail().clearByOperator());
   }
 }

@@ -63,7 +63,9 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       new ReservationContactTable(users, customers, userChanges);
   private final ContactHandler contacts =
       new ContactHandler(users, guests, sessions, paymentMethods, customers, this::afterErasure);
-  private final LinkCounts linkCounts = new LinkCounts(users, guests, sessions, customers);
+  private final UsersByAddress byAddress = new UsersByAddress(users, guests, customers);
+  private final LinkCounts linkCounts = new LinkCounts(users, byAddress, sessions, customers);
+  private final StandIns standIns = new StandIns(users, guests, customers, contacts, linkCounts);
   private final ImportedPersonHandler importedPeople =
       new ImportedPersonHandler(users, contacts, customers, this::saveCustomer, this::setContact);
   private final JournalTable journal = new JournalTable();
@@ -74,7 +76,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       new AccountAddresses(users, consents, linkCounts);
   private final OldCodeTable oldCodes = new OldCodeTable();
   private final MailMoveHandler mailMoves =
-      new MailMoveHandler(users, customers, linkCounts, oldCodes);
+      new MailMoveHandler(users, customers, byAddress, linkCounts, oldCodes);
   private final ShiftTable shifts = new ShiftTable();
   private final ApiKeyTable apiKeys = new ApiKeyTable();
   private final WebhookTable webhooks = new WebhookTable();
@@ -135,7 +137,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       return DirectoryResults.malformed("command: not a directory command");
     }
     return command.hasMove()
-        ? mailMoves.apply(revision, timeMs, command, () -> execute(timeMs, command))
+        ? mailMoves.apply(revision, timeMs, clusterVersion, command, () -> execute(timeMs, command))
         : execute(timeMs, command);
   }
 
@@ -158,6 +160,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
               ClusterFeature.ONE_CONTACT.isOn(clusterVersion));
       case SAVE_CUSTOMER -> saveCustomer(command.getSaveCustomer());
       case MERGE_CUSTOMER -> customers.merge(timeMs, command.getMergeCustomer());
+      case NAME_BUYER -> standIns.name(timeMs, command.getNameBuyer());
       case CONFIRM_EMAIL -> accountAddresses.confirm(timeMs, command.getConfirmEmail());
       case GIVE_BACK_ACCOUNT -> accountAddresses.giveBack(timeMs, command.getGiveBackAccount());
       case SAVE_IMPORTED_PEOPLE -> importedPeople.apply(timeMs, command.getSaveImportedPeople());
@@ -226,6 +229,9 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     sessions.endAll(userId, command.getKeptSessionId());
     if (command.getConfirmsEmail() || command.getTemporaryForMillis() > 0) {
       contacts.passwordWasReset(userId);
+      if (ClusterFeature.SHARED_MAILBOXES.isOn(clusterVersion)) {
+        linkCounts.endBorrowedLinks(userId);
+      }
     }
     if (takesOver) {
       paymentMethods.removeAll(userId);
@@ -236,7 +242,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
   private DirectoryResult setTotp(SetTotp command) {
     var result = users.setTotp(command);
     if (result.hasDone() && command.getEndsSessions()) {
-      sessions.endAll(command.getUserId(), "");
+      sessions.endAll(command.getUserId(), command.getKeptSessionId());
     }
     return result;
   }
@@ -308,6 +314,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     reservationContacts.erase(user.userId());
     oldCodes.erase(user.userId());
     customers.erased(timeMs, user);
+    view.standInsOf(user).forEach(standIn -> contacts.erase(standIn, true));
   }
 
   @Override
@@ -329,6 +336,9 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     }
     if (ClusterFeature.KEPT_ADDRESSES.isOn(version)) {
       customers.keepAddresses();
+    }
+    if (ClusterFeature.FORMER_ADDRESSES.isOn(version)) {
+      users.rememberAddresses();
     }
     if (ClusterFeature.CUSTOMERS.isOn(version)) {
       receiptBuyers.keepForYears();
@@ -519,6 +529,21 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     @Override
     public Stream<User> guestsByEmail(String email) {
       return guests.addresses().find(email);
+    }
+
+    @Override
+    public Stream<User> usersAt(String email, int maxGuests) {
+      return byAddress.usersAt(email, maxGuests);
+    }
+
+    @Override
+    public List<User> borrowersOf(User lender) {
+      return byAddress.borrowersOf(lender);
+    }
+
+    @Override
+    public String mailboxOf(User user) {
+      return customers.mailboxOf(user);
     }
 
     @Override

@@ -122,6 +122,28 @@ public interface AccountDirectoryView {
    */
   Stream<User> guestsByEmail(String email);
 
+  /**
+   * Everybody whose mail goes to this address: the buyer's account with this login, and then the
+   * newest {@link #guestsByEmail}. Each is followed by its borrowers. Do not keep the stream.
+   *
+   * @param email in lower case
+   */
+  Stream<User> usersAt(String email, int maxGuests);
+
+  /** The users who have no address, and are mailed at this user's. */
+  List<User> borrowersOf(User lender);
+
+  /** Where mail goes about those purchases of a user that have no address; may be empty. */
+  String mailboxOf(User user);
+
+  /** The users of the sales to nobody whose customer was named afterwards as this one. */
+  default List<User> standInsOf(User customer) {
+    return customer.mergedIds().stream()
+        .flatMap(id -> user(id).stream())
+        .filter(user -> user.standsFor().equals(customer.userId()))
+        .toList();
+  }
+
   /** The codes that moves of mail have left to replace, by user. Do not keep the stream. */
   Stream<OldCodes> oldCodes();
 
@@ -359,6 +381,37 @@ public interface AccountDirectoryView {
     /** Empty unless it is merged. */
     public String mergedInto() {
       return account.getMergedInto();
+    }
+
+    /** Whether it is the user of a sale to nobody, whose customer was named afterwards. */
+    public boolean isStandIn() {
+      return !standsFor().isEmpty();
+    }
+
+    /** The id of the customer whom a stand-in is; empty for any other user. */
+    public String standsFor() {
+      return account.getStandsFor();
+    }
+
+    /**
+     * Whether staff can say that this buyer is some customer. It is a stand-in, or the counter
+     * knows only its name.
+     */
+    public boolean isReplaceable() {
+      return isStandIn()
+          || (guest()
+              && !isCustomer()
+              && !hasEmail()
+              && !displayName.isEmpty()
+              && !account.hasImportMarks());
+    }
+
+    /** Its own address and those of its purchases. None is empty, but one may be repeated. */
+    public Stream<String> addresses() {
+      return Stream.concat(
+              Stream.of(email),
+              account.getBookingAddressesList().stream().map(BookingAddress::getEmail))
+          .filter(address -> !address.isEmpty());
     }
 
     List<String> mergedIds() {

@@ -114,17 +114,27 @@ final class ContactHandler {
               ErrorReason.REQUEST_ID_REUSED,
               "This request id was used with another address or name.");
     }
-    if (guests.count() >= AccountDirectoryLimits.MAX_GUESTS) {
-      var oldest = guests.oldestUnknown();
-      if (oldest.isEmpty()) {
-        return DirectoryResults.refused(
-            ErrorReason.DIRECTORY_FULL, "There are too many guests. Ask the box office.");
-      }
-      erase(oldest.get());
+    var noRoom = makeRoomForGuest();
+    if (noRoom.isPresent()) {
+      return noRoom.get();
     }
     guests.create(timeMs, userId, command.getLanguage());
     guests.put(guests.find(userId).orElseThrow().withEmail(email).withDisplayName(name));
     return DirectoryResults.done();
+  }
+
+  /** Erases the oldest guest without an address if the table is full, or returns a refusal. */
+  Optional<DirectoryResult> makeRoomForGuest() {
+    if (guests.count() >= AccountDirectoryLimits.MAX_GUESTS) {
+      var oldest = guests.oldestUnknown();
+      if (oldest.isEmpty()) {
+        return Optional.of(
+            DirectoryResults.refused(
+                ErrorReason.DIRECTORY_FULL, "There are too many guests. Ask the box office."));
+      }
+      erase(oldest.get());
+    }
+    return Optional.empty();
   }
 
   boolean changesEmail(User user, SetContact command) {
@@ -278,7 +288,7 @@ final class ContactHandler {
     erase(unknown, false);
   }
 
-  private void erase(User guest, boolean hasBought) {
+  void erase(User guest, boolean hasBought) {
     guests.remove(guest.userId());
     afterErasure.accept(guest, hasBought);
     sessions.endAll(guest.userId(), "");

@@ -104,7 +104,7 @@ final class CustomerHandler {
   User named(User guest, String newEmail) {
     return Stream.concat(Stream.of(guest), allOf(guest).stream())
         .map(User::displayName)
-        .filter(name -> newEmail.isEmpty() && !name.isEmpty())
+        .filter(name -> newEmail.isEmpty() && !name.isEmpty() && !guest.isStandIn())
         .findFirst()
         .map(guest::withDisplayName)
         .orElse(guest);
@@ -205,7 +205,11 @@ final class CustomerHandler {
 
   DirectoryResult merge(long timeMs, MergeCustomer command) {
     var customer = users.find(command.getUserId()).filter(User::isCustomer).orElse(null);
-    var other = users.find(command.getDoubleId()).filter(User::mayBeCustomer).orElse(null);
+    var other =
+        users
+            .find(command.getDoubleId())
+            .filter(user -> user.mayBeCustomer() && !user.isStandIn())
+            .orElse(null);
     if (customer == null || other == null) {
       return DirectoryResults.notFound(
           "users/" + (customer == null ? command.getUserId() : command.getDoubleId()));
@@ -222,15 +226,26 @@ final class CustomerHandler {
         : join(timeMs, customer, other, command.getKeepsApart());
   }
 
-  private DirectoryResult join(long timeMs, User customer, User other, boolean keepsApart) {
+  /** Returns the refusal of so many more merged users, if the customer has no room for them. */
+  static Optional<DirectoryResult> checkDuplicates(User customer, int more) {
+    return customer.mergedIds().size() + more <= AccountDirectoryLimits.MAX_DUPLICATES
+        ? Optional.empty()
+        : Optional.of(
+            DirectoryResults.refused(
+                ErrorReason.DIRECTORY_FULL,
+                "At most "
+                    + AccountDirectoryLimits.MAX_DUPLICATES
+                    + " can be merged into one customer."));
+  }
+
+  DirectoryResult join(long timeMs, User customer, User other, boolean keepsApart) {
     if (!customer.mergedInto().isEmpty() || !other.mergedInto().isEmpty()) {
       return changedMeanwhile();
     }
     var joining = Stream.concat(Stream.of(other.userId()), other.mergedIds().stream()).toList();
-    if (customer.mergedIds().size() + joining.size() > AccountDirectoryLimits.MAX_DUPLICATES) {
-      return DirectoryResults.refused(
-          ErrorReason.DIRECTORY_FULL,
-          "At most " + AccountDirectoryLimits.MAX_DUPLICATES + " can be merged into one customer.");
+    var noRoom = checkDuplicates(customer, joining.size());
+    if (noRoom.isPresent()) {
+      return noRoom.get();
     }
     for (var id : joining) {
       users.put(
@@ -242,6 +257,16 @@ final class CustomerHandler {
     account.getProfileBuilder().addAllMergedIds(joining);
     users.put(customer.withAccount(account));
     return DirectoryResults.done();
+  }
+
+  /** Takes a user away from its customer, and from the duplicate that has brought it along. */
+  void release(long timeMs, User user) {
+    if (!user.mergedInto().isEmpty()) {
+      separate(timeMs, get(user.mergedInto()), user);
+      for (var each : allOf(get(user.mergedInto()))) {
+        keepDuplicates(each, id -> !id.equals(user.userId()));
+      }
+    }
   }
 
   private DirectoryResult separate(long timeMs, User customer, User other) {

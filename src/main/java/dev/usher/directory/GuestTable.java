@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * The users without a password. Their addresses are not unique, and they take no place of an
  * account.
  *
- * <p>A guest without an address and a name cannot have bought anything, so the state machine erases
- * it by itself. Whether the others are still needed is known only to the seat groups; see {@code
- * ReviewGuests}.
+ * <p>A guest without an address and a name cannot have bought anything, unless it is a stand-in. So
+ * the state machine erases it by itself. Whether the others are still needed is known only to the
+ * seat groups; see {@code ReviewGuests}.
  */
 final class GuestTable {
   private static final Set<String> ROLES = Set.of("CUSTOMER");
@@ -52,7 +52,7 @@ final class GuestTable {
   void put(User guest) {
     changes.add(guest.userId());
     unindex(guests.put(guest.userId(), guest));
-    boolean isKnown = !guest.email().isEmpty() || !guest.displayName().isEmpty();
+    boolean isKnown = guest.hasEmail() || !guest.displayName().isEmpty() || guest.isStandIn();
     (isKnown ? known : unknown).add(guest);
     addresses.add(guest);
     importKeys.add(guest);

@@ -21,17 +21,18 @@ public final class LinkCounts {
    * How many guests with one address, the newest first, lose their links when all links of a
    * customer at that address are ended.
    */
-  private static final int MAX_GUESTS_PER_ADDRESS = 1_000;
+  public static final int MAX_GUESTS_PER_ADDRESS = 1_000;
 
   private final UserTable users;
-  private final GuestTable guests;
+  private final UsersByAddress byAddress;
   private final SessionTable sessions;
   private final CustomerHandler customers;
 
-  LinkCounts(UserTable users, GuestTable guests, SessionTable sessions, CustomerHandler customers) {
+  LinkCounts(
+      UserTable users, UsersByAddress byAddress, SessionTable sessions, CustomerHandler customers) {
     this.customers = customers;
     this.users = users;
-    this.guests = guests;
+    this.byAddress = byAddress;
     this.sessions = sessions;
   }
 
@@ -64,7 +65,13 @@ public final class LinkCounts {
         user.account().getBookingAddressesList().forEach(each -> emails.add(each.getEmail()));
       }
     }
-    var atSameAddress = emails.stream().flatMap(this::usersAt);
+    var atSameAddress =
+        emails.stream()
+            .flatMap(
+                email ->
+                    ClusterFeature.SHARED_MAILBOXES.isOn(clusterVersion)
+                        ? byAddress.usersAt(email, MAX_GUESTS_PER_ADDRESS)
+                        : byAddress.ownersOf(email, MAX_GUESTS_PER_ADDRESS));
     var all = Stream.concat(person.stream(), atSameAddress).distinct().toList();
     all.forEach(user -> endAllOf(timeMs, user));
     for (var user : all) {
@@ -102,10 +109,11 @@ public final class LinkCounts {
     sessions.endAll(userId, "");
   }
 
-  private Stream<User> usersAt(String email) {
-    return Stream.concat(
-        users.findByEmail(email).filter(User::mayBeCustomer).stream(),
-        guests.addresses().find(email).limit(MAX_GUESTS_PER_ADDRESS));
+  /** Whoever knew an account's forgotten password may also have the links of its borrowers. */
+  void endBorrowedLinks(String userId) {
+    users.find(userId).map(byAddress::borrowersOf).orElse(List.of()).stream()
+        .map(borrower -> BookingAddresses.endLinks(borrower, ""))
+        .forEach(users::put);
   }
 
   DirectoryResult endPurchase(long timeMs, EndPurchaseLinks command) {

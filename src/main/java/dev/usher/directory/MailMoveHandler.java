@@ -7,6 +7,7 @@ import dev.usher.directory.proto.DirectoryResult;
 import dev.usher.directory.proto.MoveMail;
 import dev.usher.directory.proto.OldCodes;
 import dev.usher.directory.proto.UserAtAddress;
+import dev.usher.replica.ClusterFeature;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -34,13 +35,19 @@ final class MailMoveHandler {
 
   private final UserTable users;
   private final CustomerHandler customers;
+  private final UsersByAddress byAddress;
   private final LinkCounts links;
   private final OldCodeTable oldCodes;
 
   MailMoveHandler(
-      UserTable users, CustomerHandler customers, LinkCounts links, OldCodeTable oldCodes) {
+      UserTable users,
+      CustomerHandler customers,
+      UsersByAddress byAddress,
+      LinkCounts links,
+      OldCodeTable oldCodes) {
     this.users = users;
     this.customers = customers;
+    this.byAddress = byAddress;
     this.links = links;
     this.oldCodes = oldCodes;
   }
@@ -49,7 +56,11 @@ final class MailMoveHandler {
    * @param change applies the command without its move. If it refuses, nothing moves.
    */
   DirectoryResult apply(
-      long index, long timeMs, DirectoryCommand command, Supplier<DirectoryResult> change) {
+      long index,
+      long timeMs,
+      int clusterVersion,
+      DirectoryCommand command,
+      Supplier<DirectoryResult> change) {
     var move = command.getMove();
     var target = targetOf(command).orElse(null);
     if (target == null || !isWellFormed(move)) {
@@ -63,7 +74,12 @@ final class MailMoveHandler {
             .map(user -> new Before(user, !customers.mailboxOf(user).isEmpty()))
             .toList();
     // Who shares whose mailbox is decided before any address changes.
-    var moving = followers.stream().flatMap(this::usersOf).distinct().toList();
+    var borrowers =
+        ClusterFeature.SHARED_MAILBOXES.isOn(clusterVersion)
+            ? borrowersOfAccount(command, target)
+            : Stream.<UserAtAddress>empty();
+    var moving =
+        Stream.concat(followers.stream().flatMap(this::usersOf), borrowers).distinct().toList();
     var result = change.get();
     if (result.hasRefusal()) {
       return result;
@@ -76,7 +92,7 @@ final class MailMoveHandler {
           .map(Before::user)
           .filter(user -> user.guest() && !user.userId().equals(target.userId()))
           .filter(user -> move.getStayingIdsList().contains(user.userId()))
-          .forEach(users::put);
+          .forEach(users::store);
     }
     if (command.hasConfirmEmail() || command.hasGiveBackAccount()) {
       noteTakenAlong(get(target.userId()), followers);
@@ -101,6 +117,7 @@ final class MailMoveHandler {
           case CONFIRM_EMAIL -> new Target(confirm.getUserId(), confirm.getEmail());
           case GIVE_BACK_ACCOUNT -> new Target(giveBack.getUserId(), giveBack.getEmail());
           case END_ALL_LINKS -> new Target(command.getEndAllLinks().getUserId(), Optional.empty());
+          case NAME_BUYER -> new Target(command.getNameBuyer().getUserId(), Optional.empty());
           default -> null;
         });
   }
@@ -117,6 +134,25 @@ final class MailMoveHandler {
     return personOf(follower.getUserId()).stream()
         .filter(user -> customers.mailboxOf(user).equals(from) || !storedAt(user, from).isEmpty())
         .map(user -> follower.toBuilder().setUserId(user.userId()).build());
+  }
+
+  /** Returns those who are mailed at an account that moves or is given back. They always follow. */
+  private Stream<UserAtAddress> borrowersOfAccount(DirectoryCommand command, Target target) {
+    return users.findAccount(target.userId()).stream()
+        .filter(
+            account ->
+                command.hasGiveBackAccount()
+                    || (command.hasConfirmEmail()
+                        && !command.getConfirmEmail().getEmail().equals(account.email())))
+        .flatMap(
+            account ->
+                byAddress.borrowersOf(account).stream()
+                    .map(
+                        borrower ->
+                            UserAtAddress.newBuilder()
+                                .setUserId(borrower.userId())
+                                .setEmail(account.email())
+                                .build()));
   }
 
   private void follow(long timeMs, UserAtAddress follower, Target target, boolean byStaff) {
@@ -144,7 +180,7 @@ final class MailMoveHandler {
   /** A guest with neither a name nor an address would be erased, so it gets the person's name. */
   private User named(User guest, String email, Target target) {
     var own = customers.named(guest, email);
-    return email.isEmpty() && own.displayName().isEmpty()
+    return email.isEmpty() && own.displayName().isEmpty() && !own.isStandIn()
         ? own.withDisplayName(get(target.userId()).displayName())
         : own;
   }

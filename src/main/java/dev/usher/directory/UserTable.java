@@ -58,6 +58,7 @@ final class UserTable {
   private final GuestTable guests;
   private final UserChanges changes;
   private int limit = AccountDirectoryLimits.EARLIER_MAX_USERS;
+  private boolean remembersAddresses;
 
   UserTable(GuestTable guests, UserChanges changes) {
     this.guests = guests;
@@ -465,7 +466,23 @@ final class UserTable {
     put(user.withFailures(failures, lockedUntilMs));
   }
 
+  /** From cluster version 11 on. */
+  void rememberAddresses() {
+    remembersAddresses = true;
+  }
+
+  /** Stores a new or a changed user. */
   void put(User user) {
+    store(
+        guests
+            .find(user.userId())
+            .filter(before -> remembersAddresses && user.guest())
+            .map(before -> FormerAddresses.afterChange(before, user))
+            .orElse(user));
+  }
+
+  /** Stores a user exactly as it is given. */
+  void store(User user) {
     if (user.guest()) {
       guests.put(user);
       return;

@@ -205,6 +205,14 @@ public enum ClusterFeature {
   PURCHASE_TERMS(ClusterVersion.V10),
   /** Settling can forgive a rest, and a sale can be paid by what other purchases owe. */
   SETTLING_WITHOUT_MONEY(ClusterVersion.V10),
+  /** A guest remembers the addresses that its mail has left. */
+  FORMER_ADDRESSES(ClusterVersion.V11),
+  /** Users who are mailed at another user's address lose their links together with that user. */
+  SHARED_MAILBOXES(ClusterVersion.V11),
+  /** The customer who is named after a sale gets a stand-in, and no duplicate. */
+  STAND_INS(ClusterVersion.V11),
+  /** A person's own change of the second factor ends their other sessions. */
+  KEPT_SESSIONS(ClusterVersion.V11),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

@@ -22,9 +22,10 @@ public final class ClusterVersion {
   public static final int V8 = 8;
   public static final int V9 = 9;
   public static final int V10 = 10;
+  public static final int V11 = 11;
 
   /** The newest version that this program supports. */
-  public static final int NEWEST = V10;
+  public static final int NEWEST = V11;
 
   private ClusterVersion() {}
 }

@@ -180,11 +180,11 @@ public final class InviteCommand extends ApiCommand implements UsherCli.ForOpera
   }
 
   /** Leaves out those of earlier invitations that no member needs, if all members can be asked. */
-  private static TrustedAuthorities authoritiesInUse(
+  private TrustedAuthorities authoritiesInUse(
       NodeFiles files, ClusterStatus status, MachineList members) {
     var trusted = files.certificates().authorities();
     if (!status.getNodesList().stream().allMatch(Members::takesPart)) {
-      return trusted;
+      return keepAll(trusted);
     }
     var inUse = new ArrayList<X509Certificate>();
     try (var own =
@@ -194,9 +194,20 @@ public final class InviteCommand extends ApiCommand implements UsherCli.ForOpera
         inUse.add(PortCheck.handshake(own, host, MachineList.PEER_PORT));
       }
     } catch (IOException unknown) {
-      return trusted;
+      return keepAll(trusted);
     }
     return trusted.withoutUnused(NodeCertificates.OF_INVITATION, inUse);
+  }
+
+  private TrustedAuthorities keepAll(TrustedAuthorities trusted) {
+    if (!trusted.withoutUnused(NodeCertificates.OF_INVITATION, List.of()).equals(trusted)) {
+      cli.terminal()
+          .err()
+          .println(
+              "A member does not answer, so the keys in earlier invitations stay trusted. To end"
+                  + " the unused ones, run this when all members answer: usher invite --withdraw");
+    }
+    return trusted;
   }
 
   /** A node beside others is not restarted: it may be needed for their majority. */

@@ -273,10 +273,10 @@ class AccountLifeTest {
         fixture.request(
             to ->
                 new EnableTotp(
-                    ann, PASSWORD, CLIENT, secret, new Secret(code(secret)), TIMEOUT, to));
+                    ann, "", PASSWORD, CLIENT, secret, new Secret(code(secret)), TIMEOUT, to));
   }
 
   private Object disable(Optional<Secret> password) {
-    return fixture.request(to -> new DisableTotp(ann, password, CLIENT, TIMEOUT, to));
+    return fixture.request(to -> new DisableTotp(ann, "", password, CLIENT, TIMEOUT, to));
   }
 }

@@ -72,7 +72,8 @@ class OperatorRecoveryTest implements AuditSink {
     var secret = Totp.newSecret(SYSTEM.random());
     var code = new Secret(TestTotp.codeAt(secret.value(), fixture.replica.time()));
     assertThat(
-            fixture.request(to -> new EnableTotp(ann, PASSWORD, CLIENT, secret, code, TIMEOUT, to)))
+            fixture.request(
+                to -> new EnableTotp(ann, "", PASSWORD, CLIENT, secret, code, TIMEOUT, to)))
         .isInstanceOf(RecoveryCodes.class);
     recovery.start();
 

@@ -66,7 +66,8 @@ public final class RandomDirectoryCommands {
           CommandCase.SET_BOOKING_ADDRESS,
           CommandCase.CONFIRM_EMAIL,
           CommandCase.GIVE_BACK_ACCOUNT,
-          CommandCase.END_ALL_LINKS);
+          CommandCase.END_ALL_LINKS,
+          CommandCase.NAME_BUYER);
 
   private final AccountDirectoryView view;
   private final Random random;
@@ -232,6 +233,16 @@ public final class RandomDirectoryCommands {
                     .setUserId(customerId)
                     .setDoubleId(userId)
                     .setUndo(account.filter(user -> !user.mergedInto().isEmpty()).isPresent()));
+      }
+      case NAME_BUYER -> {
+        var customers =
+            view.usersAndGuestsAfter("", 100).stream().filter(User::isCustomer).map(User::userId);
+        var customerId = existing(customers.toList(), "u");
+        yield command(
+            c ->
+                c.getNameBuyerBuilder()
+                    .setUserId(number % 2 == 0 ? userId : "nobody" + random.nextInt(3))
+                    .setCustomerId(customerId));
       }
       case END_ALL_LINKS -> command(c -> c.getEndAllLinksBuilder().setUserId(userId));
       case CODES_REPLACED -> {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.WaitForSelectorState;
 import dev.usher.api.auth.v1.AuthServiceGrpc;
 import dev.usher.api.auth.v1.CreateUserRequest;
 import dev.usher.api.auth.v1.Role;
@@ -44,7 +45,8 @@ class ReportsIT {
 
   @Test
   void aBookingIsFoundChangedAndCounted(EndToEndFixture fixture) throws Exception {
-    var booking = sellThreeTickets(fixture);
+    var buyer = Buyer.create(fixture.sale().anonymous(), EMAIL, BUYER, TestCard.OK.card());
+    var booking = sellThreeTickets(fixture, buyer);
     var browser = fixture.browser();
     var page = browser.open(fixture.site() + "/office");
     var scriptErrors = new ArrayList<String>();
@@ -81,6 +83,13 @@ class ReportsIT {
     office.link("Outbox").click();
     page.getByText("To be tried later").waitFor();
     office.assertAccessible();
+    new TextClient(buyer.client())
+        .call(
+            "TransferTicket",
+            "name: '%s' seats: '%s' email: 'thief-%s'",
+            booking.getName(),
+            changed.getSeats(0),
+            EMAIL);
     mergeExportAndEraseTheBuyer(office, fixture, booking);
     assertThat(scriptErrors).isEmpty();
   }
@@ -122,8 +131,9 @@ class ReportsIT {
     office.button("Give the account back").click();
     office.field("The owner’s email address").fill(EMAIL);
     office.assertAccessible();
-    office.confirm("Give the account back");
+    page.locator("dialog button.primary").click();
     page.getByText("The account is given back").waitFor();
+    takeBackWhatTheThiefHasSentOn(office);
     var export = page.waitForDownload(() -> office.button("Export").click());
     assertThat(Files.readString(export.path())).contains(EMAIL, "Aisle seat", booking.getName());
 
@@ -134,14 +144,28 @@ class ReportsIT {
     office.assertAccessible();
   }
 
-  private static Booking sellThreeTickets(EndToEndFixture fixture) throws IOException {
+  /** The step opens beside the list, and needs no further choice. */
+  private static void takeBackWhatTheThiefHasSentOn(BrowserOffice office) {
+    var list = office.page();
+    list.getByText("Check these too").waitFor();
+    office.assertAccessible();
+    try (var step = list.waitForPopup(() -> list.locator("dialog a[href$=take-back]").click())) {
+      step.locator("dialog").getByText("sent to thief-" + EMAIL).waitFor();
+      new BrowserOffice(step).confirm("Issue new codes");
+      step.locator("table")
+          .getByText("sent to thief-")
+          .waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
+    }
+    list.keyboard().press("Escape");
+  }
+
+  private static Booking sellThreeTickets(EndToEndFixture fixture, Buyer buyer) throws IOException {
     var organizer = new OrganizerClient(fixture.sale().operator());
     var venue =
         organizer.importVenue("reports", Files.readAllBytes(Path.of("conf/venues/theatre.json")));
     var start = Instant.parse("2042-04-05T17:30:00Z");
     var event =
         organizer.publish("reports", TITLE, venue, Amounts.parse("20", "EUR"), start).getName();
-    var buyer = Buyer.create(fixture.sale().anonymous(), EMAIL, BUYER, TestCard.OK.card());
     var request = buyer.bookingRequest(event, event + "/seats/stalls-d-5").toBuilder();
     request
         .getBookingBuilder()

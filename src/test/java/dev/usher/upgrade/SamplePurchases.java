@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.usher.grpc.testing.TextClient;
+import dev.usher.replica.ClusterVersion;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -160,6 +161,7 @@ final class SamplePurchases {
         .map(key -> manager.call("SendInvoice", "name: '%s'", name(key)).path("email").asText())
         .containsExactly(email("pam"), email("quin"));
 
+    replacePayer();
     settle(name("dueDatePutOff"), 40, "");
     settle(name("dueDateBroughtForward"), 40, "");
     settle(name("numberedReservation"), 25, "");
@@ -170,6 +172,21 @@ final class SamplePurchases {
       assertThat(manager.call("ListOpenInvoices", "parent: '%s'", event)).isEmpty();
       assertThat(manager.call("ListPayoutsDue", "parent: '%s'", event)).isEmpty();
     }
+  }
+
+  /** An old node in the cluster keeps the payer as it is. */
+  private void replacePayer() {
+    if (!sale.hasVersion(ClusterVersion.V11)) {
+      return;
+    }
+    var payer = name("namedAccountPayer");
+    var purchase = name("namedCustomer");
+    manager.call(
+        "UpdatePurchase", "name: '%s' customer: '%s' replace_customer: true", purchase, payer);
+    assertThat(manager.call("SendInvoice", "name: '%s'", purchase).path("email").asText())
+        .isEqualTo(email("quin"));
+    assertThat(manager.call("GetCustomer", "name: '%s'", name("namedCustomerPayer")).has("merged"))
+        .isFalse();
   }
 
   private String sell(String event, String seatId, String terms) {

@@ -62,8 +62,9 @@ public record CodeReplacement(AccountDirectoryClient directory, SeatGroups seats
    * What a user's codes have come to.
    *
    * @param mailed the purchases that get a mail with their new codes and links
+   * @param withOldCodes the bookings with a coming ticket that has used up its reissues
    */
-  public record Result(boolean isComplete, Set<BookingRef> mailed) {}
+  public record Result(boolean isComplete, Set<BookingRef> mailed, List<BookingRef> withOldCodes) {}
 
   /**
    * @param isComing whether its show is not over, so that new tickets are worth a mail
@@ -124,7 +125,8 @@ public record CodeReplacement(AccountDirectoryClient directory, SeatGroups seats
             found ->
                 found
                     .map(each -> replace(each.user(), each.codes(), done))
-                    .orElse(CompletableFuture.completedStage(new Result(true, Set.of()))));
+                    .orElse(
+                        CompletableFuture.completedStage(new Result(true, Set.of(), List.of()))));
   }
 
   private CompletionStage<Result> replace(User user, OldCodes codes, Set<BookingRef> done) {
@@ -132,14 +134,35 @@ public record CodeReplacement(AccountDirectoryClient directory, SeatGroups seats
         .readEach((number, view) -> purchasesOf(user, view), timeout)
         .thenCompose(
             groups -> {
-              var moved =
+              var covered =
                   groups.stream()
                       .flatMap(List::stream)
                       .filter(each -> covers(codes, user, each.booking()))
-                      .filter(each -> !done.contains(each.ref()))
                       .toList();
-              return withVouchers(moved).thenCompose(ids -> replace(user, codes, moved, ids));
+              var moved = covered.stream().filter(each -> !done.contains(each.ref())).toList();
+              var stuck =
+                  covered.stream()
+                      .filter(each -> keepsOldCode(user, each))
+                      .map(Purchase::ref)
+                      .toList();
+              return withVouchers(moved)
+                  .thenCompose(ids -> replace(user, codes, moved, ids, stuck));
             });
+  }
+
+  private static boolean keepsOldCode(User user, Purchase purchase) {
+    var booking = purchase.booking();
+    int version = ofTickets(user, purchase.ref(), "").getAddressVersion();
+    return purchase.hasValidTickets()
+        && purchase.isComing()
+        && TicketHolders.seatsOf(booking, user.userId()).stream()
+            .filter(id -> ScannedTickets.redemption(booking, id).isEmpty())
+            .filter(id -> !TicketHolders.canReissue(booking, id))
+            .anyMatch(
+                id ->
+                    TicketHolders.history(booking, id).stream()
+                        .filter(issue -> issue.getHolderId().equals(user.userId()))
+                        .noneMatch(issue -> issue.getAddressVersion() >= version));
   }
 
   private static List<Purchase> purchasesOf(User user, SeatGroupView view) {
@@ -199,7 +222,11 @@ public record CodeReplacement(AccountDirectoryClient directory, SeatGroups seats
 
   /** Replaces all codes first, since a mail shows the codes that are valid when it is sent. */
   private CompletionStage<Result> replace(
-      User user, OldCodes codes, List<Purchase> moved, Set<String> voucherIds) {
+      User user,
+      OldCodes codes,
+      List<Purchase> moved,
+      Set<String> voucherIds,
+      List<BookingRef> withOldCodes) {
     var staffId = codes.getStaffUserId();
     var refs = moved.stream().map(Purchase::ref).collect(Collectors.toSet());
     var steps = new ArrayList<Supplier<CompletionStage<Boolean>>>();
@@ -240,7 +267,7 @@ public record CodeReplacement(AccountDirectoryClient directory, SeatGroups seats
       all =
           all.thenCompose(isDone -> isDone ? step.get() : CompletableFuture.completedStage(false));
     }
-    return all.thenApply(isComplete -> new Result(isComplete, mailed));
+    return all.thenApply(isComplete -> new Result(isComplete, mailed, withOldCodes));
   }
 
   /** Returns the ids of the gifts that an order has bought, and of the credit for its refunds. */

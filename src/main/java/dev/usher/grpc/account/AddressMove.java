@@ -4,9 +4,6 @@ import static dev.usher.environment.Waiting.await;
 
 import dev.usher.api.auth.v1.MailMove;
 import dev.usher.api.auth.v1.MailRecordKey;
-import dev.usher.api.auth.v1.PreviewMailMoveRequest;
-import dev.usher.api.auth.v1.PreviewMailMoveResponse;
-import dev.usher.auth.Role;
 import dev.usher.booking.recovery.CodeReplacement;
 import dev.usher.directory.AccountDirectoryLimits;
 import dev.usher.directory.AccountDirectoryView.User;
@@ -19,10 +16,10 @@ import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
-import dev.usher.grpc.account.MailRecords.Found;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.BookingRefs;
+import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.ticket.BookingName;
@@ -54,13 +51,25 @@ public final class AddressMove {
   public static final int MAX_CORRECTIONS_BY_BUYER = 5;
 
   private static final int MAX_ALSO = 200;
+  private static final int MAX_NAMED = 10;
 
   private final String userId;
   private final MailMove choice;
   private final MoveMail.Builder move = MoveMail.newBuilder();
   private final CallContext call;
 
+  /** The bookings with a ticket that can get no further code. */
+  private final List<BookingRef> withOldCodes = new ArrayList<>();
+
   private AddressMove(String userId, MailMove choice, boolean byStaff, CallContext call) {
+    this(userId, choice, byStaff, false, call);
+  }
+
+  private AddressMove(
+      String userId, MailMove choice, boolean byStaff, boolean isInPlace, CallContext call) {
+    if (choice.getEverybody() && !isInPlace) {
+      call.fields().add("move.everybody", "is only for EndCustomerLinks");
+    }
     if (choice.getAlsoCount() > MAX_ALSO) {
       call.fields().add("move.also", "must name at most " + MAX_ALSO + " records");
     } else if (choice.getAlsoCount() > 0 && (!byStaff || call.eventScope().isPresent())) {
@@ -115,7 +124,7 @@ public final class AddressMove {
 
   /** Plans new codes for all that a customer has, at the addresses where it is. */
   static AddressMove inPlace(String userId, MailMove choice, CallContext call) {
-    var planned = new AddressMove(userId, choice, true, call);
+    var planned = new AddressMove(userId, choice, true, true, call);
     var users =
         choice.getReplaceCodes()
             ? call.readDirectory(view -> view.contactOf(userId).orElseThrow().users())
@@ -125,14 +134,24 @@ public final class AddressMove {
               Stream.of(user.email()),
               user.account().getBookingAddressesList().stream().map(BookingAddress::getEmail))
           .forEach(email -> planned.move.addFollowersBuilder().setUserId(userId).setEmail(email));
-      if (!user.guest()) {
+      if (!user.guest() && !choice.getEverybody()) {
         planned.takeAlong(MailRecords.ofStolenAccount(user, call));
       }
+    }
+    if (!users.isEmpty() && choice.getEverybody()) {
+      planned.takeAlong(
+          MailRecords.ofEverybody(users.getFirst(), call).only(each -> !each.email().isEmpty()));
     }
     return planned;
   }
 
-  private static boolean isOn(CallContext call) {
+  /** Plans giving the user of a sale to nobody another customer. */
+  public static AddressMove ofStandIn(String userId, boolean replacesCodes, CallContext call) {
+    return new AddressMove(
+        userId, MailMove.newBuilder().setReplaceCodes(replacesCodes).build(), true, call);
+  }
+
+  static boolean isOn(CallContext call) {
     return ClusterFeature.MAIL_MOVES.isOn(call.directory().replica())
         && ClusterFeature.MAIL_MOVES.isOn(call.seats().all());
   }
@@ -156,15 +175,15 @@ public final class AddressMove {
   }
 
   /** Adds the records that follow, unless the caller has excepted them. Returns all that move. */
-  private List<Found> takeAlong(List<Found> records) {
+  private List<PersonRecord> takeAlong(RecordList list) {
     var except = new HashSet<>(keys("move.except", choice.getExceptList(), call));
-    var moving = new ArrayList<Found>();
-    for (var each : records) {
+    var moving = new ArrayList<PersonRecord>();
+    for (var each : list.records()) {
       boolean stays =
           each.users().stream()
               .anyMatch(
                   user -> except.contains(each.key().toBuilder().setUserId(user.userId()).build()));
-      if (each.kind() == MailRecords.Kind.OWN) {
+      if (each.kind() == PersonRecord.Kind.OWN) {
         moving.add(each);
       } else if (each.follows() && !stays) {
         moving.add(each);
@@ -225,12 +244,18 @@ public final class AddressMove {
   }
 
   /**
-   * Replaces the codes that the move has left to replace.
+   * Replaces the codes that the move has left to replace. Call it last, since it fails if a ticket
+   * can get no further code.
    *
    * @param done the purchases that the caller has renewed and mailed itself
-   * @return the purchases that need no further mail
    */
-  public Set<BookingRef> replaceCodes(Set<BookingRef> done) {
+  public void replaceCodes(Set<BookingRef> done) {
+    replace(done);
+    requireNewCodes();
+  }
+
+  /** Returns the purchases that need no further mail. */
+  private Set<BookingRef> replace(Set<BookingRef> done) {
     var mailed = new HashSet<>(done);
     if (!isOn(call) || !(move.getReplacesCodes() || move.getReplacedBookingsCount() > 0)) {
       return mailed;
@@ -252,6 +277,7 @@ public final class AddressMove {
               throw ApiErrors.outcomeUnknown();
             }
             mailed.addAll(result.mailed());
+            withOldCodes.addAll(result.withOldCodes());
           }
         });
     return mailed;
@@ -265,7 +291,7 @@ public final class AddressMove {
    */
   public void finish(
       String email, Set<BookingRef> done, Predicate<BookingRecord> needsLink, LinkMailer links) {
-    var mailed = replaceCodes(done);
+    var mailed = replace(done);
     var followers = followerIds().toList();
     links.offerNewLinksAt(
         email,
@@ -274,6 +300,19 @@ public final class AddressMove {
             !mailed.contains(BookingRefs.of(each))
                 && (followers.contains(each.getUserId()) || needsLink.test(each)),
         call);
+    requireNewCodes();
+  }
+
+  private void requireNewCodes() {
+    if (withOldCodes.isEmpty()) {
+      return;
+    }
+    var names = withOldCodes.stream().map(BookingRefs::name).limit(MAX_NAMED).toList();
+    throw ApiErrors.of(
+        ErrorReason.TRANSFER_LIMIT,
+        "All else is done, but tickets of %s have had %d new codes, and keep the last one. Exchange them for new tickets."
+            .formatted(String.join(", ", names), TicketHolders.MAX_REISSUES),
+        Map.of("name", names.getFirst(), "limit", Integer.toString(TicketHolders.MAX_REISSUES)));
   }
 
   /** Whether records follow that the call's own command does not move. */
@@ -287,33 +326,5 @@ public final class AddressMove {
 
   private Stream<String> userIds() {
     return Stream.concat(Stream.of(userId), followerIds()).distinct();
-  }
-
-  public static PreviewMailMoveResponse preview(PreviewMailMoveRequest in, CallContext call) {
-    var userId = BuyerRpcHandler.userOrGuestId(in.getName(), call);
-    var wrong =
-        Optional.of(in.getEmail())
-            .filter(Predicate.not(String::isEmpty))
-            .map(BuyerRpcHandler::email);
-    boolean byStaff = !userId.equals(call.userId());
-    var person =
-        call.readDirectory(view -> view.user(userId))
-            .filter(user -> !byStaff || user.mayBeCustomer() || call.has(Role.OPERATOR))
-            .orElseThrow(() -> ApiErrors.notFound(in.getName()));
-    var preview = PreviewMailMoveResponse.newBuilder().setAvailable(isOn(call));
-    if (!preview.getAvailable()) {
-      return preview.build();
-    }
-    List<Found> records;
-    if (!byStaff) {
-      records = MailRecords.ofAccount(person, call);
-    } else if (person.guest() || wrong.isPresent()) {
-      records = MailRecords.ofGuest(person, wrong, call);
-    } else {
-      records = MailRecords.ofStolenAccount(person, call);
-    }
-    var customerId = person.mergedInto().isEmpty() ? userId : person.mergedInto();
-    records.forEach(each -> preview.addRecords(MailRecords.describe(each, customerId, byStaff)));
-    return preview.build();
   }
 }

@@ -72,14 +72,14 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, 
   public CompletionStage<CallContext> identify(CallContext call, String token, String name) {
     var ids = BOOKING_NAME.matcher(name);
     if (token.isEmpty()) {
-      var email = confirmedAddress(call);
+      var reach = reachOf(call);
       // Staff reach every booking, and act as themselves.
       return !ids.matches()
-              || email.isEmpty()
+              || reach.isEmpty()
               || call.has(Role.BOX_OFFICE)
               || call.has(Role.FINANCE)
           ? CompletableFuture.completedStage(call)
-          : call.start(() -> byAddress(call, email.get(), ids));
+          : call.start(() -> byAddress(call, reach.get(), ids));
     }
     if (!ids.matches() || token.length() > MAX_TOKEN_LENGTH) {
       throw ApiErrors.of(
@@ -152,23 +152,22 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, 
         () -> BookingRecord.newBuilder().setEventId(eventId).setBookingId(bookingId).build());
   }
 
-  private CallContext byAddress(CallContext call, String email, Matcher ids) {
+  private CallContext byAddress(CallContext call, AccountReach reach, Matcher ids) {
     var users = directory.replica();
-    if (await(users.readStale(view -> view.guestsByEmail(email).findAny().isEmpty()))) {
+    if (await(users.readStale(view -> reach.others(view, 2).findAny().isEmpty()))) {
       return call;
     }
     var booking = read(eventOf(ids), ids.group(2), call);
     // Whoever has paid one reservation of a bill gets no access to the others.
     boolean isBill = BookingName.BILL.equals(ids.group(3));
-    return await(users.readStale(view -> view.user(booking.getUserId())))
+    return await(
+            users.readStale(
+                view -> view.user(booking.getUserId()).map(user -> reach.of(user, view))))
         .filter(
             buyer ->
-                isGuestBooking(
-                    buyer,
-                    isBill ? BookingRefs.of(booking) : PurchaseAddress.of(buyer, booking),
-                    email,
-                    call))
-        .map(buyer -> as(buyer, call))
+                buyer.lists(
+                    isBill ? BookingRefs.of(booking) : PurchaseAddress.of(buyer.user(), booking)))
+        .map(buyer -> as(buyer.user(), call))
         .orElse(call);
   }
 
@@ -194,21 +193,15 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, 
         new Principal(user.userId(), "", Set.of(Role.CUSTOMER)), Optional.of(user));
   }
 
-  private Optional<String> confirmedAddress(CallContext call) {
+  /** Absent if the caller can list nobody else's purchases. */
+  private Optional<AccountReach> reachOf(CallContext call) {
+    boolean provesAddresses = ClusterFeature.PROVED_ADDRESSES.isOn(directory.replica());
     return call.user()
-        .filter(
+        .filter(user -> !user.guest() && (user.emailConfirmed() || user.isCustomer()))
+        .map(
             user ->
-                user.emailConfirmed() && ClusterFeature.PROVED_ADDRESSES.isOn(directory.replica()))
-        .map(User::email);
-  }
-
-  /** Whether somebody other than the caller has made the booking as a guest, with this address. */
-  private static boolean isGuestBooking(
-      User buyer, BookingRef booking, String email, CallContext call) {
-    return !buyer.userId().equals(call.userId())
-        && !buyer.account().getDisabled()
-        && buyer.isGuestOf(booking.getEventId(), booking.getBookingId())
-        && buyer.addressOf(booking.getEventId(), booking.getBookingId()).getEmail().equals(email);
+                new AccountReach(
+                    user, user.emailConfirmed() && provesAddresses ? user.email() : ""));
   }
 
   /**
@@ -242,30 +235,30 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, 
       Comparator<T> order,
       int limit,
       CallContext call) {
-    var email = confirmedAddress(call).orElse(null);
-    if (email == null) {
+    var reach = reachOf(call).orElse(null);
+    if (reach == null) {
       return List.of();
     }
     var guests =
         await(
             directory
                 .replica()
-                .readStale(view -> view.guestsByEmail(email).limit(MAX_GUESTS).toList()));
+                .readStale(
+                    view ->
+                        reach.others(view, MAX_GUESTS).map(user -> reach.of(user, view)).toList()));
     return first(
         guests,
         (view, guest) ->
-            query
-                .apply(view, guest)
-                .filter(found -> isGuestBooking(guest, source.apply(found), email, call)),
+            query.apply(view, guest.user()).filter(found -> guest.lists(source.apply(found))),
         order,
         limit,
         call.timeout());
   }
 
   /** The first of what a query finds for these users in all seat groups. */
-  <T> List<T> first(
-      List<User> users,
-      BiFunction<SeatGroupView, User, Stream<T>> query,
+  <U, T> List<T> first(
+      List<U> users,
+      BiFunction<SeatGroupView, U, Stream<T>> query,
       Comparator<T> order,
       int limit,
       Duration timeout) {

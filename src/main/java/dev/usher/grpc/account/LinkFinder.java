@@ -152,10 +152,7 @@ public final class LinkFinder {
         view ->
             Stream.concat(
                     CredentialFormat.account(view, typed).stream(),
-                    view.guestsByEmail(email).limit(BookingAccess.MAX_GUESTS))
-                .flatMap(
-                    user ->
-                        user.email().equals(email) ? sharingMailbox(user, view) : Stream.of(user))
+                    view.usersAt(email, BookingAccess.MAX_GUESTS))
                 .filter(user -> !user.account().getDisabled())
                 .distinct()
                 .toList();
@@ -185,17 +182,9 @@ public final class LinkFinder {
         view.idsOfCustomer(user.userId()).stream()
             .flatMap(id -> view.user(id).stream())
             .filter(other -> other.guest() && !other.equals(user))
-            .filter(
-                other ->
-                    other.hasEmail()
-                        ? user.guest() && other.email().equals(user.email())
-                        : mailboxOf(other, view).equals(user.email()));
+            .filter(other -> user.guest() || !other.hasEmail())
+            .filter(other -> view.mailboxOf(other).equals(user.email()));
     return Stream.concat(Stream.of(user), others);
-  }
-
-  /** Where mail goes about a purchase of this user that has no address of its own. */
-  private static String mailboxOf(User user, AccountDirectoryView view) {
-    return view.contactOf(user.userId(), "", "").map(Contact::email).orElse("");
   }
 
   /** Returns the newest orders with gifts that go to this address. */
@@ -238,7 +227,7 @@ public final class LinkFinder {
             : read(
                 view ->
                     withoutAddress.stream()
-                        .filter(user -> mailboxOf(user, view).equals(email))
+                        .filter(user -> view.mailboxOf(user).equals(email))
                         .collect(Collectors.toSet()));
     return bookings.first(
         users,

@@ -1,98 +1,64 @@
 package dev.usher.grpc.account;
 
-import com.google.common.collect.Lists;
-import com.google.protobuf.util.Timestamps;
-import dev.usher.api.auth.v1.MailRecord;
-import dev.usher.auth.link.PurchaseAddress;
-import dev.usher.booking.recovery.CodeReplacement;
-import dev.usher.directory.AccountDirectoryLimits;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
-import dev.usher.directory.proto.BookingAddress;
-import dev.usher.directory.proto.UserAtAddress;
 import dev.usher.grpc.CallContext;
-import dev.usher.grpc.ResourceNames;
-import dev.usher.seats.SeatGroupView;
-import dev.usher.seats.UserBookingsQuery;
-import dev.usher.seats.booking.BookingStatus;
-import dev.usher.seats.booking.TicketHolders;
-import dev.usher.seats.proto.BookingRecord;
-import dev.usher.ticket.BookingName;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
+import dev.usher.grpc.account.PersonRecord.Kind;
+import dev.usher.text.NameWords;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds what a move of a person's mail can take along, and what follows without being named. A
- * <em>record</em> is what one customer or guest has at one address.
+ * Sorts {@linkplain AccountDirectoryView#usersAt everybody at a person's addresses} into records,
+ * and decides which of these follow without being named.
  *
  * <p>An account takes along what it lists: the purchases of guests at its confirmed address. Staff
  * are shown every record at the person's addresses, since they know who is who.
  */
 final class MailRecords {
-  private static final int MAX_SHOWS = 10;
-
-  /** A purchase, with its show if that has not begun and the user has seats for it. */
-  record Held(BookingRecord booking, Optional<SeatGroupView.Event> show) {}
-
-  /** A record. The first of its users names it. */
-  record Found(
-      String customerId,
-      String name,
-      List<User> users,
-      String email,
-      Kind kind,
-      List<Held> purchases) {
-    UserAtAddress key() {
-      return UserAtAddress.newBuilder()
-          .setUserId(users.getFirst().userId())
-          .setEmail(email)
-          .build();
-    }
-
-    boolean follows() {
-      return kind == Kind.FOLLOWS || (kind == Kind.FOLLOWS_IF_BOUGHT && !purchases.isEmpty());
-    }
-  }
-
-  enum Kind {
-    OWN,
-    FOLLOWS,
-    FOLLOWS_IF_BOUGHT,
-    STAYS
-  }
-
   private final AccountDirectoryView view;
   private final User person;
+  private final boolean forStaff;
   private final String customerId;
-  private final Map<List<String>, Found> found = new LinkedHashMap<>();
+  private final Map<List<String>, PersonRecord> found = new LinkedHashMap<>();
+  private boolean isIncomplete;
 
-  private MailRecords(AccountDirectoryView view, User person) {
+  private MailRecords(AccountDirectoryView view, User person, boolean forStaff) {
     this.view = view;
     this.person = person;
+    this.forStaff = forStaff;
     this.customerId = customerOf(person);
   }
 
-  /** Returns an account's own record, and those that it lists by its confirmed address. */
-  static List<Found> ofAccount(User account, CallContext call) {
-    var records =
-        call.readDirectory(
+  private static RecordList find(
+      User person, boolean forStaff, Consumer<MailRecords> steps, CallContext call) {
+    return call.readDirectory(
             view -> {
-              var search = new MailRecords(view, account);
-              search.addOwn(List.of(account), account.email());
+              var search = new MailRecords(view, person, forStaff);
+              steps.accept(search);
+              return new RecordList(List.copyOf(search.found.values()), search.isIncomplete);
+            })
+        .withPurchases(forStaff, call);
+  }
+
+  /** Returns an account's own record, and those that it lists by its confirmed address. */
+  static RecordList ofAccount(User account, CallContext call) {
+    return find(
+            account,
+            false,
+            search -> {
+              search.addAccount(account, account.email(), Kind.OWN);
               if (account.emailConfirmed()) {
-                search.addListed(Kind.FOLLOWS_IF_BOUGHT);
+                search.addListed();
               }
-              return search.all();
-            });
-    return withPurchases(records, false, call).stream()
-        .filter(each -> each.kind() == Kind.OWN || each.follows())
-        .toList();
+            },
+            call)
+        .only(each -> each.kind() == Kind.OWN || each.follows());
   }
 
   /**
@@ -100,26 +66,21 @@ final class MailRecords {
    * so do its duplicates. The guests at its address follow only if it has never had another, since
    * a thief's address may have the thief's own purchases.
    */
-  static List<Found> ofStolenAccount(User account, CallContext call) {
-    var records =
-        call.readDirectory(
-            view -> {
-              var search = new MailRecords(view, account);
-              var former = account.account().getFormerEmailsList();
-              search.addOwn(List.of(account), account.email());
-              for (var taken : account.account().getTakenAlongList()) {
-                view.user(taken.getUserId())
-                    .filter(user -> addressesOf(user).anyMatch(taken.getEmail()::equals))
-                    .ifPresent(user -> search.add(user, taken.getEmail(), Kind.FOLLOWS));
-              }
-              if (account.emailConfirmed() && former.isEmpty()) {
-                search.addListed(Kind.FOLLOWS_IF_BOUGHT);
-              }
-              Stream.concat(Stream.of(account.email()), former.stream())
-                  .forEach(email -> search.addAllAt(email, Kind.FOLLOWS));
-              return search.all();
-            });
-    return withPurchases(records, true, call);
+  static RecordList ofStolenAccount(User account, CallContext call) {
+    return find(
+        account,
+        true,
+        search -> {
+          var former = account.account().getFormerEmailsList();
+          search.addAccount(account, account.email(), Kind.OWN);
+          search.addTakenAlong(account);
+          if (account.emailConfirmed() && former.isEmpty()) {
+            search.addListed();
+          }
+          Stream.concat(Stream.of(account.email()), former.stream())
+              .forEach(email -> search.addAllAt(email, Kind.FOLLOWS));
+        },
+        call);
   }
 
   /**
@@ -128,75 +89,99 @@ final class MailRecords {
    *
    * @param wrong the address that is corrected; absent for the guest's own
    */
-  static List<Found> ofGuest(User guest, Optional<String> wrong, CallContext call) {
-    var records =
-        call.readDirectory(
-            view -> {
-              var search = new MailRecords(view, guest);
-              var own = view.contactOf(guest.userId(), "", "").orElseThrow();
-              var email = wrong.orElse(own.email());
-              if (email.equals(own.email())) {
-                search.addCustomer(own.users(), email);
-              }
-              for (var user : own.users()) {
-                addressesOf(user).forEach(other -> search.add(user, other, Kind.STAYS));
-              }
-              search.addAllAt(email, Kind.STAYS);
-              return search.all();
-            });
-    return withPurchases(records, true, call);
+  static RecordList ofGuest(User guest, Optional<String> wrong, CallContext call) {
+    return find(guest, true, search -> search.addAroundGuest(wrong), call);
   }
 
-  /** Returns the addresses that a user has given as a guest. */
-  private static Stream<String> addressesOf(User user) {
-    return Stream.concat(
-            Stream.of(user.email()).filter(any -> user.guest()),
-            user.account().getBookingAddressesList().stream().map(BookingAddress::getEmail))
-        .filter(email -> !email.isEmpty());
+  /** Returns all records whose links end with those of a person. Each that has bought follows. */
+  static RecordList ofEverybody(User person, CallContext call) {
+    return find(person, true, MailRecords::addEverybody, call);
   }
 
-  private void addOwn(List<User> users, String email) {
-    var name = view.contactOf(customerId).orElseThrow().name();
-    // An account's duplicates are a record of their own, since it may not reach them.
-    found.put(
-        List.of(person.guest() ? customerId : "", email),
-        new Found(customerId, name, users, email, Kind.OWN, List.of()));
+  private void addAroundGuest(Optional<String> wrong) {
+    var own = view.contactOf(person.userId(), "", "").orElseThrow();
+    var email = wrong.orElse(own.email());
+    if (email.equals(own.email())) {
+      addCustomer(own.users().stream().filter(User::guest).toList(), email);
+    }
+    for (var user : own.users()) {
+      user.addresses().forEach(other -> add(user, other, Kind.STAYS));
+    }
+    addAllAt(email, Kind.STAYS);
+  }
+
+  private void addEverybody() {
+    var own = view.contactOf(customerId).orElseThrow().users();
+    own.stream()
+        .filter(user -> view.mailboxOf(user).isEmpty())
+        .forEach(user -> add(user, "", Kind.FOLLOWS));
+    for (var email : own.stream().flatMap(User::addresses).distinct().toList()) {
+      for (var user : usersAt(email)) {
+        if (isLogin(user, email)) {
+          // Whoever is logged in reads all its codes, wherever they were mailed.
+          user.addresses().forEach(each -> addAccount(user, each, Kind.FOLLOWS));
+        } else {
+          add(user, email, isDuplicate(user) ? Kind.FOLLOWS : Kind.FOLLOWS_IF_BOUGHT);
+        }
+      }
+    }
+    own.forEach(this::addTakenAlong);
   }
 
   /**
    * Adds the guest's own record, and one for each other user of its customer at the same address.
    * Those follow, but a merge may have joined two people who share a mailbox.
    */
-  private void addCustomer(List<User> users, String email) {
+  private void addCustomer(List<User> guests, String email) {
     var apart =
-        users.stream()
-            .filter(user -> user.guest() && user.hasEmail() && user.email().equals(email))
+        guests.stream()
+            .filter(user -> user.hasEmail() && user.email().equals(email) && !user.isStandIn())
             .filter(user -> !user.userId().equals(person.userId()))
             .toList();
-    addOwn(users.stream().filter(user -> !apart.contains(user)).toList(), email);
+    var own =
+        guests.stream()
+            .filter(user -> !apart.contains(user))
+            .filter(user -> user.equals(person) || !borrowsFromAccount(user))
+            .toList();
+    if (!own.isEmpty()) {
+      put(List.of(customerId, email), nameOf(customerId), own, email, Kind.OWN);
+    }
     for (var user : apart) {
-      found.put(
-          List.of(customerId, email, user.userId()),
-          new Found(customerId, user.displayName(), List.of(user), email, Kind.FOLLOWS, List.of()));
+      var key = List.of(customerId, email, user.userId());
+      put(key, user.displayName(), List.of(user), email, Kind.FOLLOWS);
+    }
+  }
+
+  private void addTakenAlong(User account) {
+    for (var taken : account.account().getTakenAlongList()) {
+      view.user(taken.getUserId())
+          .filter(user -> user.addresses().anyMatch(taken.getEmail()::equals))
+          .ifPresent(user -> add(user, taken.getEmail(), Kind.FOLLOWS));
     }
   }
 
   /** A purchase of another account stays: that account would read the new address. */
-  private void addListed(Kind kind) {
-    guestsAt(person.email())
+  private void addListed() {
+    usersAt(person.email()).stream()
         .filter(user -> user.guest() && !user.account().getDisabled())
-        .forEach(user -> add(user, person.email(), isDuplicate(user) ? Kind.FOLLOWS : kind));
+        .forEach(
+            user ->
+                add(
+                    user,
+                    person.email(),
+                    isDuplicate(user) ? Kind.FOLLOWS : Kind.FOLLOWS_IF_BOUGHT));
   }
 
   private void addAllAt(String email, Kind ofDuplicates) {
-    guestsAt(email)
+    usersAt(email).stream()
+        .filter(user -> person.guest() || !user.userId().equals(person.userId()))
         .forEach(user -> add(user, email, isDuplicate(user) ? ofDuplicates : Kind.STAYS));
   }
 
-  private Stream<User> guestsAt(String email) {
-    return view.guestsByEmail(email)
-        .limit(BookingAccess.MAX_GUESTS)
-        .filter(user -> person.guest() || !user.userId().equals(person.userId()));
+  private List<User> usersAt(String email) {
+    var users = view.usersAt(email, BookingAccess.MAX_GUESTS + 1).toList();
+    isIncomplete |= users.size() > BookingAccess.MAX_GUESTS;
+    return users;
   }
 
   private boolean isDuplicate(User user) {
@@ -207,136 +192,71 @@ final class MailRecords {
     return user.mergedInto().isEmpty() ? user.userId() : user.mergedInto();
   }
 
-  /** The first kind that is given for a record stays. */
+  private static boolean isLogin(User user, String email) {
+    return !user.guest() && user.email().equals(email);
+  }
+
+  private boolean borrowsFromAccount(User user) {
+    return !user.hasEmail()
+        && view.userByEmail(view.mailboxOf(user))
+            .filter(account -> view.borrowersOf(account).contains(user))
+            .isPresent();
+  }
+
+  private String nameOf(String userId) {
+    return view.contactOf(userId).orElseThrow().name();
+  }
+
+  /** Adds the record to which a user belongs. The first kind that is given for a record stays. */
   private void add(User user, String email, Kind kind) {
-    var id = customerOf(user);
-    found.computeIfAbsent(
-        List.of(id, email),
-        key -> {
-          var contact = view.contactOf(id).orElseThrow();
-          var others =
-              contact.users().stream()
-                  .filter(each -> !each.equals(user) && addressesOf(each).anyMatch(email::equals))
-                  .filter(each -> person.guest() || !each.userId().equals(person.userId()));
-          var users = Stream.concat(Stream.of(user), others).toList();
-          return new Found(id, contact.name(), users, email, kind, List.of());
-        });
-  }
-
-  private List<Found> all() {
-    return List.copyOf(found.values());
-  }
-
-  /**
-   * Reads the records' purchases. A guest who has bought nothing is left out, unless staff have
-   * saved it.
-   *
-   * @param withReceived whether tickets count that a friend has sent. No account lists those.
-   */
-  private static List<Found> withPurchases(
-      List<Found> records, boolean withReceived, CallContext call) {
-    record Owned(String userId, Held held) {}
-    var users = records.stream().flatMap(each -> each.users().stream()).distinct().toList();
-    var byUser = new HashMap<String, List<Held>>();
-    for (var part : Lists.partition(users, BookingAccess.USERS_PER_READ)) {
-      call.readAll(
-              view ->
-                  part.stream()
-                      .flatMap(
-                          user ->
-                              purchasesOf(user, withReceived, view)
-                                  .map(held -> new Owned(user.userId(), held)))
-                      .toList(),
-              Comparator.comparing(Owned::userId))
-          .forEach(
-              each ->
-                  byUser.computeIfAbsent(each.userId(), id -> new ArrayList<>()).add(each.held()));
+    var key = List.of(customerOf(user), email);
+    if (!user.guest()) {
+      addAccount(user, email, isLogin(user, email) ? Kind.ACCOUNT : kind);
+    } else if (!found.containsKey(key) && isGuestAt(user, email)) {
+      var others =
+          view.contactOf(user.userId()).orElseThrow().users().stream()
+              .filter(each -> each.guest() && !each.equals(user) && isGuestAt(each, email));
+      put(key, nameOf(user.userId()), Stream.concat(Stream.of(user), others).toList(), email, kind);
     }
-    return records.stream()
-        .map(each -> withPurchases(each, byUser))
-        .filter(
-            each ->
-                each.kind() == Kind.OWN
-                    || each.follows()
-                    || !each.purchases().isEmpty()
-                    || each.users().stream().anyMatch(User::isCustomer))
-        .limit(AccountDirectoryLimits.MAX_FOLLOWERS)
-        .toList();
   }
 
-  private static Found withPurchases(Found record, Map<String, List<Held>> byUser) {
-    var purchases = new ArrayList<Held>();
-    for (var user : record.users()) {
-      for (var held : byUser.getOrDefault(user.userId(), List.of())) {
-        var email = PurchaseAddress.emailOf(user, held.booking());
-        if (email.equals(record.email()) || (email.isEmpty() && record.kind() == Kind.OWN)) {
-          purchases.add(held);
-        }
-      }
-    }
-    return new Found(
-        record.customerId(),
-        record.name(),
-        record.users(),
-        record.email(),
-        record.kind(),
-        purchases);
+  /** Those who are mailed at an account's address belong to the record of that account. */
+  private boolean isGuestAt(User guest, String email) {
+    return guest.addresses().anyMatch(email::equals)
+        || (view.mailboxOf(guest).equals(email) && !borrowsFromAccount(guest));
   }
 
-  private static Stream<Held> purchasesOf(User user, boolean withReceived, SeatGroupView view) {
-    var newest = UserBookingsQuery.newest(user.userId(), CodeReplacement.MAX_PURCHASES);
-    return Stream.of(
-            view.bookingsOf(newest).stream(),
-            view.bookingsOf(newest.atEvent(BookingName.ORDERS)).stream(),
-            LinkRevocation.unpaidOrders(view, user),
-            view.bookingsSentTo(user.userId()).stream().filter(any -> withReceived))
-        .flatMap(each -> each)
-        .map(
-            booking ->
-                new Held(
-                    booking,
-                    view.event(booking.getEventId())
-                        .filter(event -> event.startTimeMs() > view.timeMs())
-                        .filter(any -> BookingStatus.hasSeats(booking))
-                        .filter(any -> !TicketHolders.seatsOf(booking, user.userId()).isEmpty())));
+  /** An account is a record of its own also after a merge, since its login reaches only that. */
+  private void addAccount(User account, String email, Kind kind) {
+    var borrowers = isLogin(account, email) ? view.borrowersOf(account) : List.<User>of();
+    var users = Stream.concat(Stream.of(account), borrowers.stream()).toList();
+    put(List.of("", email, account.userId()), nameOf(account.userId()), users, email, kind);
   }
 
-  /**
-   * @param customerId the customer whose mail moves
-   */
-  static MailRecord describe(Found record, String customerId, boolean forStaff) {
-    var shows =
-        record.purchases().stream()
-            .flatMap(held -> held.show().stream())
-            .distinct()
-            .sorted(Comparator.comparingLong(SeatGroupView.Event::startTimeMs))
-            .toList();
-    var described =
-        MailRecord.newBuilder()
-            .setOwn(record.kind() == Kind.OWN)
-            .setFollows(record.kind() == Kind.OWN || record.follows())
-            .setShowCount(shows.size())
-            .setHasVouchers(
-                record.purchases().stream()
-                    .anyMatch(
-                        held -> CodeReplacement.voucherIds(held.booking()).findAny().isPresent()));
-    described
-        .getKeyBuilder()
-        .setUser(ResourceNames.user(record.key().getUserId()))
-        .setEmail(record.email());
-    if (forStaff) {
-      described
-          .setDisplayName(record.name())
-          .setSameCustomer(record.customerId().equals(customerId));
-    }
-    for (var show : shows.subList(0, Math.min(shows.size(), MAX_SHOWS))) {
-      described
-          .addShowsBuilder()
-          .setEvent(ResourceNames.event(show.eventId()))
-          .setDisplayName(show.displayName())
-          .setStartTime(Timestamps.fromMillis(show.startTimeMs()))
-          .setTimeZone(show.zoneName());
-    }
-    return described.build();
+  /** Most accounts have no name. Then only their owner can say whether a name is theirs. */
+  private boolean isOtherName(String name) {
+    var own = nameOf(customerId);
+    return !name.isEmpty()
+        && (own.isEmpty() ? !forStaff : !NameWords.fit(NameWords.of(name), NameWords.of(own)));
+  }
+
+  private void put(List<String> key, String name, List<User> users, String email, Kind kind) {
+    var mailed =
+        users.stream()
+            .filter(user -> view.mailboxOf(user).equals(email))
+            .map(User::userId)
+            .collect(Collectors.toSet());
+    boolean hasOtherName = kind == Kind.FOLLOWS_IF_BOUGHT && isOtherName(name);
+    found.putIfAbsent(
+        key,
+        new PersonRecord(
+            customerOf(users.getFirst()),
+            name,
+            hasOtherName,
+            users,
+            mailed,
+            email,
+            kind,
+            List.of()));
   }
 }

@@ -8,9 +8,11 @@ import dev.usher.api.order.v1.UpdatePurchaseRequest;
 import dev.usher.auth.Role;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.proto.DirectoryCommand;
+import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.account.AddressMove;
 import dev.usher.grpc.balance.BalanceMessages;
 import dev.usher.grpc.counter.NewInvoice;
 import dev.usher.grpc.counter.TillPayment;
@@ -35,7 +37,7 @@ import java.util.function.Predicate;
 
 /** Edits the due date and the order number of a purchase, and names its customer. */
 record PurchaseUpdate(InstantSource clock, Predicate<User> isUnproved) {
-  /** How many of a user's bookings in each group show whether that user was erased. */
+  /** How many of a user's bookings in each group show what else that user has bought. */
   private static final int BOOKINGS_READ = 200;
 
   private static final Set<BookingRecord.State> REFUSED =
@@ -49,6 +51,12 @@ record PurchaseUpdate(InstantSource clock, Predicate<User> isUnproved) {
         in.getCustomer().isEmpty()
             ? ""
             : ResourceNames.parse(in.getCustomer(), "users", "customer", call.fields());
+    if (in.getReplaceCustomer() && customerId.isEmpty()) {
+      call.fields().add("customer", "is required with replace_customer", ViolationCode.REQUIRED);
+    }
+    if (in.getReplaceCodes() && !in.getReplaceCustomer()) {
+      call.fields().add("replace_codes", "is allowed only with replace_customer");
+    }
     call.checkWithRequestId();
     var named = BookingRefs.of(ids.eventId(), ids.id());
     var purchase = read(named, call);
@@ -59,7 +67,7 @@ record PurchaseUpdate(InstantSource clock, Predicate<User> isUnproved) {
     }
     call.check();
     if (!customerId.isEmpty()) {
-      nameCustomer(purchase, customerId, call);
+      nameCustomer(purchase, customerId, in, call);
     }
     if (hasTerms) {
       edit.setBooking(BookingRefs.of(purchase.first()));
@@ -95,11 +103,12 @@ record PurchaseUpdate(InstantSource clock, Predicate<User> isUnproved) {
   }
 
   /**
-   * All members of a sale to nobody have one user id, which no user has. A guest gets that id, and
-   * is merged into the customer. So one entry decides the payer of all members, and the entries
-   * after it only tell each member that its user exists. A repeated call makes those that are left.
+   * All members of a sale to nobody have one user id, which no user has. The customer's stand-in
+   * gets that id. So one entry decides the payer of all members, and the entries after it only tell
+   * each member that its user exists. A repeated call makes those that are left.
    */
-  private void nameCustomer(Purchase purchase, String customerId, CallContext call) {
+  private void nameCustomer(
+      Purchase purchase, String customerId, UpdatePurchaseRequest in, CallContext call) {
     TillPayment.requireRole(Role.BOX_OFFICE, call);
     var customer =
         call.readDirectory(view -> view.customerOf(customerId))
@@ -109,19 +118,25 @@ record PurchaseUpdate(InstantSource clock, Predicate<User> isUnproved) {
     }
     var buyerId = purchase.first().getUserId();
     var buyer = call.readDirectory(view -> view.customerOf(buyerId));
-    if (!buyer.map(User::userId).equals(Optional.of(customer.userId()))) {
+    var user = call.readDirectory(view -> view.user(buyerId));
+    if (in.getReplaceCustomer() && user.filter(User::isReplaceable).isPresent()) {
+      replace(purchase, customer, in.getReplaceCodes(), call);
+    } else if (!buyer.map(User::userId).equals(Optional.of(customer.userId()))) {
       if (!purchase.first().getCounter().getNoCustomer()
           || (buyer.isEmpty() ? wasErased(buyerId, call) : buyer.get().isCustomer())) {
-        call.fields().add("customer", "is only for a purchase that was sold to nobody");
+        call.fields()
+            .add(
+                "customer",
+                user.filter(User::isReplaceable).isPresent()
+                    ? "replaces the present customer only with replace_customer"
+                    : "is only for a purchase that was sold to nobody");
       }
       call.check();
-      if (buyer.isEmpty()) {
-        createGuest(buyerId, customer, call);
+      if (ClusterFeature.STAND_INS.isOn(call.directory().replica())) {
+        call.propose("", Bytes.EMPTY, naming(buyerId, customer).build());
+      } else {
+        mergeAsDuplicate(buyerId, buyer.isEmpty(), customer, call);
       }
-      // This merge is no guess, so the guest shares the address of the customer.
-      var merge = DirectoryCommand.newBuilder();
-      merge.getMergeCustomerBuilder().setUserId(customer.userId()).setDoubleId(buyerId);
-      call.propose("", Bytes.EMPTY, merge.build());
     }
     // The first member is last, so that it says "nobody" as long as any other does.
     for (var member : purchase.members().reversed()) {
@@ -133,27 +148,61 @@ record PurchaseUpdate(InstantSource clock, Predicate<User> isUnproved) {
     }
   }
 
+  private static void replace(
+      Purchase purchase, User customer, boolean replacesCodes, CallContext call) {
+    ApiErrors.requireSupported(ClusterFeature.STAND_INS.isOn(call.directory().replica()));
+    var buyerId = purchase.first().getUserId();
+    var bookings = newestBookings(buyerId, call);
+    var purchases = await(PurchaseReader.read(bookings, call.seats(), call.timeout()));
+    if (bookings.stream()
+        .filter(each -> !REFUSED.contains(each.getState()))
+        .map(each -> BookingRefs.of(purchases.of(each).first()))
+        .anyMatch(first -> !first.equals(BookingRefs.of(purchase.first())))) {
+      call.fields()
+          .add("replace_customer", "is not for a buyer who has other purchases; merge that buyer");
+    }
+    call.check();
+    var move = AddressMove.ofStandIn(buyerId, replacesCodes, call);
+    move.propose(call.requestKey(), naming(buyerId, customer), buyerId, customer.userId());
+    move.replaceCodes(Set.of());
+  }
+
+  private static DirectoryCommand.Builder naming(String buyerId, User customer) {
+    var command = DirectoryCommand.newBuilder();
+    command.getNameBuyerBuilder().setUserId(buyerId).setCustomerId(customer.userId());
+    return command;
+  }
+
   /**
    * The late sale of an erased buyer's reservation is one to nobody too. A user with that id would
    * tie the erased buyer's other purchases to a name again.
    */
   private static boolean wasErased(String userId, CallContext call) {
-    return call
-        .readAll(
-            view -> view.bookingsOf(UserBookingsQuery.newest(userId, BOOKINGS_READ)),
-            Comparator.comparing(BookingRecord::getBookingId))
-        .stream()
+    return newestBookings(userId, call).stream()
         .anyMatch(booking -> !booking.getCounter().getNoCustomer());
   }
 
-  private static void createGuest(String userId, User customer, CallContext call) {
-    var contact = call.readDirectory(view -> view.recordOf(customer));
-    var command = DirectoryCommand.newBuilder();
-    command
-        .getCreateRecipientBuilder()
-        .setUserId(userId)
-        .setDisplayName(contact.name().isEmpty() ? contact.email() : contact.name())
-        .setLanguage(contact.language());
-    call.propose("", Bytes.EMPTY, command.build());
+  private static List<BookingRecord> newestBookings(String userId, CallContext call) {
+    return call.readAll(
+        view -> view.bookingsOf(UserBookingsQuery.newest(userId, BOOKINGS_READ)),
+        Comparator.comparing(BookingRecord::getBookingId));
+  }
+
+  /** While some nodes know no stand-ins, a guest with a copy of the name takes the place of one. */
+  private static void mergeAsDuplicate(
+      String userId, boolean isNew, User customer, CallContext call) {
+    if (isNew) {
+      var contact = call.readDirectory(view -> view.recordOf(customer));
+      var command = DirectoryCommand.newBuilder();
+      command
+          .getCreateRecipientBuilder()
+          .setUserId(userId)
+          .setDisplayName(contact.name().isEmpty() ? contact.email() : contact.name())
+          .setLanguage(contact.language());
+      call.propose("", Bytes.EMPTY, command.build());
+    }
+    var merge = DirectoryCommand.newBuilder();
+    merge.getMergeCustomerBuilder().setUserId(customer.userId()).setDoubleId(userId);
+    call.propose("", Bytes.EMPTY, merge.build());
   }
 }

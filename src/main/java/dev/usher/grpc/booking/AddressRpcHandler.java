@@ -54,6 +54,10 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
 
   Booking redirect(RedirectBookingRequest in, CallContext call) {
     var name = ResourceNames.parseBookingOrOrder(in.getName(), "name", call.fields());
+    if (in.getKeepCodes() && (!call.has(Role.BOX_OFFICE) || in.getMove().getReplaceCodes())) {
+      call.fields()
+          .add("keep_codes", "is only for the box office, and not with move.replace_codes");
+    }
     call.checkWithRequestId();
     var email = BuyerRpcHandler.email(in.getEmail());
     var group = call.seats().groupOf(name.eventId());
@@ -75,14 +79,19 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
     var order = orderToCorrect(before, booking, in.getCorrectOrder(), call);
     var purchase = order.orElse(booking);
     var move = AddressMove.ofGuest(before.userId(), in.getMove(), call.has(Role.BOX_OFFICE), call);
-    var renewed = withParts(purchase);
-    move.replaceCodesOf(renewed);
+    move.replaceCodesOf(in.getKeepCodes() ? List.of() : withParts(purchase));
     var mailLinks = setAddress(before, purchase, email, in, move, call);
     var buyer = buyerOf(booking, call); // with the new address
-    renewParts(buyer, purchase, call);
-    renewVouchers(buyer, purchase, call);
-    var mailed = mailAgain(buyer, purchase, call);
-    if (order.isPresent()) {
+    var renewal = renewal(buyer, BookingRefs.of(purchase), call);
+    if (in.getKeepCodes()) {
+      renewal.clearAddressVersion();
+    } else {
+      renewParts(buyer, purchase, call);
+      renewVouchers(buyer, purchase, call);
+    }
+    var mailed =
+        call.propose(SeatCommand.newBuilder().setRedirectTickets(renewal).build()).getBooking();
+    if (order.isPresent() && !in.getKeepCodes()) {
       renewVouchers(buyer, booking, call);
     }
     mailLinks.run();
@@ -199,12 +208,12 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
     var others = ended.stream().filter(each -> !own.contains(BookingRefs.of(each))).toList();
     boolean hasMoved = isNew && (movesGuest || move.hasFollowers());
     return () -> {
+      mails.offerNewLinksExceptAt(hasMoved ? email : "", others, call);
       if (hasMoved) {
         move.finish(email, Set.copyOf(own), any -> true, mails);
       } else {
         move.replaceCodes(Set.copyOf(own));
       }
-      mails.offerNewLinksExceptAt(hasMoved ? email : "", others, call);
     };
   }
 
@@ -294,11 +303,6 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
   private static RedirectTickets.Builder renewal(User buyer, BookingRef booking, CallContext call) {
     return CodeReplacement.ofTickets(
         buyer, booking, buyer.userId().equals(call.userId()) ? "" : call.userId());
-  }
-
-  private static BookingRecord mailAgain(User buyer, BookingRecord booking, CallContext call) {
-    var command = renewal(buyer, BookingRefs.of(booking), call);
-    return call.propose(SeatCommand.newBuilder().setRedirectTickets(command).build()).getBooking();
   }
 
   private Booking show(User buyer, BookingRecord record, CallContext call) {

@@ -96,7 +96,7 @@ public record CounterCustomer(String userId, boolean isAccount, CreateRecipient 
     }
     if (!isAccount
         && !user.mergedInto().isEmpty()
-        && (user.guest() ? named.isLoggedIn() : isUnproved.test(user))) {
+        && (user.guest() ? named.isLoggedIn() || user.isStandIn() : isUnproved.test(user))) {
       return of(user.mergedInto()).resolve(isUnproved, call);
     }
     if (!(user.guest() ? named.isLoggedIn() && user.hasEmail() : isUnproved.test(user))) {

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Erases a customer with its duplicates, and says which receipts still name them. */
 record CustomerErasure(PaymentMethodRpcHandler cards) {
@@ -36,7 +37,13 @@ record CustomerErasure(PaymentMethodRpcHandler cards) {
     call.check();
     if (userId.equals("me") || userId.equals(call.userId())) {
       // Without its duplicates: a merge shows a buyer nothing.
-      var own = call.readDirectory(view -> List.of(KnownUser.of(view, call.user().orElseThrow())));
+      var caller = call.user().orElseThrow();
+      var own =
+          call.readDirectory(
+              view ->
+                  Stream.concat(Stream.of(caller), view.standInsOf(caller).stream())
+                      .map(user -> KnownUser.of(view, user))
+                      .toList());
       return toProto(own, named(own, call), call);
     }
     if (!call.has(Role.OPERATOR)) {

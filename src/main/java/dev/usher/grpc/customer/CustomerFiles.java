@@ -71,6 +71,7 @@ record CustomerFiles(ReportSources sources, CustomerRpcHandler records) {
         call.readDirectory(
             view ->
                 contacts.stream()
+                    .filter(each -> each.equals(contacts.getFirst()) || !each.user().isStandIn())
                     .map(
                         each ->
                             records

@@ -350,7 +350,11 @@ final class HolderMails {
   /** Whether the buyer is a duplicate, and the mail goes to another address than its customer's. */
   private static boolean passesCustomer(
       AccountDirectoryView view, String buyerId, Optional<String> mailedTo) {
-    return view.user(buyerId).filter(buyer -> !buyer.mergedInto().isEmpty()).isPresent()
+    return view.user(buyerId)
+            .filter(
+                buyer ->
+                    !buyer.mergedInto().isEmpty() && !buyer.standsFor().equals(buyer.mergedInto()))
+            .isPresent()
         && !mailedTo.equals(view.contactOf(buyerId).map(Contact::email));
   }
 

@@ -116,6 +116,7 @@ public record ReportSources(
           .setDisplayName(contact.name())
           .setEmail(contact.email())
           .setCustomer(known.user().isCustomer() || !known.user().mergedInto().isEmpty())
+          .setReplaceable(known.user().isReplaceable())
           .setGuest(known.user().isGuestOf(booking.getEventId(), booking.getBookingId()))
           .build();
     }

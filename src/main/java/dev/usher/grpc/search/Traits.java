@@ -1,11 +1,13 @@
 package dev.usher.grpc.search;
 
+import static dev.usher.text.NameWords.fit;
+import static dev.usher.text.NameWords.withoutTitles;
+
 import dev.usher.api.table.v1.ContactDetails;
 import dev.usher.grpc.search.IndexedUser.Text;
 import dev.usher.text.TelephoneNumbers;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -31,9 +33,6 @@ public record Traits(
   private static final int MAX_NAME_WORDS = 8;
   private static final int MAX_HOME_WORDS = 16;
   private static final int MAX_TELEPHONES = 4;
-
-  private static final Set<String> TITLES =
-      Set.copyOf(CustomerQuery.wordsOf("mr mrs ms miss mx dr prof rev sir herr frau med dipl ing"));
 
   private static final Pattern NEXT_NUMBER = Pattern.compile("[^\\d\\h()/.-]|/\\h*(?=0)");
   private static final Pattern NOTED_NUMBER = Pattern.compile("(?m): ([+0(][\\d ()/-]+)$");
@@ -199,10 +198,6 @@ public record Traits(
     }
   }
 
-  private static List<String> withoutTitles(List<String> words) {
-    return words.stream().filter(word -> !TITLES.contains(word)).toList();
-  }
-
   public boolean sharesName(Traits other) {
     return !name.isEmpty() && name.equals(other.name);
   }
@@ -237,24 +232,5 @@ public record Traits(
 
   private static boolean differ(String one, String other) {
     return !one.isEmpty() && !other.isEmpty() && !one.equals(other);
-  }
-
-  /** "Ann Lee" fits "A. Lee", "Dr Ann Lee" and an empty name, but not "Bob Lee". */
-  private static boolean fit(List<String> name, List<String> other) {
-    return abridges(name, other) || abridges(other, name);
-  }
-
-  private static boolean abridges(List<String> part, List<String> whole) {
-    for (var word : part) {
-      if (!whole.contains(word) && !isInitial(word, part, whole)) {
-        return false;
-      }
-    }
-    return true;
-  }
-
-  private static boolean isInitial(String word, List<String> part, List<String> whole) {
-    return word.length() == 1
-        && whole.stream().anyMatch(each -> each.startsWith(word) && !part.contains(each));
   }
 }

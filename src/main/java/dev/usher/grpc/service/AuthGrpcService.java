@@ -39,10 +39,10 @@ import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.RpcRegistry;
 import dev.usher.grpc.Violations;
-import dev.usher.grpc.account.AddressMove;
 import dev.usher.grpc.account.AuthClient;
 import dev.usher.grpc.account.BuyerRpcHandler;
 import dev.usher.grpc.account.LinkMailer;
+import dev.usher.grpc.account.MovePreview;
 import dev.usher.grpc.account.UserMapper;
 import dev.usher.grpc.payment.PaymentMethodRpcHandler;
 import dev.usher.mail.AccountMails.Change;
@@ -97,7 +97,7 @@ final class AuthGrpcService {
     rpcs.unary(AuthServiceGrpc.getCreateGuestSessionMethod(), buyers::createGuest);
     rpcs.expensive(AuthServiceGrpc.getSignUpMethod(), buyers::signUp);
     rpcs.unary(AuthServiceGrpc.getUpdateContactMethod(), this::updateContact);
-    rpcs.expensive(AuthServiceGrpc.getPreviewMailMoveMethod(), AddressMove::preview);
+    rpcs.expensive(AuthServiceGrpc.getPreviewMailMoveMethod(), MovePreview::run);
     rpcs.unary(
         AuthServiceGrpc.getSendConfirmationLinkMethod(),
         (in, call) -> links.sendConfirmation(call));
@@ -342,6 +342,7 @@ final class AuthGrpcService {
             replyTo ->
                 new AuthActorMessages.EnableTotp(
                     call.userId(),
+                    call.principal().sessionId(),
                     new Secret(in.getPassword()),
                     call.client().ip(),
                     new Secret(in.getSecret()),
@@ -373,7 +374,12 @@ final class AuthGrpcService {
             AuthActorMessages.FoundUser.class,
             replyTo ->
                 new AuthActorMessages.DisableTotp(
-                    userId, password, call.client().ip(), call.timeout(), replyTo),
+                    userId,
+                    call.principal().sessionId(),
+                    password,
+                    call.client().ip(),
+                    call.timeout(),
+                    replyTo),
             call);
     if (!before.user().account().getTotpSecret().isEmpty()) {
       links.notify(before.user(), Change.SECOND_FACTOR, call);

@@ -142,6 +142,11 @@ public final class TicketHolders {
     return history;
   }
 
+  /** Whether the limits leave room for one more reissue of a ticket. */
+  public static boolean canReissue(BookingRecord booking, String seatId) {
+    return booking.getIssuesCount() < MAX_ISSUES && count(booking, seatId, true) < MAX_REISSUES;
+  }
+
   /** A ticket's reissues and seat moves, or its transfers. */
   public static long count(BookingRecord booking, String seatId, boolean byStaff) {
     return history(booking, seatId).stream().filter(issue -> issue.getByStaff() == byStaff).count();

@@ -6,9 +6,12 @@ import dev.usher.api.auth.v1.MailRecord;
 import dev.usher.api.auth.v1.PreviewMailMoveResponse;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.booking.v1.ListBookingsResponse;
+import dev.usher.api.customer.v1.CustomerFile;
+import dev.usher.api.customer.v1.SearchCustomersResponse;
 import dev.usher.auth.Role;
 import dev.usher.booking.recovery.CodeReplacement;
 import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.directory.AccountDirectoryLimits;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.OldCodes;
 import dev.usher.grpc.testing.ApiScene;
@@ -17,6 +20,7 @@ import dev.usher.grpc.testing.Interruption;
 import dev.usher.grpc.testing.Interruption.Fault;
 import dev.usher.mail.TestInbox;
 import dev.usher.mail.outbox.TestOutbox;
+import dev.usher.seats.booking.TicketHolders;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -126,6 +130,9 @@ class MailMoveTest {
           end links | replace | | counter gift
           end links | replace, also guest | | online counter gift
           end account's links | replace | | own online counter gift partners
+          end links | replace, everybody | | own online counter gift partners
+          end links unproved | replace, everybody, except partner | | own online counter gift
+          correct and keep codes | | counter gift |
           """)
   void everyWayMovesWhatThePersonHasAndReplacesCodesOnlyOnRequest(
       String way, String choice, String moved, String replaced) {
@@ -157,9 +164,10 @@ class MailMoveTest {
   /** Prepares a move, and returns the call that makes it. That call can be repeated. */
   private Supplier<String> callOf(String way, List<String> choices) {
     var move =
-        "move { replace_codes: %s %s %s }"
+        "move { replace_codes: %s everybody: %s %s %s }"
             .formatted(
                 choices.contains("replace"),
+                choices.contains("everybody"),
                 choices.contains("also guest") ? "also { user: '$guest' email: '$email' }" : "",
                 choices.contains("except partner")
                     ? "except { user: '$partner' email: '$email' }"
@@ -174,6 +182,11 @@ class MailMoveTest {
       case "edit" -> call("clerk", "UpdateContact", "name: '$customer'" + to);
       case "correct a booking" ->
           call("clerk", "RedirectBooking", "name: '$counter' correct_guest: true" + to);
+      case "correct and keep codes" ->
+          call(
+              "clerk",
+              "RedirectBooking",
+              "name: '$counter' correct_guest: true keep_codes: true" + to);
       case "correct one booking" -> call("clerk", "RedirectBooking", "name: '$counter'" + to);
       case "correct a reservation" -> {
         keep(
@@ -453,7 +466,7 @@ class MailMoveTest {
   }
 
   @Test
-  void aBuyerIsShownTheShowsThatFollowButNoNamesAndNothingAtAnUnprovedAddress() {
+  void aBuyerIsShownTheShowsThatFollowButNothingAtAnUnprovedAddress() {
     assertThat(preview("owner", "users/me")).singleElement().matches(MailRecord::getOwn);
 
     scene.get("$confirmed");
@@ -461,13 +474,140 @@ class MailMoveTest {
     assertThat(preview("owner", "users/me"))
         .hasSize(4)
         .allMatch(each -> each.getFollows() && each.getShowCount() == 1)
-        .allMatch(each -> each.getDisplayName().isEmpty())
         .filteredOn(MailRecord::getHasVouchers)
         .singleElement()
         .matches(each -> each.getKey().getUser().equals(scene.get("$customer")));
     assertThat(preview("clerk", "$customer"))
         .map(each -> each.getDisplayName() + " " + each.getFollows())
         .containsExactlyInAnyOrder("Ann true", "Bo false", " false");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'', Ann Bo, ''", "Dr Ann, Bo, Bo", "Cy, Ann Bo, Ann Bo"})
+  void aRecordWithAnotherNameIsMarkedAndShowsThatName(
+      String own, String forBuyer, String forStaff) {
+    scene.get("$confirmed");
+    scene.call(
+        "clerk", "SaveCustomer", "customer { name: '$user' display_name: '%s' }".formatted(own));
+
+    assertThat(preview("owner", "users/me"))
+        .allMatch(each -> each.getOtherName() != each.getDisplayName().isEmpty())
+        .filteredOn(MailRecord::getOtherName)
+        .map(MailRecord::getDisplayName)
+        .containsExactlyInAnyOrderElementsOf(words(forBuyer, " "));
+    assertThat(preview("clerk", "$user"))
+        .filteredOn(MailRecord::getOtherName)
+        .map(MailRecord::getDisplayName)
+        .containsExactlyInAnyOrderElementsOf(forStaff.isEmpty() ? List.of() : words(forStaff, " "));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anEditListsTheAccountAtTheAddressAsStaying(boolean isMerged) {
+    if (isMerged) {
+      scene.call("clerk", "MergeCustomer", "name: '$customer' other: '$user'");
+    }
+    scene.call("clerk", "ReturnTickets", "name: '$counter' reason: 'Ill'");
+
+    var preview =
+        scene.call(PreviewMailMoveResponse.class, "clerk", "PreviewMailMove", "name: '$customer'");
+
+    assertThat(preview.getRecords(0).getShowCount()).isZero();
+    assertThat(preview.getAccountsList())
+        .singleElement()
+        .matches(each -> each.getKey().getUser().equals(scene.get("$user")))
+        .matches(each -> each.getShowCount() == 1 && each.getAccount() && !each.getFollows());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"confirm", "give back", "edit", "correct a booking", "correct a reservation"})
+  void aRecordThatMovesRemembersItsAddress(String way) {
+    scene.get("$confirmed");
+
+    move(way, List.of("except partner"));
+
+    assertThat(formerEmails("$customer")).containsExactly(scene.get("$email"));
+    assertThat(formerEmails("$partner")).isEmpty();
+    assertThat(
+            scene
+                .call(SearchCustomersResponse.class, "clerk", "SearchCustomers", "query: '$email'")
+                .getCustomersList())
+        .anyMatch(each -> each.getName().equals(scene.get("$customer")));
+  }
+
+  @Test
+  void aRecordRemembersItsFirstAddressAndItsLatestFour() {
+    for (int i = 0; i < 8; i++) {
+      scene.call("clerk", "UpdateContact", "name: '$customer' email: '" + i + "-$next'");
+    }
+
+    assertThat(formerEmails("$customer"))
+        .isEqualTo(
+            Stream.of("$email", "3-$next", "4-$next", "5-$next", "6-$next")
+                .map(scene::fill)
+                .toList());
+  }
+
+  @Test
+  void neitherAStayingDuplicateNorAGuestAtTheCheckoutRemembersAnAddress() {
+    scene.call("clerk", "MergeCustomer", "name: '$customer' other: '$partner'");
+    move("edit", List.of("except partner"));
+    scene.put("$token", scene.get("$guestToken"));
+    scene.call("owner", "UpdateContact", "name: 'users/me' email: '$thief'");
+    scene.call("owner", "UpdateContact", "name: 'users/me' email: '$next'");
+
+    assertThat(formerEmails("$partner")).isEmpty();
+    assertThat(formerEmails("$guest")).isEmpty();
+  }
+
+  private List<String> formerEmails(String user) {
+    return scene
+        .call(CustomerFile.class, "clerk", "GetCustomer", "name: '" + user + "'")
+        .getCustomer()
+        .getFormerEmailsList();
+  }
+
+  @Test
+  void aTicketThatCanGetNoFurtherCodeIsNamedAfterAllElseIsDone() {
+    var endLinks = "name: '$customer' " + NEW_CODES;
+    for (int i = 0; i < TicketHolders.MAX_REISSUES; i++) {
+      scene.call("clerk", "EndCustomerLinks", endLinks);
+    }
+    codes.replaceAll((thing, any) -> codeOf(thing));
+
+    assertThat(scene.reason("clerk", "EndCustomerLinks", endLinks)).isEqualTo("TRANSFER_LIMIT");
+    assertThat(withNewCodes()).containsExactly("gift");
+    assertThat(oldCodes()).isEmpty();
+  }
+
+  @Test
+  void thePreviewSaysThatMoreRecordsAreThereThanMove() {
+    var request = "name: '$customer'";
+    assertThat(scene.call(PreviewMailMoveResponse.class, "clerk", "PreviewMailMove", request))
+        .matches(preview -> !preview.getIncomplete());
+    for (int i = 0; i < AccountDirectoryLimits.MAX_FOLLOWERS; i++) {
+      var command = DirectoryCommand.newBuilder();
+      command
+          .getSaveCustomerBuilder()
+          .setUserId(scene.fill("many-$n-" + i))
+          .setCreate(true)
+          .setEmail(scene.get("$email"));
+      edge.accounts.propose(command);
+    }
+
+    assertThat(scene.call(PreviewMailMoveResponse.class, "clerk", "PreviewMailMove", request))
+        .matches(PreviewMailMoveResponse::getIncomplete);
+  }
+
+  @Test
+  void thePreviewSaysThatTheNewsletterStaysBehind() {
+    scene.get("$withdrawalLink");
+
+    assertThat(
+            scene.call(
+                PreviewMailMoveResponse.class, "clerk", "PreviewMailMove", "name: '$customer'"))
+        .matches(PreviewMailMoveResponse::getNewsletter);
   }
 
   @Test

@@ -18,6 +18,8 @@ import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Somebody signs up with an address that may be another person's. */
 class UnprovedAddressTest {
@@ -76,6 +78,27 @@ class UnprovedAddressTest {
     shop.staff("OPERATOR").ok("auth/UpdateUser", Map.of("user", user, "updateMask", "roles"));
     stranger.logIn(email);
     assertThat(stranger.enableTotp()).isNotEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aChangeOfTheSecondFactorEndsTheOtherSessions(boolean enables) {
+    var phone = shop.visitor();
+    owner.confirmed(email);
+    if (enables) {
+      phone.logIn(email);
+      owner.enableTotp();
+    } else {
+      var code = owner.enableTotp().getFirst();
+      phone.ok(
+          "auth/CreateSession", Map.of("email", email, "password", PASSWORD, "totpCode", code));
+      assertThat(phone.me().path("totpEnabled").asBoolean()).isTrue();
+      owner.ok("auth/DisableTotp", Map.of("name", "users/me", "password", PASSWORD));
+    }
+
+    assertThat(phone.reason("auth/GetUser", Map.of("name", "users/me")))
+        .isEqualTo("SESSION_EXPIRED");
+    assertThat(owner.me().path("totpEnabled").asBoolean()).isEqualTo(enables);
   }
 
   @Test

@@ -2,6 +2,9 @@ package dev.usher.house.people;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Empty;
+import dev.usher.api.auth.v1.ConfirmEmailRequest;
+import dev.usher.api.auth.v1.PreviewMailMoveRequest;
+import dev.usher.api.auth.v1.PreviewMailMoveResponse;
 import dev.usher.api.auth.v1.SendBookingLinksRequest;
 import dev.usher.api.auth.v1.UpdateContactRequest;
 import dev.usher.api.counter.v1.UpdateReservationRequest;
@@ -232,6 +235,46 @@ record CustomerClerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, Ap
                         : Reached.ADDRESS_OF_A_CUSTOMER_IS_CORRECTED);
               });
         });
+  }
+
+  /** A customer opens an account at the saved address, and takes the purchases to a new one. */
+  void moveWithAccount() {
+    withCustomer(
+        customer -> {
+          var old = customer.address;
+          if (old.isEmpty()
+              || house.model.bookingsAt(customer.user, old).isEmpty()
+              || !patrons.takeForAccount(old)) {
+            return;
+          }
+          var address = patrons.newAddress();
+          var confirmations = new ArrayList<Runnable>();
+          // A colleague who ended all links meanwhile would lock the account out.
+          change(
+              house.model.withDuplicates(customer.root()),
+              () -> prepareMove(customer, address).ifPresent(confirmations::add));
+          confirmations.forEach(confirm -> correct(customer, address, List.of(), confirm));
+        });
+  }
+
+  /** Returns the step that confirms the new address, unless a mail on the way there is lost. */
+  private Optional<Runnable> prepareMove(ModelCustomer customer, String address) {
+    var account = patrons.signUp(customer.address);
+    var token = patrons.askForAddress(account, address);
+    PreviewMailMoveResponse preview =
+        account.caller.call(PreviewMailMoveRequest.newBuilder().setName("users/me"));
+    return token
+        .filter(any -> preview.getRecordsCount() > 1)
+        .map(
+            found ->
+                () -> {
+                  account.caller.call(ConfirmEmailRequest.newBuilder().setToken(found));
+                  CustomerFile file =
+                      clerk.call(GetCustomerRequest.newBuilder().setName(customer.user));
+                  Expect.equal(
+                      file.getCustomer().getEmail(), address, "the address of %s", customer.user);
+                  house.count(Reached.CUSTOMER_MOVES_WITH_AN_ACCOUNT);
+                });
   }
 
   /**

@@ -30,7 +30,9 @@ import dev.usher.house.model.Expect;
 import dev.usher.house.model.ModelCustomer;
 import dev.usher.house.world.SimulatedRelay;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -45,6 +47,7 @@ final class Patrons {
   record Visitor(String user, String address, Customer customer) {}
 
   private final SimulatedHouse house;
+  private final Set<String> accountAddresses = new HashSet<>();
 
   Patrons(SimulatedHouse house) {
     this.house = house;
@@ -157,6 +160,7 @@ final class Patrons {
 
   /** The account does no other errands. */
   Patron signUp(String email) {
+    takeForAccount(email);
     var name = "buyer" + house.nextNumber();
     var visitor = new ApiCaller(house, name);
     // If the answer is lost, the repetition finds the address taken, and the person logs in.
@@ -253,17 +257,28 @@ final class Patrons {
     }
   }
 
+  /** Notes that an account will have this address. Returns false if another has taken it. */
+  boolean takeForAccount(String address) {
+    return accountAddresses.add(address);
+  }
+
+  /** Returns the token that confirms an account's new address, if its mail arrives. */
+  Optional<String> askForAddress(Patron account, String address) {
+    takeForAccount(address);
+    var change =
+        UpdateContactRequest.newBuilder()
+            .setName(account.user)
+            .setEmail(address)
+            .setPassword(account.password);
+    return house.mailboxes.awaitToken(
+        address, "/account/confirm", () -> account.caller.call(change));
+  }
+
   /** A thief moves an account to another address, and an operator gives the account back. */
   void loseAccount(ApiCaller operator) {
     var account = signUp(newAddress());
     var thiefs = newAddress();
-    var change =
-        UpdateContactRequest.newBuilder()
-            .setName(account.user)
-            .setEmail(thiefs)
-            .setPassword(account.password);
-    var token =
-        house.mailboxes.awaitToken(thiefs, "/account/confirm", () -> account.caller.call(change));
+    var token = askForAddress(account, thiefs);
     var read = GetUserRequest.newBuilder().setName(account.user);
     Expect.equal(
         operator.<User>call(read).getEmail(), account.email, "the address of %s", account.user);
