@@ -46,11 +46,12 @@ export class Sale {
   /**
    * With `isPublic`, event and map are those that a node makes once for all visitors, and may be a second late. They
    * become live unless the node has a crowd. Without `isLive`, the map is read once. `prices` replace the event's.
+   * The shop sets `hasPublicEvent`, since a buyer's event never differs from the one that the proxy keeps.
    */
-  constructor(name, { isPublic = false, isLive = !isPublic, prices } = {}) {
+  constructor(name, { isPublic = false, isLive = !isPublic, prices, hasPublicEvent = isPublic } = {}) {
     this.name = name;
     this.#isPublic = isPublic;
-    const event = readEvent(name, isPublic);
+    const event = readEvent(name, hasPublicEvent);
     const snapshot = new Promise((resolve, reject) => {
       this.#first = { resolve, reject };
       if (isLive) this.watch();

@@ -57,7 +57,7 @@ export function obstacleOf({ state, saleState }, isAtCounter = false) {
  */
 export async function loadSeats({ name, prices: all = [] }, events, known) {
   const prices = all.filter((price) => price === all.find(({ category }) => category === price.category));
-  const sale = await new Sale(events[0], { prices }).ready;
+  const sale = await new Sale(events[0], { prices, hasPublicEvent: true }).ready;
   sale.close();
   const { map = known, keptSeatIds = [] } = known ? {} : await call(SERIES, 'GetSeriesSeats', { name, events });
   const { plan } = sale;

@@ -42,7 +42,7 @@ export function useItems(holds) {
   );
   const unread = [...new Set(holds.map(eventOf))].filter((name) => !sales.has(name));
   const { error, reload } = useLoaded(async () => {
-    for (const name of unread) sales.set(name, await new Sale(name, { isLive: false }).ready);
+    for (const name of unread) sales.set(name, await new Sale(name, { isLive: false, hasPublicEvent: true }).ready);
     for (const group of unquoted) quotes.set(keyOf(group), await quoteOf(group));
   }, [keyOf(holds)]);
   if (unread.length + unquoted.length > 0) return { error, reload };

@@ -14,7 +14,7 @@ export function useSale(name, { hasMap = false } = {}) {
   const saleRef = useRef(/** @type {Sale | null} */ (null));
   const loaded = useLoaded(() => {
     saleRef.current?.close();
-    saleRef.current = new Sale(name, { isPublic: hasMap, isLive: false });
+    saleRef.current = new Sale(name, { isPublic: hasMap, isLive: false, hasPublicEvent: true });
     saleRef.current.onNewPlan = () => hasMap && loaded.reload();
     return saleRef.current.ready;
   }, [name]);

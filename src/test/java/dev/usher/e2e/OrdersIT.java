@@ -675,7 +675,8 @@ class OrdersIT {
         new BrowserCounter(fixture.browser(), fixture.site(), CounterIT.newClerk(fixture)).page;
     page.navigate(fixture.site() + "/office/" + order);
     new BrowserOffice(page).more("Send tickets again");
-    page.getByText("always gets a new link and new codes").waitFor();
+    page.locator("dialog").getByLabel("Email").fill("corrected@orders.example");
+    page.getByText("Tickets and vouchers get new codes").waitFor();
     page.context().close();
   }
 
