@@ -59,11 +59,11 @@ tests:
       - { series: 'jvm_gc_max_data_size_bytes{job="usher", instance="n1"}', values: '100x120' }
       - { series: 'usher_grpc_errors_total{job="usher", instance="n1", reason="INTERNAL"}', values: '0x110 1x10' }
       - { series: 'usher_grpc_errors_total{job="usher", instance="n1", reason="OVERLOADED"}', values: '0+30x120' }
-      - series: 'usher_grpc_requests_seconds_bucket{job="usher", method="usher.booking.v1.BookingService/CreateBooking", le="5"}'
+      - series: 'usher_grpc_requests_seconds_bucket{job="usher", method="usher.order.v1.OrderService/CreateOrder", le="5"}'
         values: '0+90x120'
-      - series: 'usher_grpc_requests_seconds_bucket{job="usher", method="usher.booking.v1.BookingService/CreateBooking", le="10"}'
+      - series: 'usher_grpc_requests_seconds_bucket{job="usher", method="usher.order.v1.OrderService/CreateOrder", le="10"}'
         values: '0+100x120'
-      - series: 'usher_grpc_requests_seconds_bucket{job="usher", method="usher.booking.v1.BookingService/CreateBooking", le="+Inf"}'
+      - series: 'usher_grpc_requests_seconds_bucket{job="usher", method="usher.order.v1.OrderService/CreateOrder", le="+Inf"}'
         values: '0+100x120'
       - { series: 'usher_provider_requests_seconds_count{job="usher", status="200"}', values: '0+90x120' }
       - { series: 'usher_provider_requests_seconds_count{job="usher", status="503"}', values: '0+10x120' }

@@ -102,12 +102,13 @@ groups:
 
       - alert: UsherBookingsSlow
         expr: |
-          histogram_quantile(0.99, sum by (job, le) (
-            rate(usher_grpc_requests_seconds_bucket{method="usher.booking.v1.BookingService/CreateBooking"}[5m]))) > 5
+          histogram_quantile(0.99, sum by (job, method, le) (rate(usher_grpc_requests_seconds_bucket{
+            method=~".*/(CreateBooking|CreateOrder|PayReservation|SendMessage|ExchangeTickets|ChangeNight|SellTickets|SellOrder|PayBooking|PayOrder|Settle)"
+          }[5m]))) > 5
         for: 5m
         labels: { severity: ticket }
         annotations:
-          summary: "1 % of the bookings take over {{ $value | humanizeDuration }}."
+          summary: "1 % of the calls of {{ $labels.method }} take over {{ $value | humanizeDuration }}."
           runbook_url: docs/runbook.md#usherbookingsslow
 
       - alert: UsherProviderFails

@@ -36,6 +36,7 @@ import {
   nameOfCustomer,
   OtherAddress,
 } from './customer-field.js';
+import { Refusals } from './customer-refusals.js';
 import { c } from './customer-words.js';
 import { FoundOrders } from './order-parts.js';
 import { o } from './order-words.js';
@@ -134,6 +135,7 @@ function CustomerFile({ file, onDone, onErased }) {
       ${(others.length > 0 || open.length === 0) && html`<${Bookings} title=${b.bookings} rows=${others} email=${customer.email} />`}
       ${orders && html`<${Card} title=${o.orders}><${FoundOrders} orders=${orders} email=${customer.email} /><//>`}
       ${vouchers.length > 0 && html`<${Vouchers} vouchers=${vouchers} />`}
+      <${Refusals} name=${customer.name} />
       <${Duplicates} ...${file} onDone=${onDone}
         onMerge=${(/** @type {Customer=} */ other) => setDialog(html`<${MergeDialog} ...${props} other=${other} />`)} />
       ${!hasRole('OPERATOR') && html`<p class="hint">${c.onlyOperator}</p>`}

@@ -7,7 +7,10 @@ import type { Money } from './words.js';
 type Seat = NonNullable<SeatingPlanJson['seats']>[number];
 
 export class Sale {
-  constructor(name: string, options?: { isPublic?: boolean; isLive?: boolean; hasPublicEvent?: boolean; prices?: EventJson['prices'] });
+  constructor(
+    name: string,
+    options?: { isPublic?: boolean; isLive?: boolean; hasPublicEvent?: boolean; prices?: EventJson['prices'] },
+  );
   name: string;
   ready: Promise<Sale>;
   event: EventJson;

@@ -3,6 +3,8 @@ package dev.usher;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.usher.api.policy.v1.Policy;
+import dev.usher.grpc.policy.MethodPolicy;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -33,6 +35,23 @@ class MonitoringFilesTest {
       assertThat(used).isNotEmpty();
       assertThat(documented).as("metrics of %s", file).containsAll(used);
     }
+  }
+
+  @Test
+  void alertAndDashboardTimeEveryMethodThatPays() throws IOException {
+    var listed = find("method=~\\\\?\"\\.\\*/\\(([\\w|]+)\\)", ALERTS);
+    assertThat(find("method=~\\\\?\"\\.\\*/\\(([\\w|]+)\\)", DASHBOARD))
+        .isEqualTo(listed)
+        .hasSize(1);
+    var names = List.of(listed.getFirst().split("\\|"));
+    var methods = MethodPolicy.all();
+    assertThat(methods).extracting(each -> each.method().getName()).containsAll(names);
+    assertThat(methods)
+        .filteredOn(each -> each.declared().getLine() == Policy.Line.LINE_PAYMENT)
+        .extracting(each -> each.method().getName())
+        .filteredOn(name -> !name.equals("CreatePaymentMethod"))
+        .isNotEmpty()
+        .isSubsetOf(names);
   }
 
   /** Skipped where Prometheus is not installed. */

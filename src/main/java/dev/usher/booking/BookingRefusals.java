@@ -1,6 +1,7 @@
 package dev.usher.booking;
 
 import dev.usher.error.ErrorReason;
+import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.stripe.StripeCurrency;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.RefusalDetail;
@@ -77,6 +78,12 @@ public final class BookingRefusals {
             declineCode,
             "wayToPay",
             way.id());
+  }
+
+  /** Returns the refusal of a payment that the provider lists as declined. */
+  public static Refusal declined(PaymentProvider.Payment payment) {
+    var code = payment.declineCode().orElse("generic_decline");
+    return declined(payment.way(), code, declinedMessage(code));
   }
 
   static Refusal declined(String declineCode, String message) {

@@ -9,6 +9,7 @@ import dev.usher.booking.BookingTerms.BookingIntent;
 import dev.usher.booking.SagaStep.StepKind;
 import dev.usher.environment.Backoff;
 import dev.usher.environment.trace.TraceContext;
+import dev.usher.seats.LoggedBookings;
 import dev.usher.seats.proto.BookingRecord;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -272,7 +273,10 @@ public final class BookingSaga {
             () ->
                 TraceContext.logged(
                     step.action().run(paymentChanged),
-                    (line, next) -> line.setNextStep(next.kind().name()))),
+                    (line, next) -> {
+                      LoggedBookings.add(line, step.terms().eventId(), step.terms().bookingId());
+                      line.setNextStep(next.kind().name());
+                    })),
         (next, failure) -> {
           if (failure != null) {
             throw new IllegalStateException("step " + step.kind() + " must not fail", failure);

@@ -21,6 +21,7 @@ import dev.usher.grpc.policy.ClosedCalls;
 import dev.usher.grpc.policy.MethodPolicy;
 import dev.usher.replica.GroupUnavailableException;
 import dev.usher.replica.ReplayWait;
+import dev.usher.seats.LoggedBookings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -114,11 +115,12 @@ public final class CallAuthorizer {
     if (field != null && request.getField(field) instanceof String id && !id.isEmpty()) {
       line.setRequestId(id);
     }
+    LoggedBookings.addAll(line, request);
     return run(policy, request, metadata, body)
         .handle(
             (response, failure) -> {
               if (failure == null) {
-                logState(line, response);
+                logResponse(line, response);
                 return response;
               }
               var cause = ExceptionMapper.unwrap(failure);
@@ -131,8 +133,9 @@ public final class CallAuthorizer {
   }
 
   /** A call that succeeds may return a booking whose payment is still open. */
-  private static void logState(LogLine line, Object response) {
+  private static void logResponse(LogLine line, Object response) {
     if (response instanceof Message message) {
+      LoggedBookings.addAll(line, message);
       var field = message.getDescriptorForType().findFieldByName("state");
       if (field != null && message.getField(field) instanceof EnumValueDescriptor state) {
         line.add("state", state.getName());

@@ -213,6 +213,8 @@ public enum ClusterFeature {
   STAND_INS(ClusterVersion.V11),
   /** A person's own change of the second factor ends their other sessions. */
   KEPT_SESSIONS(ClusterVersion.V11),
+  /** A seat group counts its sales and refusals. */
+  SALES_COUNTS(ClusterVersion.V11),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

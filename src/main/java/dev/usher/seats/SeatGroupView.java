@@ -23,6 +23,7 @@ import dev.usher.seats.proto.PriceRecord;
 import dev.usher.seats.proto.PromoCodeStatus;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.ReissueTickets;
+import dev.usher.seats.proto.SalesCount;
 import dev.usher.seats.proto.SeatAccess;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
@@ -139,6 +140,12 @@ public interface SeatGroupView {
   /** Why a booking can never be committed; empty unless it is rejected or fenced. */
   Optional<Refusal> refusal(String eventId, String bookingId);
 
+  /** A user's rejected bookings and orders, from the one that changed last. */
+  List<BookingRecord> refusedOf(String userId, int limit);
+
+  /** A user's holds that have ended without a booking, from the one that ended last. */
+  List<HoldRecord> endedHoldsOf(String userId, int limit);
+
   /** The booking with this id, at any event of the group, unless it was rejected or fenced. */
   Optional<BookingRecord> findSoldBooking(String bookingId);
 
@@ -252,6 +259,9 @@ public interface SeatGroupView {
   ExchangeView exchanges();
 
   OrderView orders();
+
+  /** What this group has sold and refused, for metrics. */
+  List<SalesCount> salesCounts();
 
   /** Number of rows by table, for metrics. */
   Map<String, Integer> tableSizes();

@@ -119,8 +119,10 @@ public final class SeatGroups {
     if (command.hasRecordCapture()) {
       var batcher = captures.get(indexOf(OPTIONS.targetId(command)));
       var capture = new CaptureRequest(command.getRecordCapture(), timeout);
-      return TraceContext.waitFor("raft propose", "batch", () -> batcher.submit(capture))
-          .exceptionally(failure -> new SeatOutcome.Unknown());
+      return TraceContext.logged(
+          TraceContext.waitFor("raft propose", "batch", () -> batcher.submit(capture))
+              .exceptionally(failure -> new SeatOutcome.Unknown()),
+          (line, outcome) -> LoggedBookings.addAll(line, command));
     }
     return propose(groupOf(command), requestKey, command, timeout);
   }
@@ -138,7 +140,14 @@ public final class SeatGroups {
         SeatCommandOptions.isIdempotent(command)
             ? Proposal.idempotent(Bytes.wrap(bytes))
             : new Proposal(requestKey, fingerprint(command, bytes), Bytes.wrap(bytes));
-    return CommandVersions.propose(group, command, proposal, timeout).thenApply(SeatGroups::decode);
+    return TraceContext.logged(
+        CommandVersions.propose(group, command, proposal, timeout).thenApply(SeatGroups::decode),
+        (line, outcome) -> {
+          LoggedBookings.addAll(line, command);
+          if (outcome instanceof SeatOutcome.Applied applied) {
+            LoggedBookings.addAll(line, applied.done());
+          }
+        });
   }
 
   /** Proposes an idempotent command to one of {@link #all}. */

@@ -1,6 +1,7 @@
 package dev.usher.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -33,6 +34,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.dhatim.fastexcel.reader.ReadableWorkbook;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +44,7 @@ class ReportsIT {
   private static final String TITLE = "=Intendanz <b>&";
   private static final String BUYER = "Øystein Küppersbusch";
   private static final String EMAIL = "kueppersbusch@reports.example";
+  private static final String THIEF = "thief@reports.example";
 
   @Test
   void aBookingIsFoundChangedAndCounted(EndToEndFixture fixture) throws Exception {
@@ -83,19 +86,13 @@ class ReportsIT {
     office.link("Outbox").click();
     page.getByText("To be tried later").waitFor();
     office.assertAccessible();
-    new TextClient(buyer.client())
-        .call(
-            "TransferTicket",
-            "name: '%s' seats: '%s' email: 'thief-%s'",
-            booking.getName(),
-            changed.getSeats(0),
-            EMAIL);
-    mergeExportAndEraseTheBuyer(office, fixture, booking);
+    mergeExportAndEraseTheBuyer(office, fixture, booking, buyAndSendOn(fixture, buyer));
     assertThat(scriptErrors).isEmpty();
   }
 
   private static void mergeExportAndEraseTheBuyer(
-      BrowserOffice office, EndToEndFixture fixture, Booking booking) throws IOException {
+      BrowserOffice office, EndToEndFixture fixture, Booking booking, Booking sentOn)
+      throws IOException {
     var page = office.page();
     new TextClient(fixture.sale().operator())
         .call(
@@ -134,6 +131,12 @@ class ReportsIT {
     page.locator("dialog button.primary").click();
     page.getByText("The account is given back").waitFor();
     takeBackWhatTheThiefHasSentOn(office);
+    new TextClient(fixture.sale().operator())
+        .call("CancelBooking", "name: '%s' reason: 'ill'", sentOn.getName());
+    fixture.awaitSettlements();
+    page.locator("button[name=refusals]").click();
+    page.getByText("Somebody else had the seats first").waitFor();
+    office.assertAccessible();
     var export = page.waitForDownload(() -> office.button("Export").click());
     assertThat(Files.readString(export.path())).contains(EMAIL, "Aisle seat", booking.getName());
 
@@ -144,16 +147,34 @@ class ReportsIT {
     office.assertAccessible();
   }
 
+  /** The buyer also asks for the same seat again, and is refused. */
+  private static Booking buyAndSendOn(EndToEndFixture fixture, Buyer buyer) {
+    var seat = "events/reports/seats/stalls-d-9";
+    Supplier<Booking> buy =
+        () ->
+            buyer
+                .client()
+                .call(
+                    BookingServiceGrpc.getCreateBookingMethod(),
+                    buyer.bookingRequest("events/reports", seat));
+    var bought = fixture.confirmed(buyer, buy.get());
+    assertThatThrownBy(buy::get).hasMessageContaining("No longer free");
+    new TextClient(buyer.client())
+        .call(
+            "TransferTicket", "name: '%s' seats: '%s' email: '%s'", bought.getName(), seat, THIEF);
+    return bought;
+  }
+
   /** The step opens beside the list, and needs no further choice. */
   private static void takeBackWhatTheThiefHasSentOn(BrowserOffice office) {
     var list = office.page();
     list.getByText("Check these too").waitFor();
     office.assertAccessible();
     try (var step = list.waitForPopup(() -> list.locator("dialog a[href$=take-back]").click())) {
-      step.locator("dialog").getByText("sent to thief-" + EMAIL).waitFor();
+      step.locator("dialog").getByText("sent to " + THIEF).waitFor();
       new BrowserOffice(step).confirm("Issue new codes");
       step.locator("table")
-          .getByText("sent to thief-")
+          .getByText("sent to " + THIEF)
           .waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.DETACHED));
     }
     list.keyboard().press("Escape");

@@ -8,6 +8,8 @@ import dev.usher.environment.trace.CallLog;
 import dev.usher.grpc.testing.ApiScene;
 import dev.usher.grpc.testing.EdgeFixture;
 import dev.usher.grpc.testing.GrpcTestClient;
+import dev.usher.ticket.BookingName;
+import dev.usher.ticket.BookingNumber;
 import io.grpc.Metadata;
 import io.grpc.StatusRuntimeException;
 import java.nio.file.Path;
@@ -90,6 +92,67 @@ class CallLogTest {
     assertThat(storyOf(book("ok"))).singleElement().asString().endsWith("outcome=SESSION_EXPIRED");
   }
 
+  /**
+   * Returns the calls and steps that one search finds, whether for the name, the id or the number.
+   */
+  private List<String> storyOf(String name) {
+    var ids = BookingName.parse(name).orElseThrow();
+    var story = log.grep(name);
+    assertThat(log.grep(BookingNumber.of(ids.eventId(), ids.bookingId()))).isEqualTo(story);
+    assertThat(log.grep(ids.bookingId())).isEqualTo(story);
+    return story.stream().map(line -> line.split("[= ]")[1]).toList();
+  }
+
+  @Test
+  void aPartOfAnOrderFindsTheOrdersSteps() {
+    var part =
+        scene.field(
+            "owner",
+            "CreateOrder parts.booking",
+            "items { holds: '$hold' } payment_method: '$card' request_id: 'basket'");
+
+    assertThat(storyOf(part)).containsSubsequence("CHECK", "AUTHORIZE", "COMMIT", "CreateOrder");
+  }
+
+  @Test
+  void aDeclinedOrderIsFoundByItsNumberAndItsParts() {
+    var order =
+        "items { holds: '$hold' } provider_payment_method: 'pm_card_chargeCustomerFail' request_id:"
+            + " 'o'";
+    assertThat(scene.reason("owner", "CreateOrder", order)).isEqualTo("PAYMENT_DECLINED");
+
+    assertThat(log.lines())
+        .filteredOn(line -> line.contains("call=CreateOrder") || line.contains("step=AUTHORIZE"))
+        .hasSize(2)
+        .allMatch(line -> line.contains("orders/o") && line.contains("/bookings/b"));
+  }
+
+  @Test
+  void whatHappensToABookingLaterIsInItsStory() {
+    var sale = scene.get("$sale");
+    scene.get("$owed");
+    var booking = scene.get("$booking");
+    var exchange =
+        scene.field(
+            "clerk",
+            "ExchangeTickets new_booking.name",
+            "name: '$booking' new_event: '$otherEvent' choice { best_available { count: 1 } }"
+                + " request_id: 'x$n'");
+
+    assertThat(storyOf(sale)).containsExactly("SellTickets", "CancelBooking");
+    assertThat(storyOf(booking)).containsSubsequence("COMMIT", "CreateBooking", "ExchangeTickets");
+    assertThat(storyOf(exchange)).containsExactly("ExchangeTickets");
+  }
+
+  @Test
+  void aScanIsFoundThoughItsRequestHasOnlyACode() {
+    scene.call("GATE", "RedeemTicket", "event: '$event' code: '$ticketCode'");
+    assertThat(scene.reason("GATE", "RedeemTicket", "event: '$event' code: '$ticketCode'"))
+        .isEqualTo("TICKET_ALREADY_REDEEMED");
+
+    assertThat(storyOf(scene.get("$booking"))).endsWith("RedeemTicket", "RedeemTicket");
+  }
+
   @Test
   void anErrorNamesNoIdUnlessCallsAreLogged() {
     log.close();
@@ -116,6 +179,7 @@ class CallLogTest {
         .allMatch(
             Pattern.compile(
                     "trace_id=[0-9a-f]{32} request=[0-9a-f]{12} (booking=b[0-9a-f]{32}"
+                        + " )?(concerns=events/[a-z0-9-]+/bookings/b[0-9a-f]{32}:[0-9A-Z-]{9}"
                         + " )?(call|step)=[A-Za-z]+ (session=valid )?(state=[A-Z_]+"
                         + " )?outcome=[A-Za-z_]+ (next=[A-Z]+ )?ms=\\d+")
                 .asMatchPredicate());

@@ -1,5 +1,6 @@
 package dev.usher.booking.recovery;
 
+import dev.usher.environment.trace.TraceContext;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -131,11 +132,23 @@ public final class RecoveryActor extends AbstractBehavior<RecoveryActor.Command>
       }
     }
 
+    /** At DEBUG each try has a line, which names the bookings that its commands concern. */
+    private CompletionStage<Boolean> complete(T item) {
+      return TraceContext.current()
+          .step(
+              task.getClass().getSimpleName(),
+              "",
+              () ->
+                  TraceContext.logged(
+                      task.complete(item),
+                      (line, isDone) -> line.setOutcome(isDone ? "Done" : "NotDone")));
+    }
+
     private void completeDue() {
       for (var item : schedule.takeDue()) {
         getContext()
             .pipeToSelf(
-                started(() -> task.complete(item)),
+                started(() -> complete(item)),
                 (completed, failure) ->
                     new Continue(
                         () -> {

@@ -16,9 +16,10 @@ public final class CustomerCommands {
   public static CommandGroup group() {
     return CommandGroup.of(
         "customer",
-        "Import and export the address file.",
+        "Import and export the address file, and explain a buyer's refusals.",
         new ImportCustomerListCommand(),
-        new Export());
+        new Export(),
+        new RefusalsCommand());
   }
 
   @Command(

@@ -4,7 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.hash.Hashing;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -26,9 +29,14 @@ public final class LogLine {
 
   private static final Logger log = LoggerFactory.getLogger(LOGGER);
   private static final Pattern WORD = Pattern.compile("[A-Za-z0-9_-]{1,64}");
+  private static final Pattern NAME =
+      Pattern.compile("(events/[a-z0-9-]{1,63}/bookings/b|orders/o)[0-9a-f]{32}");
 
   /** Further details are dropped. A call such as an import proposes many entries. */
   private static final int MAX_DETAILS = 16;
+
+  /** Further bookings are dropped. The longest subscription has fewer dates. */
+  private static final int MAX_BOOKINGS = 128;
 
   /** Too few to be masked as a card number. */
   private static final int REQUEST_DIGITS = 12;
@@ -36,13 +44,18 @@ public final class LogLine {
   private final long startNanos = System.nanoTime();
   private final String subject;
   private final List<String> details = new ArrayList<>();
+
+  /** The number of each booking by its name. The lines of a call and of its steps share them. */
+  private final Map<String, String> numbers;
+
   private String request;
   private String booking = "";
   private String outcome;
   private String reason = "";
   private String next = "";
 
-  private LogLine(String subject, String request, String outcome) {
+  private LogLine(String subject, String request, String outcome, Map<String, String> numbers) {
+    this.numbers = numbers;
     this.subject = subject;
     this.request = request;
     this.outcome = outcome;
@@ -54,14 +67,17 @@ public final class LogLine {
 
   /** A call without a request id is known by its trace. */
   static LogLine ofCall(String method, String traceId) {
-    return new LogLine(field("call", method), digest(traceId), "OK");
+    return new LogLine(field("call", method), digest(traceId), "OK", new LinkedHashMap<>());
   }
 
   /**
    * @param call the line of the call that started the saga; null if recovery resumed it
    */
   static LogLine ofStep(@Nullable LogLine call, String kind, String bookingId) {
-    var line = new LogLine(field("step", kind), call == null ? "" : call.request(), "NoAnswer");
+    var line =
+        call == null
+            ? new LogLine(field("step", kind), "", "NoAnswer", new LinkedHashMap<>())
+            : new LogLine(field("step", kind), call.request(), "NoAnswer", call.numbers);
     line.setBooking(bookingId);
     return line;
   }
@@ -73,6 +89,15 @@ public final class LogLine {
 
   public synchronized void setBooking(String bookingId) {
     booking = bookingId;
+  }
+
+  /** Names a booking or order that the call concerns. {@code LoggedBookings} finds them. */
+  public void concerns(String name, String number) {
+    synchronized (numbers) {
+      if (numbers.size() < MAX_BOOKINGS && NAME.matcher(name).matches()) {
+        numbers.put(name, number);
+      }
+    }
   }
 
   public void setOutcome(String name) {
@@ -112,6 +137,7 @@ public final class LogLine {
     long ms = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
     return (field("request", request)
             + field("booking", booking)
+            + names()
             + subject
             + String.join("", details)
             + field("outcome", outcome)
@@ -119,6 +145,14 @@ public final class LogLine {
             + field("next", next))
         + "ms="
         + ms;
+  }
+
+  private String names() {
+    var text = new StringJoiner(",", "concerns=", " ").setEmptyValue("");
+    synchronized (numbers) {
+      numbers.forEach((name, number) -> text.add(name + ":" + number));
+    }
+    return text.toString();
   }
 
   /** Returns the field with a space after it, or nothing if the value is empty. */

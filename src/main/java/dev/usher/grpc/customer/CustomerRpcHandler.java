@@ -27,6 +27,7 @@ import dev.usher.grpc.payment.PaymentMethodRpcHandler;
 import dev.usher.grpc.report.ReportSources;
 import dev.usher.grpc.search.KnownUser;
 import dev.usher.grpc.search.UserIndex;
+import dev.usher.payment.PaymentClient;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.statemachine.ContentEtag;
@@ -48,6 +49,7 @@ public record CustomerRpcHandler(Predicate<User> isUnproved) {
       ReportSources sources,
       UserIndex index,
       PaymentMethodRpcHandler cards,
+      PaymentClient provider,
       Environment environment) {
     var lookUps = new ScanPool(environment, "customers", MAX_WAITING_LOOK_UPS);
     var erasure = new CustomerErasure(cards);
@@ -57,6 +59,9 @@ public record CustomerRpcHandler(Predicate<User> isUnproved) {
     rpcs.unary(
         CustomerServiceGrpc.getGetCustomerMethod(),
         (in, call) -> lookUps.run(() -> new CustomerFiles(sources, this).get(in, call)));
+    rpcs.unary(
+        CustomerServiceGrpc.getListRefusalsMethod(),
+        (in, call) -> new RefusedPurchases(sources, call).list(in, provider));
     rpcs.unary(CustomerServiceGrpc.getSaveCustomerMethod(), this::save);
     rpcs.unary(CustomerServiceGrpc.getMergeCustomerMethod(), this::merge);
     rpcs.unary(CustomerServiceGrpc.getPreviewErasureMethod(), erasure::preview);

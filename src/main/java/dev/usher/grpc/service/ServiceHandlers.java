@@ -167,7 +167,7 @@ final class ServiceHandlers {
     new WebhookGrpcService(deps.webhooks(), environment).register(rpcs);
     new CustomerGrpcService(directory, environment.random()).register(rpcs);
     new CustomerRpcHandler(links::isUnproved)
-        .register(rpcs, reportSources(), userIndex, cards, environment);
+        .register(rpcs, reportSources(), userIndex, cards, deps.payments().client(), environment);
     rpcs.unary(CustomerServiceGrpc.getEndCustomerLinksMethod(), LinkRevocation::endAllLinks);
     new NewsletterGrpcService(links, signers, clock).register(rpcs);
     CatalogGrpcService.register(rpcs, clock, ticketCodes, uploads);

@@ -9,6 +9,7 @@ import dev.usher.replica.Replica;
 import dev.usher.replica.cluster.ReplicaNode;
 import dev.usher.seats.SeatGroupView.SettlementBacklog;
 import dev.usher.seats.SeatGroupView.SettlementKind;
+import dev.usher.seats.proto.SalesCount;
 import dev.usher.tls.TlsCredentials;
 import dev.usher.upgrade.OldMetrics;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -68,6 +69,7 @@ public final class Metrics implements AutoCloseable {
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
   private final JvmGcMetrics gc = new JvmGcMetrics();
   private final Map<String, MultiGauge> gauges = new HashMap<>();
+  private final SalesMetrics sales = new SalesMetrics(registry);
   private final ExecutorService scraper =
       new ThreadPoolExecutor(
           0,
@@ -165,6 +167,7 @@ public final class Metrics implements AutoCloseable {
       } catch (IllegalStateException e) {
         log.warn("metrics incomplete: cause={}", e.getMessage());
         gauges.values().forEach(gauge -> gauge.register(List.of(), true));
+        sales.show(Map.of());
       }
     }
     return OldMetrics.addTo(registry.scrape());
@@ -216,6 +219,18 @@ public final class Metrics implements AutoCloseable {
             .toList());
     sampleTables(replication);
     sampleSettlements(replication, nowMs);
+    sampleSales(replication);
+  }
+
+  /** A node that replays its log has lower counts than before, which would look like new sales. */
+  private void sampleSales(ReplicatedGroups replication) {
+    var counts = new HashMap<GroupId, List<SalesCount>>();
+    if (ready.getAsBoolean()) {
+      for (var seats : replication.seats()) {
+        counts.put(seats.group(), await(seats.readStale(view -> view.salesCounts()), "sales"));
+      }
+    }
+    sales.show(counts);
   }
 
   private void sampleTables(ReplicatedGroups replication) {

@@ -1,5 +1,7 @@
 package dev.usher.seats.core;
 
+import com.google.common.collect.MultimapBuilder;
+import com.google.common.collect.SetMultimap;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
@@ -140,6 +142,8 @@ public final class BookingTable {
   private final Map<String, ResourceKey> soldById = new HashMap<>();
   // Of all rows. A user gets tickets of one booking, as a rule.
   private final Map<String, TreeSet<ResourceKey>> byRecipient = new HashMap<>();
+  private final SetMultimap<String, Row> refusedByUser =
+      MultimapBuilder.hashKeys().treeSetValues(BY_LAST_CHANGE.reversed()).build();
   private final SettlementIndex settlements =
       new SettlementIndex(this::get, key -> row(key).open().pendingSinceMs(), this::sharedKeyOf);
   private final TimedQueue<ResourceKey> purgeQueue = new TimedQueue<>();
@@ -211,6 +215,11 @@ public final class BookingTable {
 
   public Optional<Refusal> refusal(ResourceKey key) {
     return Optional.ofNullable(rows.get(key)).flatMap(row -> row.open().refusal());
+  }
+
+  /** A user's rejected and fenced bookings, from the one that changed last. */
+  public Stream<BookingRecord> refusedOf(String userId) {
+    return refusedByUser.get(userId).stream().map(Row::booking);
   }
 
   public List<BookingRecord> bookingsOf(UserBookingsQuery query) {
@@ -467,6 +476,10 @@ public final class BookingTable {
 
   private void putRow(Row row) {
     var replaced = rows.put(row.key(), row);
+    removeRefused(replaced);
+    if (row.soldRevision() == 0) {
+      refusedByUser.put(row.booking().getUserId(), row);
+    }
     if (replaced != null && replaced.isSettled()) {
       removeSettled(replaced);
     }
@@ -475,6 +488,12 @@ public final class BookingTable {
           .computeIfAbsent(row.key().eventId(), id -> new TreeSet<>(BY_LAST_CHANGE))
           .add(row);
       settledCount++;
+    }
+  }
+
+  private void removeRefused(@Nullable Row row) {
+    if (row != null && row.soldRevision() == 0) {
+      refusedByUser.remove(row.booking().getUserId(), row);
     }
   }
 
@@ -601,7 +620,7 @@ public final class BookingTable {
   }
 
   private void purge(ResourceKey key) {
-    rows.remove(key);
+    removeRefused(rows.remove(key));
     settlements.purged(key);
   }
 
@@ -690,6 +709,7 @@ public final class BookingTable {
     settledCount = 0;
     byUser.clear();
     byRecipient.clear();
+    refusedByUser.clear();
     soldById.clear();
     settlements.clear();
     purgeQueue.clear();

@@ -46,6 +46,7 @@ import dev.usher.seats.proto.ShiftTotals;
 import dev.usher.seats.proto.StaffAction;
 import dev.usher.seats.sale.AttemptTable;
 import dev.usher.seats.sale.BookingRejections;
+import dev.usher.seats.sale.SalesCounts;
 import dev.usher.upgrade.OlderDueDates;
 import java.util.List;
 import java.util.Optional;
@@ -168,7 +169,9 @@ final class CounterHandler implements CounterView {
                             : Optional.empty())
                 .or(() -> check(timeMs, booking, terms, openMinor));
     if (refusal.isPresent()) {
-      rejections.reject(index, timeMs, order, List.of(), refusal.get());
+      var channel =
+          exchange.isPresent() ? SalesCounts.Channel.EXCHANGE : SalesCounts.Channel.COUNTER;
+      rejections.reject(index, timeMs, order, List.of(), refusal.get(), channel);
       return SeatResults.refused(refusal.get());
     }
     seats.book(index, hold, order.getBookingId());

@@ -29,6 +29,7 @@ public final class HoldTable {
   private final RowTable<ResourceKey, HoldRecord>.Sums<String> guestSeats;
   private final RowTable<ResourceKey, HoldRecord>.Sums<Long> promoSeats;
   private final RowTable<ResourceKey, HoldRecord> ended;
+  private final RowTable<ResourceKey, HoldRecord>.Index<String> endedByUser;
   private final RowTable<ResourceKey, HoldRecord>.Deadlines purges;
 
   HoldTable(Tables tables, EventTable events) {
@@ -61,6 +62,7 @@ public final class HoldTable {
             HoldRecord.parser(),
             HoldTable::keyOf,
             Tables.Limit.ofRows(SeatLimits.MAX_EXPIRED_HOLDS));
+    endedByUser = ended.index(HoldRecord::getUserId);
     purges =
         ended.deadlines(
             hold -> hold.getExpireTimeMillis() + SeatLimits.EXPIRED_HOLD_RETENTION.toMillis());
@@ -77,6 +79,10 @@ public final class HoldTable {
 
   public Optional<HoldRecord> findEnded(ResourceKey key) {
     return ended.find(key);
+  }
+
+  public Stream<HoldRecord> endedOf(String userId) {
+    return endedByUser.find(userId);
   }
 
   public List<HoldRecord> ofUser(String userId) {

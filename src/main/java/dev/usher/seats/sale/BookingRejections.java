@@ -26,11 +26,14 @@ public final class BookingRejections {
   private final HoldHandler holds;
   private final BookingTable bookings;
   private final AttemptTable attempts;
+  private final SalesCounts counts;
 
-  BookingRejections(HoldHandler holds, BookingTable bookings, AttemptTable attempts) {
+  BookingRejections(
+      HoldHandler holds, BookingTable bookings, AttemptTable attempts, SalesCounts counts) {
     this.holds = holds;
     this.bookings = bookings;
     this.attempts = attempts;
+    this.counts = counts;
   }
 
   /**
@@ -71,6 +74,19 @@ public final class BookingRejections {
   /** Rejects an order that has no booking yet. The payment that it names is voided. */
   public BookingRecord reject(
       long index, long timeMs, CommitBooking order, List<String> seatIds, Refusal refusal) {
+    return reject(index, timeMs, order, seatIds, refusal, SalesCounts.Channel.ONLINE);
+  }
+
+  /**
+   * @param channel counts the refusal, unless the terms of an open order name another
+   */
+  public BookingRecord reject(
+      long index,
+      long timeMs,
+      CommitBooking order,
+      List<String> seatIds,
+      Refusal refusal,
+      SalesCounts.Channel channel) {
     var attempt = attempts.remove(AttemptTable.keyOf(order));
     var record =
         BookingTable.newRecord(index, timeMs, order)
@@ -97,6 +113,11 @@ public final class BookingRejections {
         });
     var booking = record.build();
     bookings.putRejected(booking, refusal, timeMs);
+    if (!booking.getOrder().getKept()) {
+      counts.refused(
+          booking.hasOrder() ? SalesCounts.Channel.of(booking.getOrder()) : channel,
+          refusal.getReason());
+    }
     return booking;
   }
 

@@ -19,10 +19,12 @@ public record SaleModule(
     AttemptTable attempts,
     AttemptHandler unfinished,
     BookingRejections rejections,
-    CommitBookingHandler commit) {
+    CommitBookingHandler commit,
+    SalesCounts counts) {
   public static SaleModule declare(SeatCore core, EntryHandlers on, HoldHandler holds) {
     var attempts = new AttemptTable(core.tables());
-    var rejections = new BookingRejections(holds, core.bookings(), attempts);
+    var counts = new SalesCounts(core);
+    var rejections = new BookingRejections(holds, core.bookings(), attempts, counts);
     var commit = new CommitBookingHandler(core, holds, attempts, rejections);
     var unfinished = new AttemptHandler(holds, core.bookings(), attempts, commit, rejections);
     var guests = new GuestHolds(core.events(), holds, attempts);
@@ -73,6 +75,6 @@ public record SaleModule(
     var resends = new ResendHandler(core.books());
     on.command(CommandCase.RESEND_REFUNDS, SeatCommand::getResendRefunds, resends::resend);
     on.command(CommandCase.CLEAR_REFUND, SeatCommand::getClearRefund, resends::clear);
-    return new SaleModule(attempts, unfinished, rejections, commit);
+    return new SaleModule(attempts, unfinished, rejections, commit, counts);
   }
 }

@@ -30,6 +30,7 @@ import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PromoCodeStatus;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.ReissueTickets;
+import dev.usher.seats.proto.SalesCount;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.TransferTickets;
@@ -37,6 +38,7 @@ import dev.usher.seats.proto.UpdateEvent;
 import dev.usher.seats.proto.WebhookCursor;
 import dev.usher.seats.proto.WishTerms;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -216,6 +218,28 @@ final class SeatGroupReader implements SeatGroupView {
   }
 
   @Override
+  public List<BookingRecord> refusedOf(String userId, int limit) {
+    return core.bookings()
+        .refusedOf(userId)
+        .filter(each -> !each.getOrder().getKept())
+        .limit(limit)
+        .toList();
+  }
+
+  @Override
+  public List<HoldRecord> endedHoldsOf(String userId, int limit) {
+    return modules
+        .hold
+        .holds()
+        .table()
+        .endedOf(userId)
+        .filter(hold -> !hold.getAtCounter())
+        .sorted(Comparator.comparingLong(HoldRecord::getExpireTimeMillis).reversed())
+        .limit(limit)
+        .toList();
+  }
+
+  @Override
   public Optional<BookingRecord> booking(String eventId, String bookingId) {
     return core.bookings().find(new ResourceKey(eventId, bookingId)).map(core.books()::upgraded);
   }
@@ -371,6 +395,11 @@ final class SeatGroupReader implements SeatGroupView {
   @Override
   public LedgerView ledger() {
     return core.ledger();
+  }
+
+  @Override
+  public List<SalesCount> salesCounts() {
+    return modules.sale.counts().all();
   }
 
   @Override

@@ -42,7 +42,7 @@ public final class CallLog extends AppenderBase<ILoggingEvent> implements AutoCl
   public List<String> grep(String text) {
     return lines().stream()
         .filter(line -> line.contains(text))
-        .map(line -> line.replaceAll("(trace_id|request|booking)=\\w+ | ms=\\d+$", ""))
+        .map(line -> line.replaceAll("(trace_id|request|booking|concerns)=\\S+ | ms=\\d+$", ""))
         .toList();
   }
 

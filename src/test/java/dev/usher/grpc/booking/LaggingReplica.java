@@ -28,6 +28,7 @@ import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PromoCodeStatus;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.ReissueTickets;
+import dev.usher.seats.proto.SalesCount;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.TransferTickets;
@@ -363,6 +364,21 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     @Override
     public Map<SettlementKind, SettlementBacklog> settlementBacklog() {
       return empty ? Map.of() : now.settlementBacklog();
+    }
+
+    @Override
+    public List<SalesCount> salesCounts() {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public List<BookingRecord> refusedOf(String userId, int limit) {
+      throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public List<HoldRecord> endedHoldsOf(String userId, int limit) {
+      throw new UnsupportedOperationException();
     }
 
     @Override

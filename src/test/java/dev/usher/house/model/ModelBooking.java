@@ -392,6 +392,14 @@ public final class ModelBooking extends ModelPayer {
     paidBackOtherwise(amount);
   }
 
+  /** Returns the label under which its sale is counted. */
+  public String channel() {
+    if (purchase.isExchange) {
+      return "exchange";
+    }
+    return isOnline() ? "online" : "counter";
+  }
+
   public boolean isImported() {
     return purchase.channel == ModelPurchase.Channel.IMPORT;
   }

@@ -170,7 +170,27 @@ final class Auditor {
     Expect.equal(
         house.cluster.provider().breachesOfContract(), Set.of(), "what Stripe's API does not have");
     house.cluster.requireEqualReplicas();
+    compareCounts();
     return ledger();
+  }
+
+  /** Repetitions, crashes and restores must not count a sale twice, or leave one out. */
+  private void compareCounts() {
+    var counted = new TreeMap<String, Long>();
+    for (var count : house.cluster.salesCounts()) {
+      if (count.getReason().isEmpty() && count.getBookings() > 0) {
+        counted.merge(count.getChannel() + " bookings", count.getBookings(), Long::sum);
+        counted.merge(count.getChannel() + " tickets", count.getTickets(), Long::sum);
+      }
+    }
+    var sold = new TreeMap<String, Long>();
+    for (var booking : model.bookings()) {
+      if (booking.isPaid() && !booking.isImported()) {
+        sold.merge(booking.channel() + " bookings", 1L, Long::sum);
+        sold.merge(booking.channel() + " tickets", (long) booking.tickets().size(), Long::sum);
+      }
+    }
+    Expect.equal(counted, sold, "the counts of sales");
   }
 
   private void compareBookings() {

@@ -14,6 +14,8 @@ import dev.usher.api.customer.v1.EndCustomerLinksRequest;
 import dev.usher.api.customer.v1.EraseCustomerRequest;
 import dev.usher.api.customer.v1.Erasure;
 import dev.usher.api.customer.v1.GetCustomerRequest;
+import dev.usher.api.customer.v1.ListRefusalsRequest;
+import dev.usher.api.customer.v1.ListRefusalsResponse;
 import dev.usher.api.customer.v1.MergeCustomerRequest;
 import dev.usher.api.customer.v1.PreviewErasureRequest;
 import dev.usher.api.customer.v1.SaveCustomerRequest;
@@ -235,6 +237,18 @@ record CustomerClerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, Ap
                         : Reached.ADDRESS_OF_A_CUSTOMER_IS_CORRECTED);
               });
         });
+  }
+
+  /** A buyer asks why a purchase has failed. No sale may be among the answers. */
+  void explainRefusals(Patron buyer) {
+    ListRefusalsResponse answer =
+        clerk.call(ListRefusalsRequest.newBuilder().setParent(buyer.user));
+    for (var refused : answer.getRefusalsList()) {
+      Expect.that(
+          house.model.booking(refused.getName()).filter(ModelBooking::isPaid).isEmpty(),
+          "%s is sold, and listed as refused",
+          refused.getName());
+    }
   }
 
   /** A customer opens an account at the saved address, and takes the purchases to a new one. */

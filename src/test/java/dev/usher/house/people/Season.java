@@ -122,6 +122,7 @@ public final class Season {
         new Errand(customers::correctTelephone, 1, 2, 1),
         new Errand(customers::correctAddress, 1, 2, 1),
         new Errand(customers::moveWithAccount, 1, 2, 1),
+        new Errand(() -> patrons.withAccount(customers::explainRefusals), 1, 1, 1),
         new Errand(customers::endLinks, 2, 2, 2),
         new Errand(customers::merge, 2, 2, 1),
         new Errand(customers::erase, 0, 1, 2),

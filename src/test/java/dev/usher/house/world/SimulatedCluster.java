@@ -18,6 +18,7 @@ import dev.usher.raft.HistoryId;
 import dev.usher.raft.LogEntry;
 import dev.usher.raft.NodeId;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.proto.SalesCount;
 import dev.usher.seats.state.SeatGroupState;
 import dev.usher.seats.storage.ScratchFile;
 import dev.usher.upload.Uploads;
@@ -387,6 +388,11 @@ public final class SimulatedCluster implements AutoCloseable {
   }
 
   /** While it {@link #isWhole}. */
+  /** Returns the counts of all seat groups. Call it after {@link #requireEqualReplicas}. */
+  public List<SalesCount> salesCounts() {
+    return seats.stream().flatMap(group -> group.anyView().salesCounts().stream()).toList();
+  }
+
   public void requireEqualReplicas() {
     groups().forEach(SimulatedGroup::requireEqualReplicas);
   }

@@ -157,6 +157,10 @@ public final class SimulatedGroup<V> {
     elect();
   }
 
+  V anyView() {
+    return members.values().iterator().next().host.view();
+  }
+
   /** Fails unless all replicas have the same state once they have applied the log. */
   void requireEqualReplicas() {
     members.values().forEach(Member::catchUp);
