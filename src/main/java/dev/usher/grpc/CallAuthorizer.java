@@ -168,7 +168,8 @@ public final class CallAuthorizer {
                         request,
                         call,
                         () -> whileLinkHolds(policy, request, metadata, call, body.apply(call)));
-                return withDeadline(counted(call, work), deadline, lateError);
+                var answer = HiddenDrafts.hide(policy, request, call, work);
+                return withDeadline(counted(call, answer), deadline, lateError);
               });
     } catch (ApiErrors.CallException e) {
       return CompletableFuture.failedFuture(e);
