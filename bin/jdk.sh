@@ -61,16 +61,20 @@ find_jdk() {
 # True if the jar (or TESTS_JAR, if set) is missing or older than its sources.
 jar_is_stale() {
   is_stale "$JAR" "$HOME_DIR/src/main" "$HOME_DIR/conf/venues" && return 0
-  [ -n "${TESTS_JAR:-}" ] && is_stale "$TESTS_JAR" "$HOME_DIR/src/main" "$HOME_DIR/src/test/java"
+  [ -n "${TESTS_JAR:-}" ] || return 1
+  # The build fetches this library of the simulator last, after it has packed the jars.
+  [ -f "$HOME_DIR/target/stripe-java.jar" ] || return 0
+  is_stale "$TESTS_JAR" "$HOME_DIR/src/main" "$HOME_DIR/src/test/java"
 }
 
-# True if the jar $1 is missing, or a file in the following directories is newer than the jar and its
-# last check. The last check is the time of $1.checked, because the JVM rejects an AOT cache if the
+# True if the jar $1 is missing, its last build broke off, or a file in the following directories is newer than the jar
+# and its last check. The last check is the time of $1.checked, because the JVM rejects an AOT cache if the
 # modification time of its jar has changed.
 is_stale() {
   local jar=$1 built=$1
   [ -f "$jar" ] || return 0
   [ -d "$HOME_DIR/src/main" ] || return 1
+  [ -e "$jar.begun" ] && [ ! -e "$jar.checked" ] && return 0
   [ "$jar.checked" -nt "$jar" ] && built=$jar.checked
   [ "$HOME_DIR/pom.xml" -nt "$built" ] && return 0
   [ "$HOME_DIR/conf/usher.conf" -nt "$built" ] && return 0
@@ -95,6 +99,9 @@ build_jar() {
   # -DskipTests compiles them and runs none.
   [ -n "${TESTS_JAR:-}" ] && skip=-DskipTests
   echo "usher: building $JAR" >&2
+  # A build that fails or is killed leaves a jar that was begun and is not checked.
+  touch "$JAR.begun" ${TESTS_JAR:+"$TESTS_JAR.begun"}
+  rm -f "$JAR.checked" ${TESTS_JAR:+"$TESTS_JAR.checked"}
   if ! (set -o pipefail && maven "$skip" package 2>&1 | tee "$log" | show_steps >&2); then
     tail -n 40 "$log" >&2
     echo "usher: build failed; all of Maven's messages are in $log" >&2

@@ -99,6 +99,24 @@ class ScriptsTest {
     assertThat(demo.err()).containsSubsequence("2/4 compiling", "A.java: no ;", "build failed");
   }
 
+  @Test
+  void aBuildThatBrokeOffIsRepeated(@TempDir Path home) throws Exception {
+    checkOut(home, "cd target; touch usher.jar usher-tests.jar stripe-java.jar; test -e ../online");
+    Files.createDirectories(home.resolve("src/main"));
+
+    assertThat(runIn(home, "usher", "simulate").err()).contains("build failed");
+    assertThat(runIn(home, "usher", "demo").err()).contains("build failed");
+
+    Files.createFile(home.resolve("online"));
+    assertThat(runIn(home, "usher", "demo").err()).contains("building");
+    assertThat(runIn(home, "usher", "simulate").err()).contains("building");
+    assertThat(runIn(home, "usher", "simulate").err()).isEmpty();
+
+    Files.delete(home.resolve("target/stripe-java.jar"));
+    assertThat(runIn(home, "usher", "demo").err()).isEmpty();
+    assertThat(runIn(home, "usher", "simulate").err()).contains("building");
+  }
+
   /** The scripts, with a JDK that prints the name of the cache if there is one. */
   private static void checkOut(Path home, String maven) throws Exception {
     for (var script : List.of("usher", "jdk.sh", "start-node.sh")) {
