@@ -238,6 +238,19 @@ public record ClusterLayout(
                 + "/mails");
   }
 
+  /** The nodes' highest time scale, and at least 1. A lower one makes no process start faster. */
+  double timeScale() {
+    double highest = 1;
+    for (var node : nodes) {
+      try {
+        highest = Math.max(highest, parse(node.config()).getDouble("usher.raft.time-scale"));
+      } catch (ConfigException e) {
+        throw invalid(node.config(), e);
+      }
+    }
+    return highest;
+  }
+
   public String operatorPassword() {
     return SecretFiles.read(operatorPasswordFile);
   }

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  * recorded in its pid files. Not thread-safe, except for {@link #close}.
  */
 public final class LocalCluster implements AutoCloseable {
-  /** Default limit for a process to become ready. */
+  /** Default limit for a process that starts to make progress, at a time scale of 1. */
   public static final Duration START_TIMEOUT = Duration.ofSeconds(90);
 
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
@@ -47,7 +47,8 @@ public final class LocalCluster implements AutoCloseable {
   private boolean closed;
 
   /**
-   * @param startTimeout limit for a process to become ready, or to report progress
+   * @param startTimeout limit for a process to become ready, or to make progress. The nodes' time
+   *     scale multiplies it.
    */
   public LocalCluster(ClusterLayout layout, ProcessLauncher launcher, Duration startTimeout) {
     this.layout = layout;
@@ -115,8 +116,9 @@ public final class LocalCluster implements AutoCloseable {
         : ProcessProbe.notReadyReason(process, HealthLevel.READY);
   }
 
+  /** The limit at the nodes' time scale. */
   public Duration startTimeout() {
-    return startTimeout;
+    return Duration.ofMillis(Math.round(startTimeout.toMillis() * layout.timeScale()));
   }
 
   private List<ProcessSpec> start(
@@ -172,7 +174,8 @@ public final class LocalCluster implements AutoCloseable {
       ProcessSpec spec, List<ProcessSpec> all, HealthLevel level, Consumer<String> progress) {
     ProcessHandle process =
         running(spec).orElseThrow(() -> new LocalClusterException(exitedMessage(spec)));
-    var deadline = new StartDeadline(startTimeout);
+    var deadline = new StartDeadline(startTimeout());
+    long begunNanos = System.nanoTime();
     while (true) {
       Optional<String> reason = ProcessProbe.notReadyReason(spec, level);
       if (reason.isEmpty() || reason.get().endsWith(Readiness.REMOVED)) {
@@ -180,11 +183,18 @@ public final class LocalCluster implements AutoCloseable {
       }
       requireRunning(all);
       progress.accept(spec.name() + ": " + reason.get());
-      if (deadline.hasPassed(reason.get(), System.nanoTime())) {
+      // A node may wait for a slower one, so the log files of all count.
+      long logBytes = all.stream().mapToLong(each -> each.log().toFile().length()).sum();
+      long nowNanos = System.nanoTime();
+      if (deadline.hasPassed(reason.get(), logBytes, nowNanos)) {
         throw new LocalClusterException(
             "%s was not ready after %d s: %s. Last lines of %s:%n%s"
                 .formatted(
-                    spec.name(), startTimeout.toSeconds(), reason.get(), spec.log(), tail(spec)));
+                    spec.name(),
+                    Duration.ofNanos(nowNanos - begunNanos).toSeconds(),
+                    reason.get(),
+                    spec.log(),
+                    tail(spec)));
       }
       if (awaitExit(process, POLL)) {
         throw new LocalClusterException(isClosed() ? STOPPING : exitedMessage(spec));

@@ -36,6 +36,10 @@ class LocalClusterTest {
 
   /** Its processes exit immediately, because there is no jar. */
   private LocalCluster withoutJar() {
+    return withoutJar(Duration.ofSeconds(60));
+  }
+
+  private LocalCluster withoutJar(Duration startTimeout) {
     var launcher =
         new ProcessLauncher(
             Path.of(System.getProperty("java.home"), "bin", "java"),
@@ -43,7 +47,7 @@ class LocalClusterTest {
             Optional.empty(),
             Optional.empty(),
             "node");
-    return new LocalCluster(layout, launcher, Duration.ofSeconds(60));
+    return new LocalCluster(layout, launcher, startTimeout);
   }
 
   @Test
@@ -135,11 +139,58 @@ class LocalClusterTest {
   @Test
   void aStartHasTimeWhileItMakesProgressButNotWhileItGoesBackAndForth() {
     var deadline = new StartDeadline(Duration.ofNanos(90));
-    assertThat(deadline.hasPassed("no leader", 0)).isFalse();
-    assertThat(deadline.hasPassed("at entry 1024", 80)).isFalse();
-    assertThat(deadline.hasPassed("at entry 2048", 160)).isFalse();
-    assertThat(deadline.hasPassed("no leader", 249)).isFalse();
-    assertThat(deadline.hasPassed("at entry 2048", 250)).isTrue();
+    assertThat(deadline.hasPassed("no leader", 0, 0)).isFalse();
+    assertThat(deadline.hasPassed("at entry 1024", 0, 80)).isFalse();
+    assertThat(deadline.hasPassed("at entry 2048", 0, 160)).isFalse();
+    assertThat(deadline.hasPassed("no leader", 0, 249)).isFalse();
+    assertThat(deadline.hasPassed("at entry 2048", 0, 250)).isTrue();
+  }
+
+  @Test
+  void aSilentNodeHasTimeWhileItsLogFileGrows() {
+    var deadline = new StartDeadline(Duration.ofNanos(90));
+    for (int now = 0; now <= 400; now += 80) {
+      assertThat(deadline.hasPassed("not answering", now, now)).isFalse();
+    }
+    assertThat(deadline.hasPassed("not answering", 400, 489)).isFalse();
+    assertThat(deadline.hasPassed("not answering", 400, 490)).isTrue();
+  }
+
+  @Test
+  void aStuckNodeThatKeepsWritingEndsTheStartToo() {
+    var deadline = new StartDeadline(Duration.ofNanos(90));
+    int end = 90 * StartDeadline.MAX_TIMEOUTS_PER_REASON;
+    for (int now = 0; now < end; now++) {
+      assertThat(deadline.hasPassed("no leader", now, now)).isFalse();
+    }
+    assertThat(deadline.hasPassed("no leader", end, end)).isTrue();
+  }
+
+  @Test
+  void theHighestTimeScaleStretchesTheLimitAndNoneShortensIt() throws IOException {
+    layout = ClusterLayoutWriter.write(dir.resolve("quick"), 0.5);
+    assertThat(withoutJar().startTimeout()).hasSeconds(60);
+
+    var conf = layout.nodes().getLast().config();
+    Files.writeString(conf, Files.readString(conf) + "\nusher.raft.time-scale = 3\n");
+    assertThat(withoutJar().startTimeout()).hasSeconds(180);
+  }
+
+  @Test
+  void aStuckNodeEndsTheStartWithItsReason() throws Exception {
+    var node = layout.memberNodes().getFirst();
+    var process = new ProcessBuilder("sleep", "600").start();
+    try {
+      Files.createDirectories(node.runDir());
+      Files.writeString(node.log(), "its last words");
+      LocalCluster.PidFile.write(node.pidFile(), process.toHandle());
+
+      assertThatThrownBy(() -> withoutJar(Duration.ZERO).restart(node, progress -> {}))
+          .hasMessageContainingAll(
+              "node-1 was not ready", "is not answering yet", "its last words");
+    } finally {
+      process.destroyForcibly();
+    }
   }
 
   @Test
