@@ -8,10 +8,10 @@ import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CsvOptions;
+import dev.usher.cli.command.NameResolver;
 import dev.usher.cli.event.EventClock;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.BookingState;
-import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
 import dev.usher.document.sheet.BookingRows;
 import java.io.PrintStream;
@@ -51,8 +51,8 @@ final class AllBookingsOptions {
     }
     var request =
         ListEventBookingsRequest.newBuilder()
-            .setParent(ShortNames.expand("events", event.orElse("-")))
-            .setNumber(number.orElse(""))
+            .setParent(NameResolver.event(client, event.orElse("-")))
+            .setNumber(number.map(typed -> NameResolver.bookingNumber(client, typed)).orElse(""))
             .setPageSize(PAGE_SIZE);
     return PageFetcher.all(
         page ->

@@ -21,11 +21,12 @@ import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.BookingNameParameter;
-import dev.usher.cli.command.CatalogLookup;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CsvOptions;
 import dev.usher.cli.command.ErrorExplanation;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.command.NameKind;
+import dev.usher.cli.command.NameResolver;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.command.SeatLookup;
 import dev.usher.cli.event.EventClock;
@@ -129,7 +130,7 @@ final class BookingCommands {
       if (selection.named == null && selection.best == null && selection.hold.isEmpty()) {
         throw CliException.usage("missing seats: give --seats, --standing, --best or --hold");
       }
-      String parent = CatalogLookup.event(client, event);
+      String parent = NameResolver.event(client, event);
       var lookup = new SeatLookup(client, parent);
       var wanted =
           selection.named == null ? NamedSeatsOptions.Wanted.NONE : selection.named.resolve(lookup);
@@ -143,7 +144,7 @@ final class BookingCommands {
       if (best != null) {
         request.setHold(requirePayable(client, holdBest(client, parent, best)).getName());
       } else if (selection.hold.isPresent()) {
-        request.setHold(ShortNames.expandUnder(parent, "holds", selection.hold.get()));
+        request.setHold(NameKind.HOLD.fullName(parent, selection.hold.get()));
         if (kinds.isPresent() || code.typed.isPresent()) {
           updateHold(client, request.getHold());
         }
@@ -174,8 +175,7 @@ final class BookingCommands {
           code.typed.isPresent()
               || selection
                   .hold
-                  .flatMap(
-                      id -> HoldCommands.find(client, ShortNames.expandUnder(parent, "holds", id)))
+                  .flatMap(id -> HoldCommands.find(client, NameKind.HOLD.fullName(parent, id)))
                   .filter(hold -> !hold.getPromoCode().isEmpty())
                   .isPresent();
       if (mayHaveDiscount) {
@@ -408,7 +408,7 @@ final class BookingCommands {
     private List<Booking> list(UsherClient client, boolean unfinished) {
       var request =
           ListBookingsRequest.newBuilder()
-              .setParent(CatalogLookup.event(client, event.orElse("-")))
+              .setParent(NameResolver.event(client, event.orElse("-")))
               .setUnfinished(unfinished);
       return PageFetcher.all(
           page ->

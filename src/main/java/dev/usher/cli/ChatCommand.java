@@ -12,6 +12,7 @@ import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.ErrorExplanation;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.command.NameKind;
 import dev.usher.cli.term.ProtoJson;
 import dev.usher.cli.term.SeatMapRenderer;
 import dev.usher.cli.term.ShortNames;
@@ -96,7 +97,7 @@ final class ChatCommand extends ApiCommand {
     var screen = new ChatScreen(cli.terminal(), columns(), common.json(), why);
     String paymentMethod = payment.isPresent() ? payment.resolve(cli, client, newRequestId()) : "";
     language = language.isEmpty() ? environmentLanguage() : language;
-    conversation = conversation.isEmpty() ? "" : ShortNames.expand("conversations", conversation);
+    conversation = conversation.isEmpty() ? "" : NameKind.CONVERSATION.fullName(conversation);
     screen.greet();
     for (var line = readNextLine(screen); line.isPresent(); line = readNextLine(screen)) {
       try {

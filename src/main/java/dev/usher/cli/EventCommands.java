@@ -4,7 +4,7 @@ import dev.usher.api.booking.v1.Seat;
 import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CatalogLookup;
+import dev.usher.cli.command.NameResolver;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.SeatMapRenderer;
 import dev.usher.cli.term.ShortNames;
@@ -47,7 +47,7 @@ final class EventCommands {
 
     @Override
     protected int run(UsherClient client) {
-      List<Seat> all = PageFetcher.seats(client, CatalogLookup.event(client, event), stale);
+      List<Seat> all = PageFetcher.seats(client, NameResolver.event(client, event), stale);
       List<Seat> seats =
           freeOnly ? all.stream().filter(s -> s.getState() == Seat.State.STATE_FREE).toList() : all;
       return print(

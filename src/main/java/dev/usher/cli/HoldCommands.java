@@ -15,10 +15,10 @@ import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CatalogLookup;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.DurationOption;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.command.NameResolver;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.command.SeatLookup;
 import dev.usher.cli.event.EventClock;
@@ -91,7 +91,7 @@ final class HoldCommands {
       if (selection.named == null && selection.best == null) {
         throw CliException.usage("missing seats: give --seats, --standing or --best");
       }
-      String parent = CatalogLookup.event(client, event);
+      String parent = NameResolver.event(client, event);
       var lookup = new SeatLookup(client, parent);
       var wanted =
           selection.named == null ? NamedSeatsOptions.Wanted.NONE : selection.named.resolve(lookup);
@@ -135,7 +135,7 @@ final class HoldCommands {
     @Override
     protected int run(UsherClient client) {
       var request =
-          ListHoldsRequest.newBuilder().setParent(CatalogLookup.event(client, event.orElse("-")));
+          ListHoldsRequest.newBuilder().setParent(NameResolver.event(client, event.orElse("-")));
       var nodeTime = new AtomicReference<Instant>();
       List<Hold> holds =
           PageFetcher.all(
@@ -189,27 +189,18 @@ final class HoldCommands {
   @Command(
       name = "release",
       header = "Give held seats back, and end their unfinished payments.",
-      footer = {
-        "",
-        "Exit code 3: the hold was booked.",
-        "",
-        "Example:",
-        "  usher release events/hamlet/holds/h3f…"
-      })
+      footer = {"", "Exit code 3: the hold was booked.", "", "Example:", "  usher release h3f…"})
   static final class Release extends ApiCommand {
     @Parameters(
         paramLabel = "HOLD",
-        description = "The hold's full name, events/EVENT/holds/ID, as `usher holds` shows it.")
-    String name = "";
+        description = "The hold's id or full name, as `usher hold` and `usher holds` show them.")
+    String typed = "";
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
 
     @Override
     protected int run(UsherClient client) {
-      if (!name.matches("events/[^/]+/holds/[^/]+")) {
-        throw CliException.usage(
-            "invalid hold '" + name + "'; expected events/EVENT/holds/ID, as shown by usher holds");
-      }
+      var name = NameResolver.hold(client, typed);
       var request = DeleteHoldRequest.newBuilder().setName(name).setRequestId(requestId.id());
       requestId.call(cli, client, BookingServiceGrpc.getDeleteHoldMethod(), request.build());
       Hold hold =

@@ -28,6 +28,7 @@ import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.DurationOption;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.command.NameKind;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ShortNames;
@@ -160,7 +161,7 @@ final class PaymentCommands {
     protected int run(UsherClient client) {
       var request =
           CapturePaymentRequest.newBuilder()
-              .setName(ShortNames.expand("payments", payment))
+              .setName(NameKind.PAYMENT.fullName(payment))
               .setRequestId(id());
       amount.ifPresent(part -> request.setAmount(parseAmount(part, currency)));
       return change(client, PaymentServiceGrpc.getCapturePaymentMethod(), request.build());
@@ -178,7 +179,7 @@ final class PaymentCommands {
           client,
           PaymentServiceGrpc.getCancelPaymentMethod(),
           CancelPaymentRequest.newBuilder()
-              .setName(ShortNames.expand("payments", payment))
+              .setName(NameKind.PAYMENT.fullName(payment))
               .setRequestId(id())
               .build());
     }
@@ -212,7 +213,7 @@ final class PaymentCommands {
           client,
           PaymentServiceGrpc.getCreateRefundMethod(),
           CreateRefundRequest.newBuilder()
-              .setParent(ShortNames.expand("payments", payment))
+              .setParent(NameKind.PAYMENT.fullName(payment))
               .setAmount(parseAmount(amount, currency))
               .setRequestId(id())
               .build());
@@ -433,7 +434,7 @@ final class PaymentCommands {
 
     @Override
     protected int run(UsherClient client) {
-      String name = ShortNames.expand("paymentMethods", method);
+      String name = NameKind.PAYMENT_METHOD.fullName(method);
       var request =
           DeletePaymentMethodRequest.newBuilder()
               .setName(name)

@@ -10,7 +10,7 @@ import dev.usher.cli.client.TestCard;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
-import dev.usher.cli.term.ShortNames;
+import dev.usher.cli.command.NameKind;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -81,7 +81,7 @@ final class PaymentOptions {
    */
   String resolve(CliContext cli, UsherClient client, String requestId) {
     if (choice.paymentMethod.isPresent()) {
-      return ShortNames.expand("paymentMethods", choice.paymentMethod.get());
+      return NameKind.PAYMENT_METHOD.fullName(choice.paymentMethod.get());
     }
     if (choice.testCard.isPresent()) {
       return findOrCreate(client, choice.testCard.get(), requestId);

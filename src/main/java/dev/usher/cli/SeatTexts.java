@@ -1,6 +1,7 @@
 package dev.usher.cli;
 
 import dev.usher.cli.client.UsherClient;
+import dev.usher.cli.command.NameKind;
 import dev.usher.cli.command.SeatLookup;
 import java.util.HashMap;
 import java.util.List;
@@ -23,7 +24,7 @@ final class SeatTexts {
     if (names.stream().noneMatch(name -> name.contains("-standing-"))) {
       return BookingCommands.seatIds(names, separator);
     }
-    var event = names.getFirst().substring(0, names.getFirst().indexOf("/seats/"));
+    var event = NameKind.parentOf(names.getFirst());
     return lookups.computeIfAbsent(event, name -> new SeatLookup(client, name)).text(names);
   }
 }

@@ -22,14 +22,14 @@ import dev.usher.api.mail.v1.ResendTicketsResponse;
 import dev.usher.api.mail.v1.SendInvoiceRequest;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.BookingLookup;
 import dev.usher.cli.command.BookingNameParameter;
-import dev.usher.cli.command.CatalogLookup;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.CommonOptions;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.command.NameKind;
+import dev.usher.cli.command.NameResolver;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.command.SeatLookup;
 import dev.usher.cli.counter.MoveTicketCommand;
@@ -304,7 +304,7 @@ final class TicketCommands {
     @Parameters(
         arity = "1..*",
         paramLabel = "TICKET",
-        description = "Tickets to redeem: CODE…, or BOOKING SEAT…")
+        description = "Tickets to redeem: CODE…, their full names, or BOOKING SEAT…")
     List<String> tickets = List.of();
 
     @Option(
@@ -319,7 +319,7 @@ final class TicketCommands {
     protected int run(UsherClient client) {
       var redeemed = new ArrayList<Ticket>();
       try {
-        var only = event.map(name -> CatalogLookup.event(client, name));
+        var only = event.map(name -> NameResolver.event(client, name));
         for (var request : requests(client)) {
           only.ifPresent(request::setEvent);
           redeemed.add(
@@ -344,15 +344,18 @@ final class TicketCommands {
         }
         return requests;
       }
-      var booking = BookingLookup.booking(client, tickets.getFirst());
-      if (tickets.size() == 1) {
-        throw CliException.usage("missing seats: give the booking and the seats of its tickets");
-      }
-      for (var seat : new SeatLookup(client, booking).seats(tickets.subList(1, tickets.size()))) {
-        var id = ShortNames.id(seat);
-        requests.add(request(id).setName(booking + "/tickets/" + id));
+      for (var name : NameResolver.tickets(client, tickets)) {
+        requests.add(request(part(name)).setName(name));
       }
       return requests;
+    }
+
+    /** Tickets of several events can have the same seat, but each needs its own request id. */
+    private String part(String ticket) {
+
+      return NameKind.TICKET.matches(tickets.getFirst())
+          ? Integer.toString(tickets.indexOf(ticket) + 1)
+          : ShortNames.id(ticket);
     }
 
     private RedeemTicketRequest.Builder request(String part) {

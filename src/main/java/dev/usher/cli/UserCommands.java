@@ -31,6 +31,8 @@ import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.command.NameKind;
+import dev.usher.cli.command.NameResolver;
 import dev.usher.cli.command.RoleNames;
 import dev.usher.cli.command.SessionStore;
 import dev.usher.cli.customer.ImportCustomersCommand;
@@ -74,26 +76,6 @@ final class UserCommands {
         new EnableTotp(),
         new DisableTotp(),
         new Erase());
-  }
-
-  /** Resolves an email address, id, name or {@code me} to the account's resource name. */
-  private static String resolve(UsherClient client, String user) {
-    if (!user.contains("@")) {
-      return ShortNames.expand("users", user);
-    }
-    var found =
-        client.call(
-            AuthServiceGrpc.getListUsersMethod(),
-            ListUsersRequest.newBuilder().setEmail(user).build());
-    if (found.getUsersCount() == 0) {
-      throw new CliException(
-          ExitCode.REFUSED,
-          "no account has the address "
-              + user
-              + "; to see all: usher user list; for guests add --guests "
-              + user);
-    }
-    return found.getUsers(0).getName();
   }
 
   private static String describe(User user) {
@@ -192,7 +174,7 @@ final class UserCommands {
     String user = ME;
 
     String name(UsherClient client) {
-      return resolve(client, user);
+      return NameResolver.user(client, user);
     }
   }
 
@@ -242,9 +224,7 @@ final class UserCommands {
                 + " EMAIL");
       }
       var request =
-          UpdateContactRequest.newBuilder()
-              .setName(ShortNames.expand("users", guest))
-              .setEmail(email);
+          UpdateContactRequest.newBuilder().setName(NameKind.USER.fullName(guest)).setEmail(email);
       if (replacesCodes) {
         request.getMoveBuilder().setReplaceCodes(true);
       }
@@ -288,7 +268,7 @@ final class UserCommands {
           client.call(
               AuthServiceGrpc.getGiveBackAccountMethod(),
               GiveBackAccountRequest.newBuilder()
-                  .setName(resolve(client, user))
+                  .setName(NameResolver.user(client, user))
                   .setEmail(email)
                   .setRemoveSecondFactor(removesSecondFactor)
                   .setMove(MailMove.newBuilder().setReplaceCodes(replacesCodes))
@@ -311,7 +291,7 @@ final class UserCommands {
           client.call(
               AuthServiceGrpc.getUpdateUserMethod(),
               UpdateUserRequest.newBuilder()
-                  .setUser(values.setName(resolve(client, user)))
+                  .setUser(values.setName(NameResolver.user(client, user)))
                   .setUpdateMask(FieldMask.newBuilder().addPaths(field))
                   .setFoundByEmail(user.contains("@"))
                   .setRequestId(newRequestId())
@@ -454,7 +434,7 @@ final class UserCommands {
       var reset =
           client.call(
               AuthServiceGrpc.getResetPasswordMethod(),
-              ResetPasswordRequest.newBuilder().setName(resolve(client, user)).build());
+              ResetPasswordRequest.newBuilder().setName(NameResolver.user(client, user)).build());
       return print(
           reset,
           () ->
@@ -509,8 +489,14 @@ final class UserCommands {
     @Override
     protected int run(UsherClient client) {
       var current = cli.sessions().load().map(SessionStore.SavedSession::session).orElse("");
+      only.ifPresent(NameKind.SESSION::refuseOthers);
+      // The full name of a session says whose it is.
+      var owner =
+          only.filter(typed -> user.equals(ME) && NameKind.SESSION.matches(typed))
+              .map(NameKind::parentOf)
+              .orElseGet(() -> name(client));
       var ended =
-          sessions(client, name(client)).stream()
+          sessions(client, owner).stream()
               .filter(
                   session ->
                       only.map(id -> ShortNames.id(session.getName()).equals(ShortNames.id(id)))
@@ -677,7 +663,7 @@ final class UserCommands {
 
     @Override
     protected int run(UsherClient client) {
-      var name = resolve(client, user);
+      var name = NameResolver.user(client, user);
       if (!yes
           && !cli.terminal()
               .ask("Erase " + user + " permanently? Type yes: ")

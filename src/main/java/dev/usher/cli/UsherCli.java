@@ -87,8 +87,8 @@ public final class UsherCli {
       footer = {
         "",
         "`usher help COMMAND` describes a command, as `usher COMMAND --help` does. The last part of"
-            + " a resource name is enough: hamlet stands for events/hamlet. A booking is also known"
-            + " by its number.",
+            + " a resource name is enough: hamlet stands for events/hamlet. A booking, an order and"
+            + " a voucher are also known by their numbers.",
         "",
         "Exit codes:",
         "  0  success",

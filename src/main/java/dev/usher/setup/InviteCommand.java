@@ -8,6 +8,7 @@ import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.command.NameKind;
 import dev.usher.cli.command.SessionStore;
 import dev.usher.error.FailureText;
 import dev.usher.setup.PortCheck.PortState;
@@ -131,7 +132,10 @@ public final class InviteCommand extends ApiCommand implements UsherCli.ForOpera
             : members;
     var plan =
         InvitationPlan.of(
-            status, staying, invited, replaced.stream().map(String::strip).distinct().toList());
+            status,
+            staying,
+            invited,
+            replaced.stream().map(String::strip).map(NameKind.NODE::id).distinct().toList());
     var operator =
         cli.sessions()
             .load()

@@ -5,6 +5,7 @@ import dev.usher.api.cluster.v1.ClusterStatus;
 import dev.usher.api.cluster.v1.GetClusterStatusRequest;
 import dev.usher.api.cluster.v1.Node;
 import dev.usher.cli.client.UsherClient;
+import dev.usher.cli.command.NameKind;
 import dev.usher.cli.term.ShortNames;
 import java.util.Optional;
 
@@ -23,7 +24,7 @@ final class Members {
   }
 
   static String resource(String name) {
-    return ShortNames.expand("nodes", name);
+    return NameKind.NODE.fullName(name);
   }
 
   static Optional<Node> find(ClusterStatus status, String name) {

@@ -13,12 +13,12 @@ import dev.usher.api.ledger.v1.ListLedgerRecordsResponse;
 import dev.usher.api.ledger.v1.SummarizeLedgerRequest;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.BookingLookup;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CsvOptions;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.command.NameKind;
+import dev.usher.cli.command.NameResolver;
 import dev.usher.cli.term.ProtoJson;
-import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Times;
 import dev.usher.document.sheet.LedgerRows;
 import dev.usher.text.TimeReader;
@@ -134,10 +134,10 @@ public final class LedgerCommand extends ApiCommand {
   private LedgerFilter.Builder filter(UsherClient client, ZoneId zone) {
     var filter =
         LedgerFilter.newBuilder()
-            .setGroup(ShortNames.id(group))
+            .setGroup(NameKind.GROUP.id(group))
             .setFirstNumber(firstNumber)
-            .setBooking(BookingLookup.expand(client, booking.strip()));
-    event.ifPresent(id -> filter.setEvent(ShortNames.expand("events", id)));
+            .setBooking(booking.isBlank() ? "" : NameResolver.bookingOrOrder(client, booking));
+    event.ifPresent(id -> filter.setEvent(NameResolver.event(client, id)));
     from.ifPresent(text -> filter.setStartTime(time("--from", text, 0, zone)));
     to.ifPresent(text -> filter.setEndTime(time("--to", text, 1, zone)));
     if (filter.hasEndTime()

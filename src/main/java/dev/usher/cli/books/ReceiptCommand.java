@@ -11,7 +11,8 @@ import dev.usher.api.ledger.v1.TaxedAmount;
 import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.BookingLookup;
+import dev.usher.cli.command.NameKind;
+import dev.usher.cli.command.NameResolver;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ShortNames;
@@ -98,10 +99,10 @@ public final class ReceiptCommand extends ApiCommand {
 
   /** Empty if a receipt is meant. A number such as AB-000128 can be either; the receipt wins. */
   private Optional<String> booking(UsherClient client) {
-    if (name.strip().startsWith("events/")) {
-      return Optional.of(name.strip());
+    if (NameKind.BOOKING.matches(name.strip()) || NameKind.ORDER.matches(name.strip())) {
+      return Optional.of(NameResolver.booking(client, name));
     }
-    if (!BookingLookup.isIdOrNumber(name)) {
+    if (!NameResolver.isIdOrNumber(name)) {
       return Optional.empty();
     }
     try {
@@ -111,12 +112,13 @@ public final class ReceiptCommand extends ApiCommand {
       if (e.code() == Status.Code.UNAVAILABLE) {
         throw e;
       }
-      return Optional.of(BookingLookup.tryFind(client, name).orElseThrow(() -> e));
+      var found = NameResolver.findBookingOrOrder(client, name).orElseThrow(() -> e);
+      return Optional.of(NameResolver.booking(client, found));
     }
   }
 
   private Receipt get(UsherClient client) {
-    var request = GetReceiptRequest.newBuilder().setName(ShortNames.expand("receipts", name));
+    var request = GetReceiptRequest.newBuilder().setName(NameKind.RECEIPT.fullName(name));
     return client.call(LedgerServiceGrpc.getGetReceiptMethod(), request.build());
   }
 

@@ -1,9 +1,11 @@
 package dev.usher.cli.command;
 
 import dev.usher.cli.client.UsherClient;
+import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine.Parameters;
 
-/** The booking that a command acts on, in any form that {@link BookingLookup} takes. */
+/** The booking that a command acts on, in any form that {@link NameResolver} takes. */
 public final class BookingNameParameter {
   @Parameters(
       index = "0",
@@ -13,11 +15,18 @@ public final class BookingNameParameter {
 
   /** Returns the booking's full name. */
   public String name(UsherClient client) {
-    return BookingLookup.booking(client, typed);
+    return NameResolver.booking(client, typed);
+  }
+
+  /**
+   * Returns the full names of the tickets for these seats. With none, a ticket's name may be given.
+   */
+  public List<String> tickets(UsherClient client, List<String> seats) {
+    return NameResolver.tickets(client, Stream.concat(Stream.of(typed), seats.stream()).toList());
   }
 
   /** As {@link #name}, but also takes an order. */
   public String orOrder(UsherClient client) {
-    return BookingLookup.bookingOrOrder(client, typed);
+    return NameResolver.bookingOrOrder(client, typed);
   }
 }

@@ -1,6 +1,7 @@
 package dev.usher.cli.command;
 
 import dev.usher.api.catalog.v1.CatalogServiceGrpc;
+import dev.usher.api.catalog.v1.Event;
 import dev.usher.api.catalog.v1.ListEventsRequest;
 import dev.usher.api.catalog.v1.ListEventsResponse;
 import dev.usher.api.catalog.v1.ListVenuesRequest;
@@ -16,11 +17,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * Finds events and venues by id, by an id in another case, or by display name. What has the form of
- * an id is always an id: a script that repeats {@code event delete hamlet} must not reach another
- * event that is called Hamlet.
+ * For {@link NameResolver}, finds events and venues by id, by an id in another case, or by display
+ * name. What has the form of an id is always an id: a script that repeats {@code event delete
+ * hamlet} must not reach another event that is called Hamlet.
  */
-public final class CatalogLookup {
+final class CatalogLookup {
   private static final Pattern ID = Pattern.compile("[a-z0-9-]+");
   private static final Pattern EVENT_OR_VENUE = Pattern.compile("(events|venues)/([^/]+)");
   private static final int MAX_ID_LENGTH = 63;
@@ -30,21 +31,12 @@ public final class CatalogLookup {
 
   private CatalogLookup() {}
 
-  /** The event's full name. Makes no call for an id. */
-  public static String event(UsherClient client, String typed) {
-    return find(client, "events", typed);
-  }
-
-  /** The venue's full name. Makes no call for an id. */
-  public static String venue(UsherClient client, String typed) {
-    return find(client, "venues", typed);
-  }
-
-  private static String find(UsherClient client, String collection, String typed) {
-    var text = ShortNames.expand(collection, Characters.trim(typed));
-    var name = text.substring(collection.length() + 1);
+  /** Returns the full name. Makes no call for an id. */
+  static String find(UsherClient client, NameKind kind, String typed) {
+    var collection = kind.collection();
+    var name = kind.withoutCollection(Characters.trim(typed));
     if (name.isEmpty() || ID.matcher(name).matches()) {
-      return text;
+      return kind.fullName(name);
     }
     var all = list(client, collection);
     var found = Names.matching(name, all, Entry::id);
@@ -64,6 +56,7 @@ public final class CatalogLookup {
                   Characters.quote(name), Names.listed(found.stream().map(Entry::id).toList())));
     }
     if (found.isEmpty()) {
+      kind.refuseOthers(Characters.trim(typed));
       var message = "None of the " + collection + " is called " + Characters.quote(name) + ".";
       throw CallFailedException.notFound(collection, message + existing(name, all));
     }
@@ -113,15 +106,18 @@ public final class CatalogLookup {
           .map(venue -> new Entry(ShortNames.id(venue.getName()), venue.getDisplayName()))
           .toList();
     }
-    var request = ListEventsRequest.newBuilder().setPageSize(PAGE_SIZE);
-    return PageFetcher.all(
-            page ->
-                client.call(
-                    CatalogServiceGrpc.getListEventsMethod(), request.setPageToken(page).build()),
-            ListEventsResponse::getEventsList,
-            ListEventsResponse::getNextPageToken)
-        .stream()
+    return events(client).stream()
         .map(event -> new Entry(ShortNames.id(event.getName()), event.getDisplayName()))
         .toList();
+  }
+
+  static List<Event> events(UsherClient client) {
+    var request = ListEventsRequest.newBuilder().setPageSize(PAGE_SIZE);
+    return PageFetcher.all(
+        page ->
+            client.call(
+                CatalogServiceGrpc.getListEventsMethod(), request.setPageToken(page).build()),
+        ListEventsResponse::getEventsList,
+        ListEventsResponse::getNextPageToken);
   }
 }

@@ -85,15 +85,27 @@ public final class SeatLookup {
    * @param typed an option's values, split at commas
    */
   public List<String> seats(List<String> typed) {
-    var pieces = typed.stream().map(Characters::trim).filter(piece -> !piece.isEmpty()).toList();
+    var pieces =
+        typed.stream()
+            .map(Characters::trim)
+            .filter(piece -> !piece.isEmpty())
+            .map(SeatLookup::seatOfTicket)
+            .toList();
     if (pieces.stream().allMatch(piece -> piece.startsWith("events/")) || all().isEmpty()) {
-      return pieces.stream().map(piece -> ShortNames.expandUnder(event, "seats", piece)).toList();
+      return pieces.stream().map(piece -> NameKind.SEAT.fullName(event, piece)).toList();
     }
     var found = new ArrayList<Seat>();
     for (int next = 0; next < pieces.size(); ) {
       next += addNext(pieces.subList(next, Math.min(next + MAX_PIECES, pieces.size())), found);
     }
     return found.stream().map(Seat::getName).toList();
+  }
+
+  /** A ticket has the id of its seat. Returns any other text as it is. */
+  private static String seatOfTicket(String text) {
+    return NameKind.TICKET.matches(text)
+        ? NameKind.SEAT.fullName(NameKind.parentOf(NameKind.parentOf(text)), ShortNames.id(text))
+        : text;
   }
 
   /** The section's name in the plan; empty for an empty text. */
@@ -214,6 +226,7 @@ public final class SeatLookup {
         return count;
       }
     }
+    NameKind.SEAT.refuseOthers(pieces.getFirst());
     throw miss("seat " + Characters.quote(pieces.getFirst()) + ". " + nearest(pieces.getFirst()));
   }
 

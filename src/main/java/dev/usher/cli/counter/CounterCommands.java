@@ -18,9 +18,9 @@ import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.BookingNameParameter;
-import dev.usher.cli.command.CatalogLookup;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
+import dev.usher.cli.command.NameResolver;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.command.SeatLookup;
 import dev.usher.cli.event.EventClock;
@@ -96,7 +96,7 @@ public final class CounterCommands {
 
     @Override
     protected int run(UsherClient client) {
-      var parent = CatalogLookup.event(client, sale.event);
+      var parent = NameResolver.event(client, sale.event);
       var lookup = new SeatLookup(client, parent);
       var choice = sale.seats.choice(lookup);
       if (dryRun) {
@@ -220,7 +220,7 @@ public final class CounterCommands {
 
     @Override
     protected int run(UsherClient client) {
-      var found = fetch(client, CatalogLookup.event(client, event.orElse("-")));
+      var found = fetch(client, NameResolver.event(client, event.orElse("-")));
       var clock = new EventClock(client);
       var table = Table.of("NUMBER", "CUSTOMER", "AMOUNT", "PAY BY", "BOOKING");
       for (var each : found) {

@@ -8,7 +8,7 @@ import dev.usher.api.exchange.v1.ExchangeTicketsResponse;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.BookingNameParameter;
-import dev.usher.cli.command.CatalogLookup;
+import dev.usher.cli.command.NameResolver;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.command.SeatLookup;
 import dev.usher.cli.term.Amounts;
@@ -100,7 +100,7 @@ public final class ExchangeTicketsCommand extends ApiCommand {
   @Override
   protected int run(UsherClient client) {
     var name = booking.name(client);
-    var newEvent = CatalogLookup.event(client, event);
+    var newEvent = NameResolver.event(client, event);
     var lookup = new SeatLookup(client, newEvent);
     var request =
         ExchangeTicketsRequest.newBuilder()

@@ -16,9 +16,9 @@ import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.BookingNameParameter;
-import dev.usher.cli.command.CatalogLookup;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
+import dev.usher.cli.command.NameResolver;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.event.EventClock;
 import dev.usher.cli.term.Amounts;
@@ -183,7 +183,7 @@ public final class InvoiceCommands {
     protected int run(UsherClient client) {
       var request =
           ListOpenInvoicesRequest.newBuilder()
-              .setParent(CatalogLookup.event(client, event.orElse("-")));
+              .setParent(NameResolver.event(client, event.orElse("-")));
       var method = CounterServiceGrpc.getListOpenInvoicesMethod();
       var found =
           new ArrayList<>(

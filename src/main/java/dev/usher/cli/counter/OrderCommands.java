@@ -21,12 +21,12 @@ import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.BookingLookup;
-import dev.usher.cli.command.CatalogLookup;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.ErrorExplanation;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.command.NameKind;
+import dev.usher.cli.command.NameResolver;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.command.SeatLookup;
 import dev.usher.cli.event.EventClock;
@@ -36,7 +36,6 @@ import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
 import dev.usher.cli.term.Times;
 import dev.usher.text.TimeReader;
-import dev.usher.ticket.BookingNumber;
 import java.util.List;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -77,7 +76,7 @@ public final class OrderCommands {
   /** Of a booking or an order. */
   static String currencyOf(UsherClient client, String name) {
     var total =
-        name.startsWith("orders/")
+        NameKind.ORDER.matches(name)
             ? get(client, name).getTotal()
             : client
                 .call(
@@ -200,7 +199,7 @@ public final class OrderCommands {
       donation.ifPresent(
           typed -> items.setDonation(ShiftCommands.amount("--donation", typed, client)));
       try {
-        events.forEach(event -> items.addHolds(hold(client, CatalogLookup.event(client, event))));
+        events.forEach(event -> items.addHolds(hold(client, NameResolver.event(client, event))));
         var order =
             requestId.call(
                 cli, client, CounterOrderServiceGrpc.getSellOrderMethod(), request.build());
@@ -271,13 +270,7 @@ public final class OrderCommands {
 
     @Override
     protected int run(UsherClient client) {
-      var order =
-          call(
-              client,
-              BookingNumber.parse(typed)
-                  .flatMap(number -> BookingLookup.tryFind(client, number))
-                  .filter(name -> name.startsWith("orders/"))
-                  .orElse(ShortNames.expand("orders", typed)));
+      var order = call(client, NameResolver.order(client, typed));
       return print(order, () -> text(order));
     }
   }

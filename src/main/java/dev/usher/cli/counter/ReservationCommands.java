@@ -17,8 +17,9 @@ import dev.usher.api.report.v1.ReportServiceGrpc;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.BookingNameParameter;
-import dev.usher.cli.command.CatalogLookup;
 import dev.usher.cli.command.CliException;
+import dev.usher.cli.command.NameKind;
+import dev.usher.cli.command.NameResolver;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.command.SeatLookup;
 import dev.usher.cli.event.EventClock;
@@ -81,7 +82,7 @@ final class ReservationCommands {
 
     @Override
     protected int run(UsherClient client) {
-      var parent = CatalogLookup.event(client, sale.event);
+      var parent = NameResolver.event(client, sale.event);
       var request =
           ReserveTicketsRequest.newBuilder()
               .setParent(parent)
@@ -167,8 +168,8 @@ final class ReservationCommands {
       var old = read(client, booking.name(client));
       var event =
           newEvent
-              .map(typed -> CatalogLookup.event(client, typed))
-              .orElse(old.getName().substring(0, old.getName().lastIndexOf("/bookings/")));
+              .map(typed -> NameResolver.event(client, typed))
+              .orElse(NameKind.parentOf(old.getName()));
       var request = UpdateReservationRequest.newBuilder();
       if (seats.namesSeats()
           || !seats.code.isEmpty()
@@ -199,7 +200,7 @@ final class ReservationCommands {
                   .setPromoCode(seats.code)
                   .addAllSeats(
                       old.getSeatsList().stream()
-                          .map(seat -> event + "/seats/" + ShortNames.id(seat))
+                          .map(seat -> NameKind.SEAT.fullName(event, ShortNames.id(seat)))
                           .toList())
                   .addAllKindIds(seats.kinds.forSeats(old.getSeatsCount()));
       if (!seats.kinds.isPresent()) {

@@ -18,11 +18,12 @@ import dev.usher.api.order.v1.Subscriber;
 import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CatalogLookup;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.CsvOptions;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.command.NameKind;
+import dev.usher.cli.command.NameResolver;
 import dev.usher.cli.event.EventClock;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ShortNames;
@@ -54,7 +55,7 @@ public final class SeriesCommands {
   }
 
   private static String name(String id) {
-    return ShortNames.expand("series", id);
+    return NameKind.SERIES.fullName(id);
   }
 
   private static List<Series> all(UsherClient client) {
@@ -176,7 +177,7 @@ public final class SeriesCommands {
       freeChange.ifPresent(series::setFreeChange);
       if (!events.isEmpty()) {
         series.clearEvents();
-        events.forEach(typed -> series.addEvents(CatalogLookup.event(client, typed)));
+        events.forEach(typed -> series.addEvents(NameResolver.event(client, typed)));
       } else if (series.getEventsCount() == 0) {
         throw CliException.usage("a new series needs --name, --events and --price");
       }

@@ -6,8 +6,8 @@ import dev.usher.api.order.v1.SettleRequest;
 import dev.usher.api.order.v1.SettleResponse;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.BookingLookup;
 import dev.usher.cli.command.CliException;
+import dev.usher.cli.command.NameResolver;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.BalanceText;
@@ -78,7 +78,7 @@ public final class SettleCommand extends ApiCommand {
   protected int run(UsherClient client) {
     long ways = Stream.of(atTill.method.isGiven(), byTransfer, asVoucher).filter(is -> is).count();
     checkOptions(ways);
-    var all = names.stream().map(typed -> BookingLookup.bookingOrOrder(client, typed)).toList();
+    var all = names.stream().map(typed -> NameResolver.bookingOrOrder(client, typed)).toList();
     var named =
         SettleRequest.newBuilder()
             .setName(all.getFirst())

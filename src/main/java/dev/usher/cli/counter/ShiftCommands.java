@@ -20,12 +20,14 @@ import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
+import dev.usher.cli.command.NameKind;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
 import dev.usher.cli.term.Times;
 import dev.usher.text.AmountReader;
+import dev.usher.text.Characters;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -154,6 +156,9 @@ public final class ShiftCommands {
                       CounterServiceGrpc.getListShiftsMethod(), request.setPageToken(page).build()),
               ListShiftsResponse::getShiftsList,
               ListShiftsResponse::getNextPageToken);
+      if (shifts.isEmpty()) {
+        till.ifPresent(NameKind.TILL::refuseOthers);
+      }
       var table =
           Table.of(
               "TILL",
@@ -184,18 +189,33 @@ public final class ShiftCommands {
     @Parameters(
         arity = "0..1",
         paramLabel = "SHIFT",
-        description = "Number of the shift (default: the newest).")
-    Optional<Long> number = Optional.empty();
+        description = "Number or full name of the shift (default: the newest).")
+    Optional<String> shift = Optional.empty();
 
     @Mixin final TillOption till = new TillOption();
 
+    private String name(UsherClient client) {
+      if (shift.isEmpty()) {
+        return till.shift(client).getName();
+      }
+      if (NameKind.SHIFT.matches(shift.get())) {
+        return shift.get();
+      }
+      long number;
+      try {
+        number = Long.parseLong(NameKind.SHIFT.id(shift.get()));
+      } catch (NumberFormatException e) {
+        throw CliException.usage(
+            "invalid shift %s; give its number or tills/TILL/shifts/NUMBER"
+                .formatted(Characters.quote(shift.get())));
+      }
+      return NameKind.SHIFT.fullName(
+          NameKind.parentOf(till.shift(client).getName()), Long.toString(number));
+    }
+
     @Override
     protected int run(UsherClient client) {
-      var newest = till.shift(client);
-      var name =
-          number
-              .map(n -> "tills/" + TillOption.idOf(newest) + "/shifts/" + n)
-              .orElse(newest.getName());
+      var name = name(client);
       var request = ListShiftRecordsRequest.newBuilder().setParent(name);
       var records = new ArrayList<LedgerRecord>();
       var names = new HashMap<String, String>();

@@ -5,6 +5,7 @@ import dev.usher.api.counter.v1.ListShiftsRequest;
 import dev.usher.api.counter.v1.Shift;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.CliException;
+import dev.usher.cli.command.NameKind;
 import dev.usher.text.Names;
 import java.util.List;
 import java.util.Optional;
@@ -23,14 +24,14 @@ final class TillOption {
   private Optional<String> till = Optional.empty();
 
   static String nameOf(String typed) {
-    return "tills/" + Names.id(typed.replaceFirst("^tills/", ""), MAX_ID_LENGTH);
+    return "tills/" + Names.id(NameKind.TILL.withoutCollection(typed), MAX_ID_LENGTH);
   }
 
   /**
    * Empty if only the id was typed, so that the till keeps its name, and for what cannot be a name.
    */
   static String displayNameOf(String typed) {
-    var name = typed.replaceFirst("^tills/", "");
+    var name = NameKind.TILL.withoutCollection(typed);
     return nameOf(typed).equals("tills/" + name) || !name.matches("\\P{C}{1,100}") ? "" : name;
   }
 
@@ -57,6 +58,7 @@ final class TillOption {
                 name -> all.stream().filter(each -> each.getName().startsWith(name + "/")).toList())
             .orElse(open.isEmpty() ? all : open);
     if (matching.size() != 1) {
+      till.ifPresent(NameKind.TILL::refuseOthers);
       var tills = all.stream().map(TillOption::idOf).collect(Collectors.joining(", "));
       throw CliException.usage("give --till with one of: " + tills);
     }

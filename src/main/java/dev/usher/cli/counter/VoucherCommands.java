@@ -17,9 +17,9 @@ import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.BookingNameParameter;
-import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.command.NameResolver;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.imports.ImportText;
 import dev.usher.cli.imports.ImportTicketsCommand;
@@ -27,7 +27,6 @@ import dev.usher.cli.imports.ProofOptions;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.Table;
 import dev.usher.cli.term.Times;
-import dev.usher.text.Characters;
 import dev.usher.upload.table.TableFiles;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -81,24 +80,11 @@ public final class VoucherCommands {
   static final class VoucherParameter {
     @Parameters(
         paramLabel = "VOUCHER",
-        description = "The voucher's number, its code, or vouchers/ID.")
+        description = "The voucher's number, code, id or full name.")
     String typed = "";
 
     String name(UsherClient client) {
-      if (Characters.trim(typed).isEmpty()) {
-        throw CliException.usage("give a voucher's number or code");
-      }
-      var request = ListVouchersRequest.newBuilder().setQuery(typed).build();
-      return typed.startsWith("vouchers/")
-          ? typed
-          : client
-              .call(VoucherServiceGrpc.getListVouchersMethod(), request)
-              .getVouchersList()
-              .stream()
-              .map(Voucher::getName)
-              .findFirst()
-              .orElseThrow(
-                  () -> new CliException(ExitCode.REFUSED, "no voucher has the number " + typed));
+      return NameResolver.voucher(client, typed);
     }
   }
 

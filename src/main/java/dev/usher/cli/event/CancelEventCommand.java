@@ -8,8 +8,8 @@ import dev.usher.api.catalog.v1.GetEventRequest;
 import dev.usher.api.catalog.v1.RefundDestinations;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CatalogLookup;
 import dev.usher.cli.command.CliException;
+import dev.usher.cli.command.NameResolver;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ProgressDisplay;
 import java.time.Duration;
@@ -54,7 +54,7 @@ final class CancelEventCommand extends ApiCommand {
 
   @Override
   protected int run(UsherClient client) {
-    var name = CatalogLookup.event(client, event);
+    var name = NameResolver.event(client, event);
     var request = CancelEventRequest.newBuilder().setName(name).setReason(reason).build();
     var preview = call(client, request.toBuilder().setValidateOnly(true).setWithDestinations(true));
     // The destinations cover only the bookings that are still to be credited.

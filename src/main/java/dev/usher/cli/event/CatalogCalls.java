@@ -16,9 +16,9 @@ import dev.usher.api.catalog.v1.UpdateEventRequest;
 import dev.usher.api.catalog.v1.Venue;
 import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
-import dev.usher.cli.command.CatalogLookup;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.command.NameResolver;
 import dev.usher.text.Names;
 import java.time.ZonedDateTime;
 import java.util.ArrayList;
@@ -35,13 +35,13 @@ record CatalogCalls(UsherClient client) {
   Event event(String name) {
     return client.call(
         CatalogServiceGrpc.getGetEventMethod(),
-        GetEventRequest.newBuilder().setName(CatalogLookup.event(client, name)).build());
+        GetEventRequest.newBuilder().setName(NameResolver.event(client, name)).build());
   }
 
   Venue venue(String name) {
     return client.call(
         CatalogServiceGrpc.getGetVenueMethod(),
-        GetVenueRequest.newBuilder().setName(CatalogLookup.venue(client, name)).build());
+        GetVenueRequest.newBuilder().setName(NameResolver.venue(client, name)).build());
   }
 
   /**

@@ -9,9 +9,9 @@ import dev.usher.api.catalog.v1.GetVenueRequest;
 import dev.usher.api.catalog.v1.SeatingPlan;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CatalogLookup;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.command.NameResolver;
 import dev.usher.cli.command.SeatLookup;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
@@ -138,7 +138,7 @@ final class CorrectPlanCommand extends ApiCommand {
   @Override
   protected int run(UsherClient client) {
     checkOptions();
-    var name = CatalogLookup.venue(client, venue);
+    var name = NameResolver.venue(client, venue);
     var found =
         client.call(
             CatalogServiceGrpc.getGetVenueMethod(),

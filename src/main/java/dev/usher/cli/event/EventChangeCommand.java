@@ -4,8 +4,8 @@ import dev.usher.api.catalog.v1.Event;
 import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CatalogLookup;
 import dev.usher.cli.command.CliException;
+import dev.usher.cli.command.NameResolver;
 import dev.usher.cli.term.ShortNames;
 import io.grpc.Status;
 import java.util.Comparator;
@@ -66,7 +66,7 @@ abstract class EventChangeCommand extends ApiCommand {
   }
 
   private Event read(CatalogCalls catalog) {
-    var name = CatalogLookup.event(catalog.client(), event);
+    var name = NameResolver.event(catalog.client(), event);
     try {
       return catalog.event(name);
     } catch (CallFailedException e) {

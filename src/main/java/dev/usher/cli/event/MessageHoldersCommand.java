@@ -7,8 +7,8 @@ import dev.usher.api.mail.v1.UnreachableBooking;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CliException;
+import dev.usher.cli.command.NameResolver;
 import dev.usher.cli.command.RequestIdOption;
-import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
 import dev.usher.text.InvalidTextException;
 import dev.usher.text.TextFiles;
@@ -72,7 +72,7 @@ final class MessageHoldersCommand extends ApiCommand {
   protected int run(UsherClient client) {
     var request =
         MessageHoldersRequest.newBuilder()
-            .setName(ShortNames.expand("events", event))
+            .setName(NameResolver.event(client, event))
             .setSubject(subject)
             .setText(message())
             .setRequestId(requestId.id())

@@ -10,8 +10,8 @@ import dev.usher.api.catalog.v1.Venue;
 import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CatalogLookup;
 import dev.usher.cli.command.CliException;
+import dev.usher.cli.command.NameResolver;
 import dev.usher.cli.command.SeatLookup;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
@@ -112,7 +112,7 @@ final class VenueCommands {
 
     @Override
     protected int run(UsherClient client) {
-      var changed = Venue.newBuilder().setName(CatalogLookup.venue(client, venue));
+      var changed = Venue.newBuilder().setName(NameResolver.venue(client, venue));
       var fields = new LinkedHashMap<String, Optional<?>>();
       fields.put("display_name", name.map(changed::setDisplayName));
       fields.put("city", city.map(changed::setCity));
@@ -173,7 +173,7 @@ final class VenueCommands {
 
     @Override
     protected int run(UsherClient client) {
-      var name = CatalogLookup.venue(client, venue);
+      var name = NameResolver.venue(client, venue);
       var response =
           client.call(
               CatalogServiceGrpc.getDeleteVenueMethod(),

@@ -15,12 +15,11 @@ import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.BookingNameParameter;
-import dev.usher.cli.command.CatalogLookup;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.command.NameResolver;
 import dev.usher.cli.command.RequestIdOption;
-import dev.usher.cli.command.SeatLookup;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
 import dev.usher.cli.term.Times;
@@ -59,7 +58,7 @@ public final class GateCommands {
 
     @Override
     protected final int run(UsherClient client) {
-      return run(client, CatalogLookup.event(client, event));
+      return run(client, NameResolver.event(client, event));
     }
 
     abstract int run(UsherClient client, String eventName);
@@ -172,23 +171,25 @@ public final class GateCommands {
   static final class UndoAdmission extends ApiCommand {
     @Mixin final BookingNameParameter booking = new BookingNameParameter();
 
-    @Parameters(index = "1", paramLabel = "SEAT", description = "The ticket's seat.")
-    String seat = "";
+    @Parameters(
+        index = "1",
+        arity = "0..1",
+        paramLabel = "SEAT",
+        description =
+            "The ticket's seat. Leave it out if you give the ticket's full name for BOOKING.")
+    Optional<String> seat = Optional.empty();
 
     @Mixin final RequestIdOption requestId = new RequestIdOption();
 
     @Override
     protected int run(UsherClient client) {
-      var name = booking.name(client);
-      var seats = new SeatLookup(client, name).seats(List.of(seat));
-      if (seats.size() != 1) {
+      var tickets = booking.tickets(client, seat.stream().toList());
+      if (tickets.size() != 1) {
         throw CliException.usage("SEAT must be one seat");
       }
-      var seatId = ShortNames.id(seats.getFirst());
+      var seatId = ShortNames.id(tickets.getFirst());
       var request =
-          UndoScanRequest.newBuilder()
-              .setName(name + "/tickets/" + seatId)
-              .setRequestId(requestId.id());
+          UndoScanRequest.newBuilder().setName(tickets.getFirst()).setRequestId(requestId.id());
       return print(
           requestId.call(cli, client, GateServiceGrpc.getUndoScanMethod(), request.build()),
           () -> seatId + " is not redeemed now.");

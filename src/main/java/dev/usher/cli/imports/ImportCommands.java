@@ -7,6 +7,8 @@ import dev.usher.api.imports.v1.TakeBackImportRequest;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CommandGroup;
+import dev.usher.cli.command.NameKind;
+import dev.usher.cli.command.NameResolver;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
@@ -89,7 +91,9 @@ public final class ImportCommands {
 
     @Override
     protected int run(UsherClient client) {
-      var name = ShortNames.expand("imports", id) + (only == null ? "" : "/items/" + only);
+      var name =
+          NameKind.IMPORT.fullName(id)
+              + (only == null ? "" : "/items/" + NameResolver.number(client, only));
       var request = TakeBackImportRequest.newBuilder().setName(name);
       var past =
           client.forUploads().call(ImportServiceGrpc.getTakeBackImportMethod(), request.build());

@@ -11,6 +11,7 @@ import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.command.NameKind;
 import dev.usher.cli.term.ProgressDisplay;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
@@ -136,7 +137,7 @@ public final class ImportTicketsCommand extends ApiCommand {
     request.setByCustomerNumber(byCustomerNumber || request.getAttended());
     collective.value(cli.terminal()).ifPresent(request::setCollectiveNumbers);
     proof.expected().ifPresent(request::setExpected);
-    series.ifPresent(id -> request.setSeries(ShortNames.expand("series", id)));
+    series.ifPresent(id -> request.setSeries(NameKind.SERIES.fullName(id)));
     var read =
         client.forUploads().call(ImportServiceGrpc.getReadSoldTicketsMethod(), request.build());
     return new ProofOptions.Reading<>(

@@ -9,10 +9,10 @@ import dev.usher.api.apikey.v1.RevokeApiKeyRequest;
 import dev.usher.api.apikey.v1.RotateApiKeyRequest;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CatalogLookup;
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.DurationOption;
+import dev.usher.cli.command.NameResolver;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.command.RoleNames;
 import dev.usher.cli.term.ShortNames;
@@ -102,7 +102,7 @@ public final class ApiKeyCommands {
     protected int run(UsherClient client) {
       var key = ApiKey.newBuilder().setDisplayName(name);
       roles.forEach(role -> key.addRoles(RoleNames.parse(role)));
-      events.forEach(event -> key.addEvents(CatalogLookup.event(client, event)));
+      events.forEach(event -> key.addEvents(NameResolver.event(client, event)));
       expires.ifPresent(time -> key.setExpireTime(Times.parse(time, ZoneId.systemDefault())));
       var request = CreateApiKeyRequest.newBuilder().setApiKey(key).setRequestId(requestId.id());
       var created =

@@ -2,14 +2,16 @@ package dev.usher.cli.integration;
 
 import dev.usher.cli.command.CliContext;
 import dev.usher.cli.command.CliException;
+import dev.usher.cli.command.NameKind;
 import dev.usher.cli.term.ShortNames;
 import java.util.List;
 import java.util.function.Function;
 
 /** What {@code usher api-key} and {@code usher webhook} read and print alike. */
-record IntegrationText(String command, String noun) {
-  static final IntegrationText KEY = new IntegrationText("api-key", "key");
-  static final IntegrationText ENDPOINT = new IntegrationText("webhook", "endpoint");
+record IntegrationText(NameKind kind, String command, String noun) {
+  static final IntegrationText KEY = new IntegrationText(NameKind.API_KEY, "api-key", "key");
+  static final IntegrationText ENDPOINT =
+      new IntegrationText(NameKind.WEBHOOK, "webhook", "endpoint");
 
   /**
    * @param typed an id, a resource name, or one of the labels
@@ -26,6 +28,9 @@ record IntegrationText(String command, String noun) {
                         || labels.apply(each).stream().anyMatch(text::equalsIgnoreCase))
             .toList();
     if (found.size() != 1 || text.isEmpty()) {
+      if (found.isEmpty()) {
+        kind.refuseOthers(text);
+      }
       // Does not repeat what was typed, which may be the secret.
       throw CliException.usage(
           "%s %s has this id or name; take the id from: usher %s list"

@@ -23,6 +23,7 @@ import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.command.NameKind;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Times;
@@ -295,7 +296,7 @@ public final class WebhookCommands {
       var request =
           ResumeWebhookEndpointRequest.newBuilder()
               .setName(endpoint.getName())
-              .setGroup(group)
+              .setGroup(NameKind.GROUP.id(group))
               .setRequestId(newRequestId());
       first.ifPresent(request::setFirstNumber);
       from.map(

@@ -8,6 +8,7 @@ import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.CommonOptions;
 import dev.usher.cli.command.DurationOption;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.command.NameKind;
 import dev.usher.cli.term.Table;
 import dev.usher.tls.CertificateAuthority;
 import dev.usher.tls.CertificateSummary;
@@ -159,13 +160,14 @@ public final class CertificateCommands {
 
     @Override
     public Integer call() {
+      var id = NameKind.NODE.id(node);
       var issued =
           CertificateAuthority.open(directory)
-              .issueForNode(node, hosts, lifetime(options.days), options.overwrite);
+              .issueForNode(id, hosts, lifetime(options.days), options.overwrite);
       return print(
           issued,
           "Copy ca.crt, %s.crt and %s.key to the node, and set usher.tls.directory there"
-              .formatted(node, node));
+              .formatted(id, id));
     }
   }
 

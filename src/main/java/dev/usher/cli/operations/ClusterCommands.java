@@ -24,6 +24,7 @@ import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.command.NameKind;
 import dev.usher.cli.term.ProtoJson;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
@@ -165,7 +166,7 @@ public final class ClusterCommands {
     protected int run(UsherClient client) {
       var request =
           VerifyConsistencyRequest.newBuilder()
-              .setGroup(group.map(name -> ShortNames.expand("groups", name)).orElse(""))
+              .setGroup(group.map(NameKind.GROUP::fullName).orElse(""))
               .build();
       // The node waits for the slowest replica, which may have to read a large state.
       var response =
@@ -255,8 +256,8 @@ public final class ClusterCommands {
           client.call(
               ClusterServiceGrpc.getTransferLeadershipMethod(),
               TransferLeadershipRequest.newBuilder()
-                  .setGroup(ShortNames.expand("groups", group))
-                  .setTarget(target.map(node -> ShortNames.expand("nodes", node)).orElse(""))
+                  .setGroup(NameKind.GROUP.fullName(group))
+                  .setTarget(target.map(NameKind.NODE::fullName).orElse(""))
                   .setRequestId(newRequestId())
                   .build());
       return print(status, () -> statusTable(status));
@@ -272,7 +273,7 @@ public final class ClusterCommands {
 
     @Override
     protected final int run(UsherClient client) {
-      var status = change(client, ShortNames.expand("nodes", node), newRequestId());
+      var status = change(client, NameKind.NODE.fullName(node), newRequestId());
       return printStatus(status, () -> describe(status));
     }
 
@@ -346,7 +347,7 @@ public final class ClusterCommands {
     /** The removed node itself may have answered. To it, all the others look dead. */
     @Override
     String describe(ClusterStatus status) {
-      var name = ShortNames.expand("nodes", node);
+      var name = NameKind.NODE.fullName(node);
       return status.getNodesList().stream()
               .anyMatch(listed -> listed.getName().equals(name) && listed.getReachable())
           ? "Removed "

@@ -7,6 +7,7 @@ import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.CommonOptions;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.command.NameKind;
 import dev.usher.cli.local.ClusterLayout;
 import dev.usher.cli.local.Installation;
 import dev.usher.cli.local.LocalCluster;
@@ -84,7 +85,7 @@ public final class NodesCommands {
           String.join(", ", cluster.layout().nodes().stream().map(ProcessSpec::name).toList());
       return cluster
           .layout()
-          .node(id)
+          .node(NameKind.NODE.id(id))
           .orElseThrow(
               () ->
                   CliException.usage("unknown node '" + id + "'; the configuration has " + names));
@@ -97,8 +98,10 @@ public final class NodesCommands {
       description = {
         "",
         "Starts the nodes and the payment sandbox and waits until they are ready. Processes that"
-            + " are already running are left alone. If one fails to start, all processes started"
-            + " by this command are stopped. Each process writes its log to its data directory."
+            + " are already running are left alone. If one fails to start, all processes started by"
+            + " this command are stopped. A start fails after 90 seconds, multiplied by"
+            + " usher.raft.time-scale, without a new state or a new line in a log file. Each"
+            + " process writes its log to its data directory."
       })
   static final class Start extends LocalNodesCommand {
     @Parameters(

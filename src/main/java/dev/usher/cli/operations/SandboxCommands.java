@@ -6,6 +6,7 @@ import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.CommonOptions;
 import dev.usher.cli.command.DurationOption;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.command.NameKind;
 import dev.usher.cli.local.Installation;
 import dev.usher.cli.local.SandboxClient;
 import dev.usher.text.TextFiles;
@@ -34,10 +35,6 @@ public final class SandboxCommands {
         new Fault(cli),
         new Refund(cli),
         new Dispute(cli));
-  }
-
-  private static String idOf(String payment) {
-    return payment.replaceFirst("^payments/", "");
   }
 
   @Command(
@@ -144,8 +141,8 @@ public final class SandboxCommands {
             "--cents makes a refund and --status ends one: give only one of them");
       }
       return status.isPresent()
-          ? sandbox.finishRefund(idOf(payment), status.get())
-          : sandbox.refund(idOf(payment), cents);
+          ? sandbox.finishRefund(NameKind.PAYMENT.id(payment), status.get())
+          : sandbox.refund(NameKind.PAYMENT.id(payment), cents);
     }
   }
 
@@ -179,7 +176,7 @@ public final class SandboxCommands {
 
     @Override
     HttpResponse<String> send(SandboxClient sandbox) throws IOException, InterruptedException {
-      return sandbox.dispute(idOf(payment), status);
+      return sandbox.dispute(NameKind.PAYMENT.id(payment), status);
     }
   }
 

@@ -21,6 +21,7 @@ import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.CommonOptions;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.command.NameKind;
 import dev.usher.cli.term.ProgressDisplay;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
@@ -147,7 +148,7 @@ public final class SnapshotCommands {
         List<String> groups =
             namedGroups.isEmpty()
                 ? allGroups(client)
-                : namedGroups.stream().map(id -> "groups/" + ShortNames.id(id)).distinct().toList();
+                : namedGroups.stream().map(NameKind.GROUP::fullName).distinct().toList();
         save(
             client,
             groups,

@@ -12,10 +12,9 @@ import dev.usher.api.report.v1.ReportServiceGrpc;
 import dev.usher.api.report.v1.SalesReport;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.BookingLookup;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
-import dev.usher.cli.term.ShortNames;
+import dev.usher.cli.command.NameResolver;
 import dev.usher.document.sheet.BookingRows;
 import dev.usher.document.sheet.SalesRows;
 import dev.usher.document.sheet.SheetWriter;
@@ -83,10 +82,10 @@ public final class ReportCommands {
         description = "Repeat a report that ended with these records, such as seats-0/128.")
     List<String> ends = List.of();
 
-    GetSalesReportRequest.Builder request() {
+    GetSalesReportRequest.Builder request(UsherClient client) {
       var request =
           GetSalesReportRequest.newBuilder()
-              .setEvent(event.isBlank() ? "" : ShortNames.expand("events", event))
+              .setEvent(event.isBlank() ? "" : NameResolver.event(client, event))
               .setSaleDays(days("--from", from, "--to", to))
               .setPerformanceDays(days("--shows-from", showsFrom, "--shows-to", showsTo))
               .setTimeZone(zone);
@@ -127,14 +126,14 @@ public final class ReportCommands {
   abstract static class Report extends ApiCommand {
     @Mixin final ExportOptions export = new ExportOptions();
 
-    abstract ExportReportRequest.Builder exportRequest();
+    abstract ExportReportRequest.Builder exportRequest(UsherClient client);
 
     abstract int show(UsherClient client);
 
     @Override
     protected final int run(UsherClient client) {
       return export.isWanted(common)
-          ? export.export(client, exportRequest(), cli.terminal())
+          ? export.export(client, exportRequest(client), cli.terminal())
           : show(client.withAttemptTimeout(Duration.ofSeconds(timeoutSeconds)));
     }
 
@@ -189,16 +188,16 @@ public final class ReportCommands {
     @Mixin final Selection selection = new Selection();
 
     @Override
-    ExportReportRequest.Builder exportRequest() {
+    ExportReportRequest.Builder exportRequest(UsherClient client) {
       return ExportReportRequest.newBuilder()
-          .setSales(selection.request().setGrouping(by.grouping));
+          .setSales(selection.request(client).setGrouping(by.grouping));
     }
 
     @Override
     int show(UsherClient client) {
       return showSales(
           client,
-          selection.request().setGrouping(by.grouping),
+          selection.request(client).setGrouping(by.grouping),
           (report, sheet) -> SalesRows.sales(report, by.grouping, sheet));
     }
   }
@@ -211,13 +210,13 @@ public final class ReportCommands {
     @Mixin final Selection selection = new Selection();
 
     @Override
-    ExportReportRequest.Builder exportRequest() {
-      return ExportReportRequest.newBuilder().setMethods(selection.request());
+    ExportReportRequest.Builder exportRequest(UsherClient client) {
+      return ExportReportRequest.newBuilder().setMethods(selection.request(client));
     }
 
     @Override
     int show(UsherClient client) {
-      return showSales(client, selection.request(), SalesRows::methods);
+      return showSales(client, selection.request(client), SalesRows::methods);
     }
   }
 
@@ -229,13 +228,13 @@ public final class ReportCommands {
     @Mixin final Selection selection = new Selection();
 
     @Override
-    ExportReportRequest.Builder exportRequest() {
-      return ExportReportRequest.newBuilder().setVat(selection.request());
+    ExportReportRequest.Builder exportRequest(UsherClient client) {
+      return ExportReportRequest.newBuilder().setVat(selection.request(client));
     }
 
     @Override
     int show(UsherClient client) {
-      return showSales(client, selection.request(), SalesRows::vat);
+      return showSales(client, selection.request(client), SalesRows::vat);
     }
   }
 
@@ -247,8 +246,8 @@ public final class ReportCommands {
     @Mixin final Selection selection = new Selection();
 
     @Override
-    ExportReportRequest.Builder exportRequest() {
-      return ExportReportRequest.newBuilder().setLedger(selection.request());
+    ExportReportRequest.Builder exportRequest(UsherClient client) {
+      return ExportReportRequest.newBuilder().setLedger(selection.request(client));
     }
 
     @Override
@@ -263,14 +262,14 @@ public final class ReportCommands {
       description = {"", FOR_NAMES})
   static final class Owed extends Report {
     @Override
-    ExportReportRequest.Builder exportRequest() {
+    ExportReportRequest.Builder exportRequest(UsherClient client) {
       return ExportReportRequest.newBuilder().setOwed(GetOwedReportRequest.getDefaultInstance());
     }
 
     @Override
     int show(UsherClient client) {
       var report =
-          client.call(ReportServiceGrpc.getGetOwedReportMethod(), exportRequest().getOwed());
+          client.call(ReportServiceGrpc.getGetOwedReportMethod(), exportRequest(client).getOwed());
       return print(
           report,
           () ->
@@ -291,18 +290,19 @@ public final class ReportCommands {
     boolean bySurname;
 
     @Override
-    ExportReportRequest.Builder exportRequest() {
+    ExportReportRequest.Builder exportRequest(UsherClient client) {
       return ExportReportRequest.newBuilder()
           .setDoorList(
               GetDoorListRequest.newBuilder()
                   .setBySurname(bySurname)
-                  .setName(ShortNames.expand("events", event)));
+                  .setName(NameResolver.event(client, event)));
     }
 
     @Override
     int show(UsherClient client) {
       var list =
-          client.call(ReportServiceGrpc.getGetDoorListMethod(), exportRequest().getDoorList());
+          client.call(
+              ReportServiceGrpc.getGetDoorListMethod(), exportRequest(client).getDoorList());
       return print(
           list,
           () ->
@@ -329,7 +329,7 @@ public final class ReportCommands {
           client.call(
               ReportServiceGrpc.getGetBookingHistoryMethod(),
               GetBookingHistoryRequest.newBuilder()
-                  .setName(BookingLookup.expand(client, booking.strip()))
+                  .setName(NameResolver.bookingOrOrder(client, booking))
                   .build());
       return print(history, () -> ReportText.history(history));
     }

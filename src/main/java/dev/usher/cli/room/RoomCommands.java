@@ -13,8 +13,9 @@ import dev.usher.api.room.v1.Room;
 import dev.usher.api.room.v1.RoomServiceGrpc;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CatalogLookup;
 import dev.usher.cli.command.CommandGroup;
+import dev.usher.cli.command.NameKind;
+import dev.usher.cli.command.NameResolver;
 import dev.usher.cli.event.EventClock;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Times;
@@ -47,7 +48,7 @@ public final class RoomCommands {
   }
 
   static String name(String typed) {
-    return ShortNames.expand("rooms", Characters.trim(typed).toLowerCase(Locale.ROOT));
+    return NameKind.ROOM.fullName(Characters.trim(typed).toLowerCase(Locale.ROOT));
   }
 
   static Room get(UsherClient client, String name) {
@@ -96,7 +97,7 @@ public final class RoomCommands {
 
     @Override
     protected int run(UsherClient client) {
-      var names = events.stream().map(typed -> CatalogLookup.event(client, typed)).toList();
+      var names = events.stream().map(typed -> NameResolver.event(client, typed)).toList();
       var first =
           client.call(
               CatalogServiceGrpc.getGetEventMethod(),

@@ -10,16 +10,6 @@ import java.util.Locale;
 public final class ShortNames {
   private ShortNames() {}
 
-  /** Returns {@code events/hamlet} for {@code hamlet} or {@code events/hamlet}. */
-  public static String expand(String collection, String name) {
-    return name.startsWith(collection + "/") ? name : collection + "/" + name;
-  }
-
-  /** Returns {@code events/hamlet/seats/a-1} for {@code a-1} under {@code events/hamlet}. */
-  public static String expandUnder(String parent, String collection, String name) {
-    return name.contains("/") ? name : parent + "/" + collection + "/" + name;
-  }
-
   /** The last segment of a name. */
   public static String id(String name) {
     return name.substring(name.lastIndexOf('/') + 1);

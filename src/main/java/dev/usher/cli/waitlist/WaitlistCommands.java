@@ -12,17 +12,18 @@ import dev.usher.api.waitlist.v1.Wish;
 import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
-import dev.usher.cli.command.CatalogLookup;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.CommandGroup;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.command.NameKind;
+import dev.usher.cli.command.NameResolver;
 import dev.usher.cli.command.RequestIdOption;
 import dev.usher.cli.command.SeatLookup;
 import dev.usher.cli.event.EventClock;
-import dev.usher.cli.term.ShortNames;
 import dev.usher.text.EmailAddresses;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -51,7 +52,7 @@ public final class WaitlistCommands {
 
     @Override
     protected final int run(UsherClient client) {
-      return run(client, CatalogLookup.event(client, event));
+      return run(client, NameResolver.event(client, event));
     }
 
     /**
@@ -186,17 +187,22 @@ public final class WaitlistCommands {
     @Parameters(
         index = "1",
         paramLabel = "WHO",
-        description = "The buyer's email address, or the wish's id.")
+        description = "The buyer's email address or id, or the wish's id.")
     String who = "";
 
     @Override
     int run(UsherClient client, String parent) {
       var address = EmailAddresses.find(who);
+      Predicate<Wish> isOfBuyer =
+          wish ->
+              address.isPresent()
+                  ? wish.getUserEmail().equalsIgnoreCase(address.get())
+                  : wish.getUser().equals(NameKind.USER.fullName(who));
       var name =
-          address.isEmpty()
-              ? ShortNames.expandUnder(parent, "wishes", who)
+          address.isEmpty() && !NameResolver.is(NameKind.USER, who)
+              ? NameKind.WISH.fullName(parent, who)
               : all(client, parent).stream()
-                  .filter(wish -> wish.getUserEmail().equalsIgnoreCase(address.get()))
+                  .filter(isOfBuyer)
                   .map(Wish::getName)
                   .findFirst()
                   .orElseThrow(

@@ -29,7 +29,7 @@ class CertificateCommandsTest {
 
   private void createCertificates() {
     assertThat(run("cert", "create-ca", "--dir=" + certs()).code()).isZero();
-    assertThat(run("cert", "create-node", "node-1", "--dir=" + certs()).code()).isZero();
+    assertThat(run("cert", "create-node", "nodes/node-1", "--dir=" + certs()).code()).isZero();
   }
 
   private Path certs() {

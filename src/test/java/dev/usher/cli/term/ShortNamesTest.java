@@ -7,13 +7,7 @@ import org.junit.jupiter.api.Test;
 
 class ShortNamesTest {
   @Test
-  void theLastSegmentIsEnough() {
-    assertThat(ShortNames.expand("events", "hamlet")).isEqualTo("events/hamlet");
-    assertThat(ShortNames.expand("events", "events/hamlet")).isEqualTo("events/hamlet");
-    assertThat(ShortNames.expandUnder("events/hamlet", "seats", "a-1"))
-        .isEqualTo("events/hamlet/seats/a-1");
-    assertThat(ShortNames.expandUnder("events/hamlet", "seats", "events/lear/seats/a-1"))
-        .isEqualTo("events/lear/seats/a-1");
+  void theIdIsTheLastSegment() {
     assertThat(ShortNames.id("events/hamlet/seats/a-1")).isEqualTo("a-1");
   }
 

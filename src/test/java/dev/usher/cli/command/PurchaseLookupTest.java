@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Commands take a booking's number and id, as they take its full name. */
-class BookingLookupTest {
+class PurchaseLookupTest {
   @AutoClose private final EdgeFixture edge = new EdgeFixture();
   @TempDir Path home;
   private ApiScene scene;
