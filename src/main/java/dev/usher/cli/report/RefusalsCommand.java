@@ -10,13 +10,14 @@ import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.ExitCode;
+import dev.usher.cli.command.NameKind;
+import dev.usher.cli.command.NameResolver;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
 import dev.usher.cli.term.Times;
 import java.time.Duration;
 import java.util.List;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -31,8 +32,6 @@ import picocli.CommandLine.Parameters;
     },
     footer = {"", "Example:", "  usher customer refusals anna@example.org"})
 final class RefusalsCommand extends ApiCommand {
-  private static final Pattern USER = Pattern.compile("users/\\S+|u[0-9a-f]{32}");
-
   @Parameters(
       arity = "1..*",
       paramLabel = "BUYER",
@@ -50,9 +49,10 @@ final class RefusalsCommand extends ApiCommand {
   /** The records at one address have the same refusals, so any of them will do. */
   private String buyer(UsherClient client) {
     var typed = String.join(" ", words).strip();
-    if (USER.matcher(typed).matches()) {
-      return ShortNames.expand("users", typed);
+    if (NameResolver.is(NameKind.USER, typed)) {
+      return NameKind.USER.fullName(typed);
     }
+    NameKind.USER.refuseOthers(typed);
     var found =
         client
             .call(
