@@ -58,7 +58,9 @@ final class Invitations {
       throws IOException {
     var machines = invitation.machines();
     var present = NodeFiles.existing(machine).filter(files -> isOfHouse(files, invitation));
-    if (machine.hasData() && present.isPresent() && isListed(present.get(), machines)) {
+    if (machine.hasData()
+        && present.isPresent()
+        && isListed(present.get(), machines, ownAddresses)) {
       if (present
           .get()
           .certificates()
@@ -114,8 +116,11 @@ final class Invitations {
     }
   }
 
-  private static boolean isListed(NodeFiles files, MachineList machines) {
-    return files.machines().host(files.name()).equals(machines.hosts().get(files.name()));
+  /** A clone of a member has that member's files, but another address. */
+  private static boolean isListed(
+      NodeFiles files, MachineList machines, List<String> ownAddresses) {
+    var host = files.machines().host(files.name());
+    return host.equals(machines.hosts().get(files.name())) && ownAddresses.contains(host);
   }
 
   /**

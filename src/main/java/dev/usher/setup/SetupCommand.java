@@ -292,6 +292,7 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
   private void setUp() throws IOException {
     var answers = answers();
     var files = NodeFiles.open(machine);
+    followMembers(files);
     boolean isOneOfSeveral = files.isOneOfSeveral();
     if (isOneOfSeveral) {
       requireOwnAnswersOnly();
@@ -328,6 +329,30 @@ public final class SetupCommand implements Callable<Integer>, UsherCli.ForOperat
     }
     runChecks(files, List.of("payment", "check"), List.of("doctor"));
     printResult(files, isFirst, isFirst || !files.sheet().equals(sheetBefore));
+  }
+
+  /** Makes the list of machines that of the members. The node needs no restart for that. */
+  private void followMembers(NodeFiles files) throws IOException {
+    var listed = files.machines();
+    if (!files.isOneOfSeveral()
+        || files.isClosed()
+        || !PortCheck.runsNode(listed.host(files.name()))) {
+      return;
+    }
+    var status = Members.statusIfLoggedIn();
+    if (status.isEmpty()) {
+      progress("The list of machines was not compared with the members. That needs `usher login`.");
+      return;
+    }
+    var members = InvitationPlan.members(status.get(), listed);
+    if (members.hosts().containsKey(files.name()) && !members.equals(listed)) {
+      files.setMachines(members);
+      files.save();
+      services.updateProxy(files);
+      progress(
+          "This machine now knows only the members: %s. A machine that has yet to join needs a new invitation."
+              .formatted(String.join(", ", members.hosts().keySet())));
+    }
   }
 
   private void requireOwnAnswersOnly() throws IOException {

@@ -196,6 +196,16 @@ class InvitationsTest {
   }
 
   @Test
+  void aCloneOfAMemberAtAnotherAddressIsNotTakenForThatMember() throws IOException {
+    var invitation = grow();
+
+    assertThatThrownBy(() -> Invitations.nameOf(machine, invitation, List.of("10.0.0.2")))
+        .hasMessageContaining("this machine has data");
+    assertThatThrownBy(() -> Invitations.nameOf(machine, invitation, List.of("10.0.0.9")))
+        .hasMessageContaining("but this machine has 10.0.0.9");
+  }
+
+  @Test
   void aNewInvitationForgetsAMistypedAddress() throws IOException {
     invite("1", "10.0.0.2 10.0.0.33", "");
     var own = TrustedAuthorities.read(machine.path("/etc/usher/certs/node-1.crt")).certificates();
