@@ -33,6 +33,9 @@ public final class RequestMetrics {
 
   public RequestMetrics(MeterRegistry registry) {
     this.registry = registry;
+    // Alert rules read these, and see no increase in a series that begins with its first error.
+    errors(ErrorReason.INTERNAL);
+    errors(ErrorReason.OVERLOADED);
   }
 
   Timer.Sample start() {
@@ -49,11 +52,14 @@ public final class RequestMetrics {
   }
 
   void failed(ErrorReason reason) {
-    Counter.builder("usher.grpc.errors")
+    errors(reason).increment();
+  }
+
+  private Counter errors(ErrorReason reason) {
+    return Counter.builder("usher.grpc.errors")
         .description("Calls that failed, by the reason of the error.")
         .tag("reason", reason.name())
-        .register(registry)
-        .increment();
+        .register(registry);
   }
 
   /** An error is sent as headers alone; a response with a message has its OK in the trailers. */

@@ -17,6 +17,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,19 +59,51 @@ class MetricsFormatTest {
     try {
       var node = Node.start(settings, Throwable::printStackTrace);
       try {
+        requireWhatTheRulesRead(scrape(settings));
         callProviderAndFail(layout);
-        var address =
-            URI.create(
-                "http://127.0.0.1:" + settings.ports().listen().operations().port() + "/metrics");
-        try (var response = address.toURL().openStream()) {
-          return new String(response.readAllBytes(), UTF_8);
-        }
+        return scrape(settings);
       } finally {
         node.stop();
       }
     } finally {
       sandbox.close();
     }
+  }
+
+  private static String scrape(NodeSettings settings) throws IOException {
+    var address =
+        URI.create(
+            "http://127.0.0.1:" + settings.ports().listen().operations().port() + "/metrics");
+    try (var response = address.toURL().openStream()) {
+      return new String(response.readAllBytes(), UTF_8);
+    }
+  }
+
+  /** A rule misses the first event of a series that begins with that event. */
+  private static void requireWhatTheRulesRead(String atStart) throws IOException {
+    var rules = Files.readString(Path.of("dist/prometheus/alerts.yml"));
+    var missing =
+        Pattern.compile("\\b((?:usher|jvm|disk)_\\w+)(?:\\{((?:reason|table|subject)=\"\\w+\"))?")
+            .matcher(rules)
+            .results()
+            .filter(
+                read ->
+                    atStart
+                        .lines()
+                        .noneMatch(
+                            line ->
+                                line.startsWith(read.group(1))
+                                    && (read.group(2) == null || line.contains(read.group(2)))))
+            .map(read -> read.group(1))
+            .distinct();
+
+    assertThat(missing)
+        .isSubsetOf(
+            // This node has no peers.
+            "usher_peer_connected",
+            // Their rules wait for five minutes of slow or failed requests.
+            "usher_grpc_requests_seconds_bucket",
+            "usher_provider_requests_seconds_count");
   }
 
   /** Some metrics appear only with their first value. */
