@@ -102,3 +102,28 @@ tests:
           - { labels: '{alertname="UsherMailQuarantined"}', value: 1 }
           - { labels: '{alertname="UsherWebhookFails"}', value: 1 }
           - { labels: '{alertname="UsherDoctorFindsFault"}', value: 1 }
+
+  - name: a node's first error raises its alert, also before the first scrape
+    interval: 15s
+    input_series:
+      - { series: 'usher_grpc_errors_total{job="usher", instance="n1", reason="INTERNAL"}', values: '1x40' }
+      - { series: 'usher_uptime_seconds{job="usher", instance="n1"}', values: '10+15x40' }
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing"})
+        eval_time: 1m
+        exp_samples:
+          - { labels: '{alertname="UsherInternalErrors"}', value: 1 }
+      - expr: ALERTS
+        eval_time: 6m
+        exp_samples: []
+
+  - name: a provider that answers and rejects every payment raises its alert
+    interval: 15s
+    input_series:
+      - { series: 'usher_provider_requests_seconds_count{job="usher", status="400"}', values: '0+1x40' }
+      - { series: 'usher_doctor_faults{job="usher", instance="n1", subject="provider"}', values: '1x40' }
+    promql_expr_test:
+      - expr: count by (alertname) (ALERTS{alertstate="firing", severity="page"})
+        eval_time: 6m
+        exp_samples:
+          - { labels: '{alertname="UsherProviderFails"}', value: 1 }

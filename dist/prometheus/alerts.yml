@@ -94,7 +94,11 @@ groups:
           runbook_url: docs/runbook.md#usheroverloaded
 
       - alert: UsherInternalErrors
-        expr: sum by (instance) (increase(usher_grpc_errors_total{reason="INTERNAL"}[5m])) > 0
+        # The second part sees an error that came before the node's first scrape.
+        expr: |
+          sum by (instance) (increase(usher_grpc_errors_total{reason="INTERNAL"}[5m])) > 0
+            or sum by (instance) (usher_grpc_errors_total{reason="INTERNAL"}) > 0
+              and on (instance) usher_uptime_seconds < 300
         labels: { severity: ticket }
         annotations:
           summary: "{{ $labels.instance }} had unexpected errors."
@@ -115,10 +119,11 @@ groups:
         expr: |
           sum by (job) (rate(usher_provider_requests_seconds_count{status=~"none|401|429|5.."}[5m]))
             / sum by (job) (rate(usher_provider_requests_seconds_count[5m])) > 0.05
+            or max by (job) (usher_doctor_faults{subject="provider"}) > 0
         for: 5m
         labels: { severity: page }
         annotations:
-          summary: "{{ $value | humanizePercentage }} of the requests to the payment provider fail."
+          summary: "Payments fail at the provider. `usher doctor` names the cause."
           runbook_url: docs/runbook.md#usherproviderfails
 
       - alert: UsherSettlementsPending

@@ -4,6 +4,7 @@
 
 # The story's own address on the bridge, where its servers listen.
 outside=10.0.0.254
+disk_size=4g
 
 start_network() {
   # Hides the names of namespaces and containers from other runs.
@@ -40,10 +41,26 @@ has_booted() {
 # boot MACHINE ADDRESS: a fresh machine.
 boot() {
   cp -a debian "$1"
+  # This one's /var is a disk of its own, which can be filled.
+  if [ "$1" = two ]; then
+    mount -t tmpfs -o size=$disk_size,mode=755 tmpfs two/var
+    cp -a debian/var/. two/var
+  fi
   echo "$2" > "$1.address"
   echo "$1" > "$1/etc/hostname"
   power_on "$1"
   on "$1" sh -c 'update-ca-certificates && apt-get update' > output 2>&1 || fail "$1 has no archive: $(cat output)"
+}
+
+# fill_disk MACHINE: its disk becomes as small as its content.
+fill_disk() {
+  await sh -c "mount -o remount,size=\$(df -k --output=used $1/var | awk 'END { print \$1 }')k $1/var"
+  if on "$1" dd if=/dev/zero of=/var/filler bs=1M count=64 2> /dev/null; then fail "the disk of $1 is not full"; fi
+}
+
+free_disk() {
+  mount -o remount,size=$disk_size "$1/var"
+  rm -f "$1/var/filler"
 }
 
 # power_on MACHINE: the file /run/hardware-id has its name, and is not on its disk.

@@ -58,6 +58,17 @@ hung_node() {
   esac
 }
 
+# The node is well, and nginx runs, but it cannot hand out a page.
+broken_cache() {
+  case $1 in
+    begin) on "$2" chmod 0 /dev/shm/usher-cache ;;
+    end)
+      await doctor_says "$holder" PROXY_FAILING
+      on "$2" chmod 700 /dev/shm/usher-cache
+      ;;
+  esac
+}
+
 # Buyers still reach the machine, and the other machines do not.
 cut_off() {
   case $1 in

@@ -1,6 +1,6 @@
 # shellcheck shell=bash
 # The house grows from the machine clone, and lives through the recipes of three-machines.md while buyers buy.
-: "${floating:?}"
+: "${floating:?}" "${shop:?}"
 
 # Prints each node with its standing in the groups, as the machine sees them.
 members() {
@@ -104,7 +104,45 @@ share_address() {
   recipe three three-machines "One address for all"
   await is_held_without none
   point_shop_at "$floating"
-  await doctor_says three ADDRESS_OK CERTIFICATE_OK MAIL_OK NODES_OK BACKUP_OK
+  await doctor_says three ADDRESS_OK CERTIFICATE_OK PROXY_OK MAIL_OK NODES_OK BACKUP_OK
+}
+
+# serves_page ADDRESS PATH: whether the whole page arrives.
+serves_page() {
+  curl -fsS --max-time 20 --resolve "$shop:443:$1" --cacert root.crt "https://$shop$2" > page && grep -q '</html>' page
+}
+
+# The cache is empty, as after an upgrade. The node may halt, and the address then moves.
+fill_the_holders_disk() {
+  local path
+  move_address_to two clone three
+  fill_disk two
+  on two find /dev/shm/usher-cache -type f -delete
+  for path in / /gate /office; do
+    serves_page 10.0.0.2 $path || fail "a full disk has broken the page $path"
+  done
+  await_sales
+  await eval 'doctor_says clone DISK_LOW || doctor_says clone NODES_DOWN'
+  free_disk two
+  await is_ready two
+  await doctor_says clone NODES_OK DISK_OK
+}
+
+replace_authority() {
+  local machine round
+  recipe clone three-machines "Replace the authority" 1
+  for machine in two three; do cp -a clone/root/renewal $machine/root; done
+  for round in 2 3 4; do
+    for machine in clone:node-1 two:node-2 three:node-3; do
+      must "${machine%:*}" sh -ec "$(commands_of three-machines "Replace the authority" $round | sed "s/node-1/${machine#*:}/")"
+    done
+    sleep 15
+    for machine in clone two three; do await is_ready $machine; done
+  done
+  for machine in clone two three; do
+    on $machine cmp /etc/usher/certs/ca.crt /etc/usher/proxy/loaded-ca.crt || fail "$machine trusts the old authority"
+  done
+  await doctor_says two NODES_OK PROXY_OK TLS_OK
 }
 
 # drain MACHINE NODE
@@ -228,6 +266,20 @@ check_purchases() {
   say "$paid seats were sold once, paid once and mailed."
 }
 
+shrink_and_remove() {
+  recipe rebuilt three-machines "Shrink the house" 1
+  recipe added install "Remove Usher" 1
+  recipe rebuilt three-machines "Shrink the house" 2
+  require_voters rebuilt node-1
+  if grep -r 10.0.0.2 rebuilt/etc/usher/{node.conf,proxy/nodes.conf} rebuilt/etc/default/usher; then
+    fail "the machine still lists the one that was removed"
+  fi
+  must rebuilt usher setup --domain "$shop"
+  await is_held_by rebuilt
+  await serves_page "$floating" /
+  on added systemctl is-active --quiet nginx || fail "nginx does not run after the removal of Usher"
+}
+
 play_three_machines() {
   say "three more machines"
   new_machine two 10.0.0.2 previous.deb
@@ -243,6 +295,9 @@ play_three_machines() {
   step "the proxy with the address stops" require_handover stopped_proxy
   step "the node with the address hangs" require_handover hung_node
   step "the machine with the address is cut off" require_handover cut_off
+  step "the proxy with the address hands out no page" require_handover broken_cache
+  step "the disk of the machine with the address fills" fill_the_holders_disk
+  step "a new authority" replace_authority
   step "reboots in turn" in_turn reboot_machine
   release_update
   step "upgrades in turn" in_turn upgrade_machine
@@ -258,4 +313,6 @@ play_three_machines() {
   stop_buying
   print_waits
   check_purchases
+  say "the house shrinks to one machine"
+  shrink_and_remove
 }

@@ -30,6 +30,7 @@ const t = ownWords({
     tickets: 'Tickets',
     why: 'Why',
     money: 'Money',
+    unknownCard: 'The payment provider no longer knew the saved card',
     notCompleted: (/** @type {string} */ way) => `The payment with ${way} was not completed`,
     reasons: {
       HOLD_EXPIRED: 'The time to pay ran out, or the buyer gave the seats back',
@@ -71,6 +72,7 @@ const t = ownWords({
     tickets: 'Karten',
     why: 'Grund',
     money: 'Geld',
+    unknownCard: 'Der Zahlungsanbieter kannte die gespeicherte Karte nicht mehr',
     notCompleted: (way) => `Die Zahlung mit ${way} wurde nicht abgeschlossen`,
     reasons: {
       HOLD_EXPIRED: 'Die Zeit zum Bezahlen lief ab, oder die Plätze wurden freigegeben',
@@ -107,6 +109,7 @@ function why({ refusal: { reason = '', message, metadata: { wayToPay, declineCod
   if (wayToPay) return t.notCompleted(wayName(wayToPay));
   // The provider has failed, and no bank was asked.
   if (declineCode.startsWith('attempt_')) return t.reasons.BOOKING_FENCED;
+  if (declineCode === 'resource_missing') return t.unknownCard;
   const title = Reflect.get(t.reasons, reason);
   const detail = reason === 'PAYMENT_REJECTED' ? message : (Reflect.get(t.declines, declineCode) ?? declineCode);
   return title ? html`${title}${detail && html`<small>${detail}</small>`}` : html`<span lang="en">${message}</span>`;

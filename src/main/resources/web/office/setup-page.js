@@ -23,6 +23,7 @@ const t = ownWords({
     subjects: {
       address: 'Address',
       certificate: 'Certificate',
+      proxy: 'Machines’ proxies',
       provider: 'Payment provider',
       webhook: 'Provider’s webhook',
       mail: 'Email',
@@ -55,6 +56,7 @@ const t = ownWords({
     subjects: {
       address: 'Adresse',
       certificate: 'Zertifikat',
+      proxy: 'Proxys der Maschinen',
       provider: 'Zahlungsanbieter',
       webhook: 'Webhook des Anbieters',
       mail: 'E-Mail',

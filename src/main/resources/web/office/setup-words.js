@@ -72,6 +72,15 @@ const FINDINGS = {
     'Beheben Sie das, und führen Sie dann aus: usher payment check',
   ],
   PROVIDER_SILENT: ['Der Anbieter antwortet nicht.', 'Prüfen Sie usher.payment.base-url und die Firewall.'],
+  PROVIDER_REJECTS: [
+    'Die letzten Zahlungen sind alle gescheitert, und es lag nicht an den Zahlenden. Die Antwort war: %s',
+    'Suchen Sie im Dashboard von Stripe nach einem Hinweis, und führen Sie aus: usher payment check. Der Befund endet mit dem nächsten bezahlten Kauf.',
+  ],
+  PROXY_OK: ['Keine Maschine meldet, dass ihr Proxy versagt.'],
+  PROXY_FAILING: [
+    'Von der Maschine von %s käme keine Seite.',
+    'Lesen Sie dort /var/log/nginx/error.log, und führen Sie aus: usher setup. In einem von Hand eingerichteten Haus führen Sie setup-proxy aus.',
+  ],
   PROVIDER_FAILING: [
     'Über 5 % der Anfragen an den Anbieter scheitern. Letzter HTTP-Status auf %s.',
     'Führen Sie aus: usher payment check (docs/runbook.md).',

@@ -15,6 +15,7 @@ export function explain(error) {
   if (metadata.wayToPay) return { title: w.declined.way(wayName(metadata.wayToPay)), text: w.refusals.PAYMENT_CANCELLED.text };
   // The provider has failed, and no bank was asked.
   if (metadata.declineCode?.startsWith('attempt_')) return w.refusals.BOOKING_FENCED;
+  if (metadata.declineCode === 'resource_missing') return w.declined.unknownCard;
   if (reason === 'PAYMENT_DECLINED') {
     return { title: w.declined.title, text: [w.declined[metadata.declineCode], w.declined.next].filter(Boolean).join(' ') };
   }

@@ -229,6 +229,7 @@ export const de = {
   declined: {
     title: 'Ihre Bank hat die Karte abgelehnt',
     way: (way) => `Die Zahlung mit ${way} wurde nicht abgeschlossen`,
+    unknownCard: { title: 'Diese gespeicherte Karte gilt nicht mehr', text: 'Zahlen Sie mit einer anderen Karte, oder geben Sie diese neu ein.' },
     insufficient_funds: 'Das Guthaben reicht nicht.',
     expired_card: 'Sie ist abgelaufen.',
     incorrect_cvc: 'Die Prüfnummer stimmt nicht.',

@@ -231,6 +231,7 @@ export const en = {
     incorrect_cvc: 'The security code is wrong.',
     processing_error: 'Something went wrong there.',
     authentication_required: 'The payment was not confirmed.',
+    unknownCard: { title: 'This saved card no longer works', text: 'Pay with another card, or enter it again.' },
     next: 'Try again or with another card, or ask your bank.',
   },
   refusals: {

@@ -9,6 +9,7 @@ import dev.usher.booking.PreflightCheck.PreflightResult;
 import dev.usher.booking.PreflightCheck.PreflightUnavailable;
 import dev.usher.booking.RefusalSteps.Reserved;
 import dev.usher.booking.SagaStep.StepKind;
+import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.PaymentProvider.AuthorizeOutcome;
 import dev.usher.payment.PaymentProvider.NotSent;
 import dev.usher.payment.PaymentProvider.OutcomeUnknown;
@@ -17,6 +18,7 @@ import dev.usher.payment.PaymentProvider.RequiresAction;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatOutcome.Applied;
 import dev.usher.seats.proto.Refusal;
+import dev.usher.ticket.WayToPay;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -150,7 +152,7 @@ record AuthorizationSteps(Saga saga) {
     if (code.equals(OTHER_ORDERS_PAYMENT) && before == Reserved.NOTHING) {
       return findEarlierPrice(intent, Duration.ZERO);
     }
-    var refusal = refusalOf(code, rejected.message());
+    var refusal = refusalOf(intent, code, rejected.message());
     if (code.equals(RequestRejected.TOO_OLD)
         && ClusterFeature.FINAL_REFUSALS.isOn(saga.clusterVersion())) {
       var open = intent.withHoldExtended();
@@ -218,9 +220,15 @@ record AuthorizationSteps(Saga saga) {
         });
   }
 
-  private Refusal refusalOf(String code, String message) {
+  private Refusal refusalOf(BookingIntent intent, String code, String message) {
     if (code.equals(OTHER_ORDERS_PAYMENT)) {
       return BookingRefusals.requestIdReused();
+    }
+    if (code.equals(RequestRejected.UNKNOWN_CARD)
+        && intent.cardUse() == PaymentProvider.CardUse.SAVED
+        && saga.terms().way() == WayToPay.CARD) {
+      return BookingRefusals.declined(
+          code, "The payment provider no longer knows this saved card; pay with another one.");
     }
     return FAILED_ATTEMPTS.contains(code)
         ? BookingRefusals.declined(saga.terms().way(), code, message)

@@ -243,8 +243,8 @@ public final class Node {
             services.provider().check()::lastEventMs,
             environment);
     replication.setVitals(vitals);
-    var checkup = checkup(replication, tls, services.work());
     var probes = new SetupProbes(settings, services.provider(), outside);
+    var checkup = checkup(replication, tls, services.work(), probes);
     var logins =
         new LoginFindings(
             replication.directory(),
@@ -322,7 +322,8 @@ public final class Node {
     }
   }
 
-  private Checkup checkup(ReplicatedGroups replication, NodeTls tls, WorkFindings work) {
+  private Checkup checkup(
+      ReplicatedGroups replication, NodeTls tls, WorkFindings work, SetupProbes probes) {
     return new Checkup(
         new OwnFindings(
             settings.self(),
@@ -333,6 +334,8 @@ public final class Node {
                 .map(copy -> OwnFindings.diskCheck(copy.sheet(), settings.dataDir(), environment))
                 .orElse(() -> false),
             Stream.concat(tls.nodes().stream(), tls.clients().stream()).distinct().toList(),
+            // The check of the shop's address reaches a single machine anyway.
+            () -> replication.peers().isEmpty() ? Optional.empty() : probes.ownProxy(),
             HeapPressureGuard::usedPercent,
             environment),
         work,

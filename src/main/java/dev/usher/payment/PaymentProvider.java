@@ -265,6 +265,9 @@ public interface PaymentProvider {
     /** The code if the card was deleted, used up, or is saved for somebody else. */
     public static final String CARD_UNUSABLE = "payment_method_unexpected_state";
 
+    /** The code if the provider does not know the card, or the customer that it is saved for. */
+    public static final String UNKNOWN_CARD = "resource_missing";
+
     /** The code if a payment can never be refunded. */
     public static final String NOT_REFUNDABLE = "charge_not_refundable";
   }

@@ -140,6 +140,12 @@ public interface SeatGroupView {
   /** Why a booking can never be committed; empty unless it is rejected or fenced. */
   Optional<Refusal> refusal(String eventId, String bookingId);
 
+  /** Why a booking or an order was rejected, and the log time of that. */
+  record TimedRefusal(Refusal refusal, long timeMs) {}
+
+  /** The refusals of the rejected bookings and orders that changed last. */
+  List<TimedRefusal> newestRefusals(int limit);
+
   /** A user's rejected bookings and orders, from the one that changed last. */
   List<BookingRecord> refusedOf(String userId, int limit);
 

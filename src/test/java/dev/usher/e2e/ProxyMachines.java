@@ -66,7 +66,7 @@ final class ProxyMachines implements AutoCloseable {
 
   /** Leaves a machine as installing the packages does, with an nginx that serves nothing. */
   void install(String host, String nodes, Path clusterAuthority) throws IOException {
-    for (var path : List.of("run", "var/log/nginx", "var/lib/nginx")) {
+    for (var path : List.of("run", "var/log/nginx", "dev/shm")) {
       Files.createDirectories(dir.resolve(host).resolve(path));
     }
     write(
@@ -108,7 +108,7 @@ final class ProxyMachines implements AutoCloseable {
     Files.createDirectories(file.getParent());
     return Files.writeString(
         file,
-        text.replaceAll("(?<=[ =])/(etc|var|run|usr)/", dir.resolve(host) + "$0")
+        text.replaceAll("(?<=[ =])/(etc|var|run|usr|dev(?=/shm))/", dir.resolve(host) + "$0")
             .replaceAll("listen \\[::].*", "")
             .replace(":80 ", ":" + httpPort + " ")
             .replace("listen 80", "listen " + host + ":" + httpPort)

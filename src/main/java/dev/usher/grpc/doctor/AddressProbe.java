@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.base.Throwables;
 import dev.usher.api.cluster.v1.SetupFinding;
 import dev.usher.environment.Environment;
+import dev.usher.raft.NodeId;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -32,12 +33,14 @@ import javax.net.ssl.SSLSocket;
  */
 public final class AddressProbe {
   private static final int MAX_ADDRESSES = 16;
-  private static final int MAX_RESPONSE_BYTES = 32 << 10;
+  private static final int MAX_RESPONSE_BYTES = 256 << 10;
   private static final Pattern ERROR_STATUS = Pattern.compile("HTTP/1.. ([3-5]\\d\\d)");
 
   /** The header usher-page keeps the proxy from answering out of its cache. */
   private static final String REQUEST =
       "GET /page/config.json HTTP/1.0\r\nHost: %s\r\nusher-page: 1\r\n\r\n";
+
+  private static final String FRONT_PAGE = "GET / HTTP/1.0\r\nHost: %s\r\n\r\n";
 
   private final URI shop;
   private final String cluster;
@@ -88,6 +91,27 @@ public final class AddressProbe {
         .toList();
   }
 
+  /**
+   * Blocks. Opens the shop at this machine's proxy, which may stand by for years before visitors
+   * reach it. The front page goes through the proxy's cache. Returns only problems.
+   */
+  List<SetupFinding> problemsOfMachine(NodeId node) {
+    var own = InetAddress.getLoopbackAddress();
+    try (var plain = new Socket();
+        var socket = connect(plain, own);
+        var again = new Socket();
+        var forPage = connect(again, own)) {
+      requireShop(socket);
+      require(forPage, FRONT_PAGE, "</html>", "the page breaks off");
+      var certificate =
+          judge((X509Certificate) socket.getSession().getPeerCertificates()[0], node.value());
+      return certificate.getNextStep().isEmpty() ? List.of() : List.of(certificate);
+    } catch (IOException e) {
+      return List.of(
+          Diagnosis.PROXY_FAILING.of(node + " (" + Throwables.getRootCause(e).getMessage() + ")"));
+    }
+  }
+
   public static List<SetupFinding> unreachable(String place) {
     return List.of(Diagnosis.ADDRESS_UNREACHABLE.of(place), Diagnosis.CERTIFICATE_UNSEEN.of());
   }
@@ -132,12 +156,16 @@ public final class AddressProbe {
   }
 
   private void requireShop(SSLSocket socket) throws IOException {
-    socket.getOutputStream().write(REQUEST.formatted(shop.getRawAuthority()).getBytes(UTF_8));
+    require(socket, REQUEST, "\"cluster\":\"" + cluster + "\"", "another site answers");
+  }
+
+  private void require(SSLSocket socket, String request, String part, String otherwise)
+      throws IOException {
+    socket.getOutputStream().write(request.formatted(shop.getRawAuthority()).getBytes(UTF_8));
     var response = new String(socket.getInputStream().readNBytes(MAX_RESPONSE_BYTES), UTF_8);
-    if (!response.contains("\"cluster\":\"" + cluster + "\"")) {
+    if (!response.contains(part)) {
       var status = ERROR_STATUS.matcher(response);
-      throw new IOException(
-          status.lookingAt() ? "HTTP " + status.group(1) : "another site answers");
+      throw new IOException(status.lookingAt() ? "HTTP " + status.group(1) : otherwise);
     }
   }
 

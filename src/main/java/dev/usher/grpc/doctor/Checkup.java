@@ -50,12 +50,16 @@ public record Checkup(
     } else {
       problems.addAll(work.ofNode(own.node()));
       problems.addAll(work.ofCluster());
+      PaymentFindings.of(seats).ifPresent(problems::add);
       reports.stream()
           .filter(other -> other.status().isPresent() && !other.node().equals(own.node()))
           .forEach(other -> problems.addAll(findings(stored(other.node().value()))));
     }
     findings.add(own.certificates().isEmpty() ? Diagnosis.TLS_OFF.of() : Diagnosis.TLS_OK.of());
     findings.add(Diagnosis.HEAP_OK.of());
+    if (own.proxy().get().isPresent()) {
+      findings.add(Diagnosis.PROXY_OK.of());
+    }
     // They say more than that all is well, or that no backup is known.
     findings.removeIf(
         finding ->

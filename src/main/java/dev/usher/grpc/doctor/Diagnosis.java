@@ -69,6 +69,12 @@ public enum Diagnosis {
       "Browsers will refuse it at %s.",
       "Run setup-proxy on that machine (docs/operating/going-live.md)."),
   CERTIFICATE_UNSEEN(STATUS_SKIPPED, "It can be checked once the address answers.", ""),
+  PROXY_OK(STATUS_OK, "No machine reports that its proxy fails visitors.", ""),
+  PROXY_FAILING(
+      STATUS_FAILED,
+      "Visitors would get no page from the machine of %s.",
+      "Read /var/log/nginx/error.log on that machine, and run there: usher setup. In a house that"
+          + " was installed by hand, run setup-proxy."),
   PROVIDER_OK(STATUS_OK, "Stripe accepts the live key.", ""),
   PROVIDER_TEST_MODE(
       STATUS_WARNING,
@@ -80,6 +86,11 @@ public enum Diagnosis {
       STATUS_FAILED,
       "The provider does not answer.",
       "Check usher.payment.base-url and the firewall."),
+  PROVIDER_REJECTS(
+      STATUS_FAILED,
+      "The last payments have all failed, and not because of their buyers. They were told: %s",
+      "Look for a notice in Stripe's Dashboard, and run: usher payment check. This finding ends"
+          + " with the next paid purchase."),
   PROVIDER_FAILING(
       STATUS_WARNING,
       "Over 5 %% of the requests to the provider fail. Last HTTP status on %s.",

@@ -23,12 +23,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 
 /**
  * The problems that only a node itself can see. The other nodes read them from its report in the
  * system group.
  *
  * @param isCopyOnOwnDisk see {@link #diskCheck}
+ * @param proxy opens the shop; empty unless this is one of several machines, and has the proxy
  * @param heapPercent see {@link HeapPressureGuard#usedPercent}
  */
 public record OwnFindings(
@@ -37,6 +39,7 @@ public record OwnFindings(
     Optional<ContinuousCopy> copy,
     BooleanSupplier isCopyOnOwnDisk,
     List<TlsCredentials> certificates,
+    Supplier<Optional<AddressProbe>> proxy,
     IntSupplier heapPercent,
     InstantSource clock) {
   /** In the data directory. The hourly backup writes it when it fails, and deletes it otherwise. */
@@ -69,6 +72,7 @@ public record OwnFindings(
     for (var credentials : certificates) {
       credentials.inUse().forEach((file, each) -> judge(file, each).ifPresent(found::add));
     }
+    proxy.get().ifPresent(probe -> found.addAll(probe.problemsOfMachine(node)));
     copy.map(this::judge).ifPresent(found::addAll);
     if (isCopyOnOwnDisk.getAsBoolean()) {
       found.add(Diagnosis.BACKUP_COPY_SAME_DISK.of(node.value()));

@@ -7,7 +7,10 @@ import dev.usher.grpc.doctor.SetupRpcHandler;
 import dev.usher.mail.transport.MailTransport;
 import dev.usher.node.settings.MailSettings;
 import dev.usher.node.settings.NodeSettings;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +26,7 @@ import javax.net.ssl.SSLContext;
 public final class SetupProbes implements SetupRpcHandler.Probes {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final Duration SOCKET_TIMEOUT = Duration.ofSeconds(5);
+  private static final Path PROXY_NAME = Path.of("/etc/usher/proxy/name.conf");
 
   private final NodeSettings settings;
   private final Surroundings outside;
@@ -78,16 +82,28 @@ public final class SetupProbes implements SetupRpcHandler.Probes {
   }
 
   private List<SetupFinding> address() {
-    if (shop.isEmpty()) {
-      return List.of(Diagnosis.ADDRESS_MISSING.of(), Diagnosis.CERTIFICATE_UNSEEN.of());
+    return shop.map(uri -> probe(uri).run())
+        .orElse(List.of(Diagnosis.ADDRESS_MISSING.of(), Diagnosis.CERTIFICATE_UNSEEN.of()));
+  }
+
+  /** Empty unless {@code setup-proxy} has made this machine serve the shop's name. */
+  public Optional<AddressProbe> ownProxy() {
+    try {
+      var served = Files.readString(PROXY_NAME).strip();
+      return shop.filter(uri -> served.equalsIgnoreCase("server_name " + uri.getHost() + ";"))
+          .map(this::probe);
+    } catch (IOException noProxy) {
+      return Optional.empty();
     }
+  }
+
+  private AddressProbe probe(URI uri) {
     return new AddressProbe(
-            shop.get(),
-            settings.clusterName(),
-            SetupProbes::publicTrust,
-            SOCKET_TIMEOUT,
-            outside.environment())
-        .run();
+        uri,
+        settings.clusterName(),
+        SetupProbes::publicTrust,
+        SOCKET_TIMEOUT,
+        outside.environment());
   }
 
   private static SSLContext publicTrust() {

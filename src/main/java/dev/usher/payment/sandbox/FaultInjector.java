@@ -131,6 +131,8 @@ final class FaultInjector {
           REFUND_TOO_OLD,
           LOW_BALANCE,
           LOW_BALANCE_ERROR,
+          ACCOUNT_PAUSED,
+          SAVED_CARDS_UNKNOWN,
           PROCESSING,
           PAID_LATE,
           WEBHOOK_LOST,
@@ -308,6 +310,10 @@ final class FaultInjector {
     LOW_BALANCE("low-balance", SandboxFault.UNTIL_CLEARED, Duration.ofSeconds(1)),
     /** Refuses refunds because the account's balance is too low. */
     LOW_BALANCE_ERROR("low-balance-error", SandboxFault.UNTIL_CLEARED, Duration.ZERO),
+    /** Refuses new payments, as when Stripe has paused the account. */
+    ACCOUNT_PAUSED("account-paused", SandboxFault.UNTIL_CLEARED, Duration.ZERO),
+    /** Refuses payments with saved cards, as after a change of the account. */
+    SAVED_CARDS_UNKNOWN("saved-cards-unknown", SandboxFault.UNTIL_CLEARED, Duration.ZERO),
     /**
      * The buyer's answer takes effect late, and the payment cannot be cancelled meanwhile. Not for
      * cards.
@@ -358,6 +364,8 @@ final class FaultInjector {
             REFUND_TOO_OLD,
             LOW_BALANCE,
             LOW_BALANCE_ERROR,
+            ACCOUNT_PAUSED,
+            SAVED_CARDS_UNKNOWN,
             PROCESSING,
             PAID_LATE,
             WEBHOOK_LOST,

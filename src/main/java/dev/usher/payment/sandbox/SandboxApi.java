@@ -145,6 +145,19 @@ final class SandboxApi {
     };
   }
 
+  private void refuseByFault(FormParams payment) {
+    if (faults.consume(SandboxFault.ACCOUNT_PAUSED).isPresent()) {
+      throw StripeApiError.state(
+              "testmode_charges_only", "Your account cannot currently make live charges.")
+          .toException();
+    }
+    var customer =
+        payment.find("customer").filter(any -> payment.find("setup_future_usage").isEmpty());
+    if (customer.isPresent() && faults.consume(SandboxFault.SAVED_CARDS_UNKNOWN).isPresent()) {
+      throw StripeApiError.missing(400, "customer", customer.get(), "customer").toException();
+    }
+  }
+
   private Response routeStripe(Request request, FormParams params) {
     request.version().ifPresent(StripeRules::requireVersion);
     if (request.isPost() && request.path().startsWith(WebhookEndpointApi.PATH)) {
@@ -160,6 +173,9 @@ final class SandboxApi {
     }
     StripeRules.requireKnownParameters(request.method() + " " + request.pattern(), params);
     StripeJsonWriter.requireExpandable(params, request.isGet() && request.id().isEmpty());
+    if (request.isPost() && request.path().equals(INTENTS)) {
+      refuseByFault(params);
+    }
     if (change != null) {
       var response = write(request, params, change);
       written.complete(null);

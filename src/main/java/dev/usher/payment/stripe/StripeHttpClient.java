@@ -73,6 +73,8 @@ final class StripeHttpClient implements AutoCloseable {
    */
   private static final Pattern CUSTOMER_ID = Pattern.compile("cus_\\w+");
 
+  private static final Pattern KEY = Pattern.compile("\\b[sr]k_[\\w*]+");
+
   /** Reads are repeated often, so their failures are logged at most once in this time. */
   private static final Duration READ_LOG_INTERVAL = Duration.ofMinutes(1);
 
@@ -148,10 +150,14 @@ final class StripeHttpClient implements AutoCloseable {
       }
 
       RequestRejected toRejected() {
-        // Stripe's message for a refused key contains a part of the key.
+        // Stripe's message contains a part of the key. For 403 it also names the missing
+        // permission.
         if (isKeyRefused()) {
+          var cause = status == 403 ? error().path("message").asText() : "";
           return new RequestRejected(
-              RequestRejected.KEY_REFUSED, "The payment service refused this shop's key.");
+              RequestRejected.KEY_REFUSED,
+              ("The payment service refused this shop's key. " + KEY.matcher(cause).replaceAll("…"))
+                  .strip());
         }
         var code = status == 402 ? error().path("code").asText("not_allowed") : errorCode();
         var message = error().path("message").asText(code);

@@ -1,6 +1,7 @@
 package dev.usher.replica.statemachine;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeSet;
@@ -56,6 +57,11 @@ public final class TimedQueue<K extends Comparable<? super K>> {
 
   public OptionalLong firstTimeMs() {
     return queue.isEmpty() ? OptionalLong.empty() : OptionalLong.of(queue.first().timeMs());
+  }
+
+  /** Returns the keys that are due last, from the very last. */
+  public List<K> last(int limit) {
+    return queue.descendingSet().stream().limit(limit).map(Due::key).toList();
   }
 
   public int size() {

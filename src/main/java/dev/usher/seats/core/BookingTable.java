@@ -7,6 +7,7 @@ import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.replica.statemachine.TimedQueue;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.SoldBooking;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.UserBookingsQuery;
@@ -215,6 +216,22 @@ public final class BookingTable {
 
   public Optional<Refusal> refusal(ResourceKey key) {
     return Optional.ofNullable(rows.get(key)).flatMap(row -> row.open().refusal());
+  }
+
+  /** Leaves out the bookings whose settlement is pending, since those are not queued yet. */
+  public List<SeatGroupView.TimedRefusal> newestRefusals(int limit) {
+    var newest = new ArrayList<SeatGroupView.TimedRefusal>();
+    for (var key : purgeQueue.last(limit)) {
+      var row = row(key);
+      row.open()
+          .refusal()
+          .ifPresent(
+              refusal ->
+                  newest.add(
+                      new SeatGroupView.TimedRefusal(
+                          refusal, row.booking().getCreateTimeMillis())));
+    }
+    return newest;
   }
 
   /** A user's rejected and fenced bookings, from the one that changed last. */

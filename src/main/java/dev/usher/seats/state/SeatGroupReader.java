@@ -218,6 +218,11 @@ final class SeatGroupReader implements SeatGroupView {
   }
 
   @Override
+  public List<TimedRefusal> newestRefusals(int limit) {
+    return core.bookings().newestRefusals(limit);
+  }
+
+  @Override
   public List<BookingRecord> refusedOf(String userId, int limit) {
     return core.bookings()
         .refusedOf(userId)

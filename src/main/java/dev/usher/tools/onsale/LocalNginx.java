@@ -130,7 +130,7 @@ public final class LocalNginx implements AutoCloseable {
         .replace("/etc/usher/proxy/certificate/fullchain.pem", "../data/certs/node-1.crt")
         .replace("/etc/usher/proxy/certificate/privkey.pem", "../data/certs/node-1.key")
         .replace("/etc/usher/certs/", "../data/certs/")
-        .replaceAll(" /(etc/usher/proxy|run|var/log/nginx|var/lib/nginx|var/www)/", " ")
+        .replaceAll(" /(etc/usher/proxy|run|var/log/nginx|dev/shm|var/www)/", " ")
         .replaceAll("listen \\[::].*", "")
         .replace("listen 443", "listen 127.0.0.1:" + httpsPort)
         .replace("listen 80", "listen 127.0.0.1:" + httpPort);

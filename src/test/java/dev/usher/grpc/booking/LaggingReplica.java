@@ -368,17 +368,22 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
 
     @Override
     public List<SalesCount> salesCounts() {
-      throw new UnsupportedOperationException();
+      return now.salesCounts();
+    }
+
+    @Override
+    public List<TimedRefusal> newestRefusals(int limit) {
+      return now.newestRefusals(limit);
     }
 
     @Override
     public List<BookingRecord> refusedOf(String userId, int limit) {
-      throw new UnsupportedOperationException();
+      return now.refusedOf(userId, limit);
     }
 
     @Override
     public List<HoldRecord> endedHoldsOf(String userId, int limit) {
-      throw new UnsupportedOperationException();
+      return now.endedHoldsOf(userId, limit);
     }
 
     @Override

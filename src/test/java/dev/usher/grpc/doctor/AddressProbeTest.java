@@ -8,6 +8,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import dev.usher.api.cluster.v1.SetupFinding;
 import dev.usher.environment.Environment;
+import dev.usher.raft.NodeId;
 import dev.usher.tls.CertificateAuthority;
 import dev.usher.tls.TlsCredentials;
 import java.io.IOException;
@@ -33,6 +34,7 @@ class AddressProbeTest {
   private HttpsServer server;
   private volatile int status = 200;
   private volatile String body = "{\"cluster\":\"usher\"}";
+  private volatile String page = "<html></html>";
 
   @BeforeEach
   void serve() throws IOException {
@@ -47,6 +49,14 @@ class AddressProbeTest {
           try (exchange) {
             exchange.sendResponseHeaders(status, body.length());
             exchange.getResponseBody().write(body.getBytes(UTF_8));
+          }
+        });
+    server.createContext(
+        "/",
+        exchange -> {
+          try (exchange) {
+            exchange.sendResponseHeaders(200, page.length());
+            exchange.getResponseBody().write(page.getBytes(UTF_8));
           }
         });
     server.start();
@@ -92,14 +102,43 @@ class AddressProbeTest {
         .contains("does not answer", cause);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "shop,0,200,<html></html>,''",
+    "shop,0,200,<html><he,PROXY_FAILING node-2 (the page breaks off)",
+    "shop,0,502,<html></html>,PROXY_FAILING node-2 (HTTP 502)",
+    "other,0,200,<html></html>,PROXY_FAILING node-2 (No subject alternative DNS name matching other"
+        + " found.)",
+    "shop,80,200,<html></html>,CERTIFICATE_EXPIRES"
+  })
+  void aMachineNamesItselfIfItsProxyFailsVisitors(
+      String host, int day, int answered, String served, String problem) {
+    status = answered;
+    body = answered == 200 ? body : "Bad gateway";
+    page = served;
+
+    var found = probeOf(host, day).problemsOfMachine(new NodeId("node-2"));
+
+    assertThat(found)
+        .hasSize(problem.isEmpty() ? 0 : 1)
+        .allSatisfy(
+            one ->
+                assertThat(one.getCode() + " " + one.getDetail())
+                    .startsWith(problem)
+                    .contains("node-2"));
+  }
+
   private List<SetupFinding> probe(String host, int day, String... addresses) {
+    return probeOf(host, day).run(Stream.of(addresses).map(InetAddresses::forString).toList());
+  }
+
+  private AddressProbe probeOf(String host, int day) {
     var clock = InstantSource.offset(InstantSource.system(), Duration.ofDays(day));
     return new AddressProbe(
-            URI.create("https://" + host + ":" + server.getAddress().getPort()),
-            "usher",
-            () -> TlsCredentials.trusting(dir.resolve("ca.crt")),
-            Duration.ofSeconds(30),
-            Environment.system(clock))
-        .run(Stream.of(addresses).map(InetAddresses::forString).toList());
+        URI.create("https://" + host + ":" + server.getAddress().getPort()),
+        "usher",
+        () -> TlsCredentials.trusting(dir.resolve("ca.crt")),
+        Duration.ofSeconds(30),
+        Environment.system(clock));
   }
 }

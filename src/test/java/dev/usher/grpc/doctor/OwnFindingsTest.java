@@ -77,14 +77,29 @@ class OwnFindingsTest {
     var system = Environment.system();
     var check = OwnFindings.diskCheck(RecoverySheet.create(target, "", "a", "b"), dir, system);
     var own =
-        new OwnFindings(new NodeId("a"), dir, Optional.empty(), check, List.of(), () -> 0, system);
+        new OwnFindings(
+            new NodeId("a"),
+            dir,
+            Optional.empty(),
+            check,
+            List.of(),
+            Optional::empty,
+            () -> 0,
+            system);
     return CompletableFuture.supplyAsync(own::problems, system.virtualThreads()).join();
   }
 
   private List<SetupFinding> problems(List<TlsCredentials> certificates, Duration later) {
     var now = Instant.now().plus(later);
     return new OwnFindings(
-            new NodeId("a"), dir, Optional.empty(), () -> false, certificates, () -> 0, () -> now)
+            new NodeId("a"),
+            dir,
+            Optional.empty(),
+            () -> false,
+            certificates,
+            Optional::empty,
+            () -> 0,
+            () -> now)
         .problems();
   }
 }

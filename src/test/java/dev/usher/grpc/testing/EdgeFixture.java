@@ -398,6 +398,7 @@ public final class EdgeFixture implements AutoCloseable {
                         Optional.empty(),
                         () -> false,
                         List.of(),
+                        Optional::empty,
                         () -> 0,
                         environment),
                     new WorkFindings(() -> MailProblems.NONE, () -> WebhookProblems.NONE, () -> ""),

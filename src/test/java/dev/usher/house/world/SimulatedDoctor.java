@@ -68,6 +68,7 @@ final class SimulatedDoctor {
             copy,
             () -> false,
             List.of(),
+            Optional::empty,
             () -> heapPercents.getOrDefault(name, 10),
             node);
     var mails =
