@@ -121,6 +121,7 @@ public final class BookingLetters {
       case KIND_WITHDRAWN -> Optional.of(withdrawn());
       case KIND_REISSUE -> newCodes("reissue", "");
       case KIND_REMINDER,
+          KIND_RELEASED,
           KIND_PAYMENT,
           KIND_INVOICE,
           KIND_SUBSCRIPTION,
