@@ -40,6 +40,7 @@ import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.RefundTrail;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.BookingRecord;
@@ -283,14 +284,36 @@ public record ActionExecutor(
         .thenCompose(all -> withPurchases(all.stream().limit(newest.limit()).toList(), timeout));
   }
 
-  /** What a booking's own group knows about it. */
-  private record Listed(BookingStatus status, Optional<Event> event, CancellationTerms terms) {
+  /**
+   * What a booking's own group knows about it.
+   *
+   * @param cancelled the booking as its cancellation would leave it; none if that is refused
+   */
+  private record Listed(
+      BookingStatus status,
+      Optional<Event> event,
+      CancellationTerms terms,
+      List<BookingRecord> cancelled) {
     BookingRecord booking() {
       return status.booking();
     }
 
     OwnBooking in(PurchaseReader purchases) {
-      return new OwnBooking(status, purchases.of(booking()), event, terms);
+      var purchase = purchases.of(booking());
+      // A part counts as paid, although its order's invoice may be open.
+      long unpaidMinor =
+          cancelled.stream()
+              .flatMap(
+                  after ->
+                      purchase
+                          .after(cancelled)
+                          .expectedRefundsOf(after)
+                          .last(terms.refundMinor())
+                          .stream())
+              .filter(share -> share.destination() == RefundTrail.Destination.UNPAID)
+              .mapToLong(RefundTrail.Share::minor)
+              .sum();
+      return new OwnBooking(status, purchase, event, terms.less(unpaidMinor));
     }
   }
 
@@ -321,8 +344,10 @@ public record ActionExecutor(
     if (BookingPayments.awaitsCapture(booking)) {
       refundMinor = BookingPayments.shareOfProvider(booking);
     }
-    var terms = new CancellationTerms(refusal, refundMinor, credit.getKeptFeeMinor());
-    return new Listed(status, view.event(booking.getEventId()), terms);
+    var terms = new CancellationTerms(refusal, refundMinor, credit.getKeptFeeMinor(), 0);
+    var cancelled =
+        preview.hasDone() ? List.of(preview.getDone().getBooking()) : List.<BookingRecord>of();
+    return new Listed(status, view.event(booking.getEventId()), terms, cancelled);
   }
 
   /** Reads the user's unfinished payments, and what has become of the conversation's hold. */

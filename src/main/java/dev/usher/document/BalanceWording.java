@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param maySee matches the members whose money the reader may see. A reader who may not see a
  *     payer learns only whether something is left to pay
  * @param nowMs the time of {@link #asOf}; 0 for the calls that print as earlier releases did
+ * @param entries what the open invoices cover; none unless a mail has read that
  */
 public record BalanceWording(
     Wording words,
@@ -29,14 +30,15 @@ public record BalanceWording(
     String bankAccount,
     List<Purchase> purchases,
     Predicate<BookingRecord> maySee,
-    long nowMs) {
+    long nowMs,
+    List<InvoicePapers.Entry> entries) {
   public BalanceWording(
       Wording words,
       ZoneId zone,
       String bankAccount,
       List<Purchase> purchases,
       Predicate<BookingRecord> maySee) {
-    this(words, zone, bankAccount, purchases, maySee, 0);
+    this(words, zone, bankAccount, purchases, maySee, 0, List.of());
   }
 
   /**
@@ -44,7 +46,22 @@ public record BalanceWording(
    * transfer to a buyer who has paid by transfer.
    */
   public BalanceWording asOf(Instant now) {
-    return new BalanceWording(words, zone, bankAccount, purchases, maySee, now.toEpochMilli());
+    return new BalanceWording(
+        words, zone, bankAccount, purchases, maySee, now.toEpochMilli(), entries);
+  }
+
+  /** Returns the wording with the entries that {@link #covered} lists. */
+  public BalanceWording listing(List<InvoicePapers.Entry> covered) {
+    return new BalanceWording(words, zone, bankAccount, purchases, maySee, nowMs, covered);
+  }
+
+  /** Returns the wording of those purchases that have an open invoice. */
+  public BalanceWording ofUnpaid() {
+    return of(purchases.stream().filter(each -> !each.debtors().isEmpty()).toList());
+  }
+
+  private BalanceWording of(List<Purchase> some) {
+    return new BalanceWording(words, zone, bankAccount, some, maySee, nowMs, List.of());
   }
 
   /** Says what a reservation costs, and until when it is kept. */
@@ -82,7 +99,8 @@ public record BalanceWording(
   /** Adds further purchases of the same reader. */
   public BalanceWording plus(BalanceWording other) {
     var all = Stream.concat(purchases.stream(), other.purchases.stream()).toList();
-    return new BalanceWording(words, zone, bankAccount, all, maySee.or(other.maySee), nowMs);
+    return new BalanceWording(
+        words, zone, bankAccount, all, maySee.or(other.maySee), nowMs, List.of());
   }
 
   private Balance balance() {
@@ -128,6 +146,15 @@ public record BalanceWording(
         .reference();
   }
 
+  /** Says what the buyer still has for the money that a mail asks for. */
+  public String covered() {
+    return entries.isEmpty()
+        ? ""
+        : entries.stream()
+            .map(entry -> entry.title() + "\n" + entry.text())
+            .collect(Collectors.joining("\n", words.say("invoice.covers") + "\n", ""));
+  }
+
   /** Says what is left to pay, by when and where. It is empty if nothing was ever invoiced. */
   public String request() {
     if (!showsSums()) {
@@ -165,7 +192,7 @@ public record BalanceWording(
     return !showsSums() || !isUnpaid()
         ? outcome()
         : purchases.stream()
-            .map(each -> new BalanceWording(words, zone, bankAccount, List.of(each), maySee, nowMs))
+            .map(each -> of(List.of(each)))
             .map(BalanceWording::request)
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining("\n"));

@@ -3,6 +3,7 @@ package dev.usher.document;
 import static dev.usher.document.BookingPapers.join;
 
 import dev.usher.directory.Contact;
+import dev.usher.document.receipt.ReceiptDocument;
 import dev.usher.document.receipt.ReceiptParties;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingRefs;
@@ -157,6 +158,17 @@ public record InvoicePapers(
     var numbers =
         receipts(bookings.stream().filter(each -> !isLeft(each) && isNamed(each.booking())));
     return numbers.isEmpty() ? "" : words().say("invoice.earlier", numbers);
+  }
+
+  /** Explains why several papers that are called invoices follow the letter; else it is empty. */
+  public String severalInvoices() {
+    var numbers =
+        ownBookings().stream()
+            .flatMap(each -> each.receipts().stream())
+            .filter(each -> each.isInvoice() && !each.isCreditNote())
+            .map(ReceiptDocument::number)
+            .toList();
+    return numbers.size() < 2 ? "" : words().say("invoice.several", String.join(", ", numbers));
   }
 
   private static boolean isLeft(BookingPapers papers) {

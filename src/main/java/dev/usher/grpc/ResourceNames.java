@@ -173,9 +173,13 @@ public final class ResourceNames {
   /** The ids of seats of one event, without duplicates. Adds a violation for each invalid name. */
   public static List<String> parseSeats(
       List<String> names, String eventId, String field, Violations violations) {
-    if (names.isEmpty() || names.size() > MAX_SEATS) {
-      violations.add(
-          field, "must be 1 to " + MAX_SEATS + " seats", ViolationCode.OUT_OF_RANGE, 1, MAX_SEATS);
+    return parseSeats(names, eventId, field, MAX_SEATS, violations);
+  }
+
+  public static List<String> parseSeats(
+      List<String> names, String eventId, String field, int max, Violations violations) {
+    if (names.isEmpty() || names.size() > max) {
+      violations.add(field, "must be 1 to " + max + " seats", ViolationCode.OUT_OF_RANGE, 1, max);
       return List.of();
     }
     var ids = new LinkedHashSet<String>();

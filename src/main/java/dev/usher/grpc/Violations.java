@@ -62,7 +62,7 @@ public final class Violations {
             .build());
   }
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return found.isEmpty();
   }
 

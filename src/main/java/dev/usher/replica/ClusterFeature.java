@@ -213,6 +213,8 @@ public enum ClusterFeature {
   STAND_INS(ClusterVersion.V11),
   /** A person's own change of the second factor ends their other sessions. */
   KEPT_SESSIONS(ClusterVersion.V11),
+  /** One call acts on all bookings of a night, and a cancelled reservation is mailed. */
+  NIGHTS(ClusterVersion.V11),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

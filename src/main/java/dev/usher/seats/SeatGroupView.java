@@ -13,8 +13,10 @@ import dev.usher.seats.proto.CancelEvent;
 import dev.usher.seats.proto.CancellationSums;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.CorrectPlan;
+import dev.usher.seats.proto.CreditSummary;
 import dev.usher.seats.proto.EventRecord;
 import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.MoveTickets;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PlanStandingArea;
@@ -177,6 +179,9 @@ public interface SeatGroupView {
   /** Whether a reissue would be refused; otherwise the booking as it is. */
   SeatResult previewReissue(ReissueTickets command);
 
+  /** Whether a move would be refused once these seats are free; otherwise the booking as it is. */
+  SeatResult previewMove(MoveTickets command, Set<String> freedSeatIds);
+
   /**
    * The bookings of an event that ever had seats, in no order, and some of them repeatedly. The
    * stream reads the archive lazily, under the terms of {@link LedgerView#range}.
@@ -188,6 +193,9 @@ public interface SeatGroupView {
    * the stream after the query, since it hashes the ids of all bookings that are not archived.
    */
   Stream<BookingRef> withNumber(String number);
+
+  /** Returns bookings and orders that have this buyer's order number, whatever its case. */
+  List<BookingRecord> withBuyerOrderNumber(String number, int limit);
 
   /** Bookings with a pending capture, void or refund, oldest first. */
   default List<BookingRecord> pendingSettlements(int limit) {
@@ -360,8 +368,16 @@ public interface SeatGroupView {
   record CancellationPage(CancellationSums sums, String lastBookingId, List<Refunding> refunding)
       implements CancellationPreview {}
 
-  /** A booking or order as it would be, with new refunds from this position on. */
-  record Refunding(BookingRecord booking, int firstNew) {}
+  /**
+   * A booking or order as it would be, with new refunds from this position on.
+   *
+   * @param credit what the booking itself would be credited
+   */
+  record Refunding(BookingRecord booking, int firstNew, CreditSummary credit) {
+    public Refunding(BookingRecord booking, int firstNew) {
+      this(booking, firstNew, CreditSummary.getDefaultInstance());
+    }
+  }
 
   enum SeatState {
     FREE,

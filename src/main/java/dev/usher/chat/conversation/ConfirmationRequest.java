@@ -160,6 +160,7 @@ public sealed interface ConfirmationRequest {
    * A booking to cancel.
    *
    * @param eventName empty when the event no longer exists
+   * @param unpaidMinor what comes off an invoice elsewhere in the purchase, besides the refund
    */
   record OfCancellation(
       String eventId,
@@ -170,11 +171,17 @@ public sealed interface ConfirmationRequest {
       List<String> seatIds,
       long refundMinor,
       long keptFeeMinor,
+      long unpaidMinor,
       String currency,
       boolean attempted)
       implements ConfirmationRequest {
     public OfCancellation {
       seatIds = List.copyOf(seatIds);
+    }
+
+    /** Returns all that the booking hands back, whether it is refunded or lowers an invoice. */
+    public long handedBackMinor() {
+      return refundMinor + unpaidMinor;
     }
 
     public static OfCancellation of(DialogueAction.OwnBooking own, ZoneId zone) {
@@ -189,6 +196,7 @@ public sealed interface ConfirmationRequest {
           booking.getSeatIdsList(),
           own.terms().refundMinor(),
           own.terms().keptFeeMinor(),
+          own.terms().unpaidMinor(),
           booking.getCurrency(),
           false);
     }
@@ -217,6 +225,7 @@ public sealed interface ConfirmationRequest {
           seatIds,
           refundMinor,
           keptFeeMinor,
+          unpaidMinor,
           currency,
           true);
     }

@@ -191,7 +191,12 @@ public sealed interface DialogueAction {
    *
    * @param refusal an {@code ErrorInfo.reason}; empty if the booking can be cancelled
    */
-  record CancellationTerms(String refusal, long refundMinor, long keptFeeMinor) {}
+  record CancellationTerms(String refusal, long refundMinor, long keptFeeMinor, long unpaidMinor) {
+    /** Returns the terms with a part of the refund that only lowers an open invoice. */
+    public CancellationTerms less(long minor) {
+      return new CancellationTerms(refusal, refundMinor - minor, keptFeeMinor, minor);
+    }
+  }
 
   /** The seats to hold. */
   sealed interface SeatRequest {

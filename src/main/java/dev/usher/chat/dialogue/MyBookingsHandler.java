@@ -348,14 +348,18 @@ record MyBookingsHandler(
                               own -> BookingRefs.of(own.booking()).equals(BookingRefs.of(booking)))
                           .map(
                               own ->
-                                  refund(own.booking(), own.purchase(), confirmation.refundMinor()))
+                                  refund(
+                                      own.booking(),
+                                      own.purchase(),
+                                      confirmation.handedBackMinor()))
                           .findAny()
                           .orElse(formatter.text(ReplyId.REFUND_UNKNOWN))));
       case BookingCoordinator.Booked(var booking) ->
           cancelled(
               conversation,
               confirmation,
-              refund(booking, Purchase.alone(booking).orElseThrow(), confirmation.refundMinor()));
+              refund(
+                  booking, Purchase.alone(booking).orElseThrow(), confirmation.handedBackMinor()));
       case BookingCoordinator.Refused refused ->
           new Respond(
               conversation.withActionCompleted(null), refused(refused.refusal().getReason()));

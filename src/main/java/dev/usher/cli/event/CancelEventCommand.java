@@ -5,7 +5,6 @@ import dev.usher.api.catalog.v1.CancelEventRequest;
 import dev.usher.api.catalog.v1.CancelEventResponse;
 import dev.usher.api.catalog.v1.CatalogServiceGrpc;
 import dev.usher.api.catalog.v1.GetEventRequest;
-import dev.usher.api.catalog.v1.RefundDestinations;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CatalogLookup;
@@ -56,14 +55,22 @@ final class CancelEventCommand extends ApiCommand {
   protected int run(UsherClient client) {
     var name = CatalogLookup.event(client, event);
     var request = CancelEventRequest.newBuilder().setName(name).setReason(reason).build();
-    var preview = call(client, request.toBuilder().setValidateOnly(true).setWithDestinations(true));
-    // The destinations cover only the bookings that are still to be credited.
+    var preview =
+        call(
+            client,
+            request.toBuilder()
+                .setValidateOnly(true)
+                .setWithDestinations(true)
+                .setWholeCancellation(true));
+    // The destinations of an older node cover only the bookings that are still to be credited.
     var ways =
         Optional.of(preview)
-            .filter(all -> all.hasDestinations() && !all.getEvent().hasCancellation())
-            .map(CancelEventResponse::getDestinations);
+            .filter(
+                all ->
+                    all.hasOffInvoices()
+                        || (all.hasDestinations() && !all.getEvent().hasCancellation()));
     if (dryRun) {
-      var printed = preview.toBuilder().clearDestinations().build();
+      var printed = preview.toBuilder().clearDestinations().clearOffInvoices().build();
       return print(printed, () -> sums(preview, ways) + "\nNothing was changed.");
     }
     if (!preview.getEvent().hasCancellation()) {
@@ -119,15 +126,19 @@ final class CancelEventCommand extends ApiCommand {
     return Amounts.minor(amount) == 0 ? "" : "\n" + label + ": " + Amounts.text(amount);
   }
 
-  private static String sums(CancelEventResponse sums, Optional<RefundDestinations> ways) {
+  private static String destinations(CancelEventResponse preview) {
+    var to = preview.getDestinations();
+    return line("Refunds of online payments", to.getCards())
+        + line("Refunds to vouchers", to.getVouchers())
+        + line("Owed at the counter", to.getCounter())
+        + line("Owed for payments too old for the provider", to.getOutside())
+        + line("Taken off open invoices", preview.getOffInvoices());
+  }
+
+  private static String sums(CancelEventResponse sums, Optional<CancelEventResponse> ways) {
     var text =
         "Bookings: %s\nTickets: %s".formatted(sums.getBookingCount(), sums.getTicketCount())
-            + ways.map(
-                    to ->
-                        line("Refunds of online payments", to.getCards())
-                            + line("Refunds to vouchers", to.getVouchers())
-                            + line("Owed at the counter", to.getCounter())
-                            + line("Owed for payments too old for the provider", to.getOutside()))
+            + ways.map(CancelEventCommand::destinations)
                 .orElseGet(
                     () ->
                         line("Refunds of online payments, orders and exchanges", sums.getRefund())

@@ -94,9 +94,9 @@ public final class PdfPrinter {
     return render(Cover.of(papers), sheet -> drawReceipts(sheet, papers, receipts, Paper.A4));
   }
 
-  /** Prints only the tickets of a booking, on A4. It must have at least one. */
-  public ByteString printTickets(BookingPapers papers) {
-    return render(Cover.of(papers), sheet -> drawTickets(sheet, papers, Paper.A4));
+  /** Prints only the tickets of a night's bookings, on A4. They must have at least one. */
+  public ByteString printTickets(List<BookingPapers> night) {
+    return render(Cover.of(night.getFirst()), sheet -> drawTickets(sheet, night, Paper.A4));
   }
 
   /**
@@ -105,31 +105,43 @@ public final class PdfPrinter {
    */
   public ByteString print(
       List<BookingPapers> all, boolean withTickets, List<InvoicePapers> invoices, Paper paper) {
+    return printNights(all.stream().map(List::of).toList(), withTickets, invoices, paper);
+  }
+
+  /** As {@link #print}, but all tickets come before the first receipt, and are counted as one. */
+  public ByteString printNight(
+      List<BookingPapers> night, boolean withTickets, List<InvoicePapers> invoices, Paper paper) {
+    return printNights(List.of(night), withTickets, invoices, paper);
+  }
+
+  private ByteString printNights(
+      List<List<BookingPapers>> nights,
+      boolean withTickets,
+      List<InvoicePapers> invoices,
+      Paper paper) {
+    var all = nights.stream().flatMap(List::stream).toList();
     return render(
         Cover.of(all.getFirst()),
         sheet -> {
           var waiting = new ArrayList<>(invoices);
-          for (var each : all) {
-            if (withTickets) {
-              drawTickets(sheet, each, paper);
-            }
-            if (paper == Paper.TICKET && withTickets && !each.tickets().isEmpty()) {
+          for (var night : nights) {
+            int drawn = withTickets ? drawTickets(sheet, night, paper) : 0;
+            if (paper == Paper.TICKET && drawn > 0) {
               continue;
             }
-            for (var invoice : waiting) {
-              if (invoice.covers(each)) {
+            for (var each : night) {
+              var covering = waiting.stream().filter(invoice -> invoice.covers(each)).toList();
+              for (var invoice : covering) {
                 new BillPages(new TextPages(sheet, paper == Paper.ROLL)).draw(invoice);
               }
-            }
-            drawReceipts(sheet, each, each.receipts(), paper);
-            for (var invoice : waiting) {
-              if (!withTickets && invoice.covers(each)) {
+              drawReceipts(sheet, each, each.receipts(), paper);
+              for (var invoice : withTickets ? List.<InvoicePapers>of() : covering) {
                 for (var other : invoice.invoicedBesides(all)) {
                   drawReceipts(sheet, other, other.receipts(), paper);
                 }
               }
+              waiting.removeIf(invoice -> invoice.covers(each));
             }
-            waiting.removeIf(invoice -> invoice.covers(each));
           }
         });
   }
@@ -154,17 +166,22 @@ public final class PdfPrinter {
         });
   }
 
-  private static void drawTickets(PdfSheet sheet, BookingPapers papers, Paper paper)
+  /** Returns the number of tickets. */
+  private static int drawTickets(PdfSheet sheet, List<BookingPapers> night, Paper paper)
       throws IOException {
-    var tickets = papers.tickets();
-    for (int i = 0; i < tickets.size(); i++) {
-      var ticket = tickets.get(i);
-      switch (paper) {
-        case A4 -> new TicketPage(sheet, papers, ticket).draw(i + 1, tickets.size());
-        case TICKET -> new SmallTicket(sheet, papers, ticket).drawOnCard();
-        case ROLL -> new SmallTicket(sheet, papers, ticket).drawOnRoll();
+    int count = night.stream().mapToInt(papers -> papers.tickets().size()).sum();
+    int number = 0;
+    for (var papers : night) {
+      for (var ticket : papers.tickets()) {
+        number++;
+        switch (paper) {
+          case A4 -> new TicketPage(sheet, papers, ticket).draw(number, count);
+          case TICKET -> new SmallTicket(sheet, papers, ticket).drawOnCard();
+          case ROLL -> new SmallTicket(sheet, papers, ticket).drawOnRoll();
+        }
       }
     }
+    return count;
   }
 
   private static void drawReceipts(
@@ -207,7 +224,7 @@ public final class PdfPrinter {
           for (var post : all) {
             new BillPages(new TextPages(sheet, false)).drawCover(post, now);
             for (var each : post.bookings()) {
-              drawTickets(sheet, each, Paper.A4);
+              drawTickets(sheet, List.of(each), Paper.A4);
             }
           }
         });

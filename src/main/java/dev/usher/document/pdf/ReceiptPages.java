@@ -19,6 +19,8 @@ import dev.usher.document.pdf.PdfSheet.Style;
 import dev.usher.document.receipt.ReceiptDocument;
 import dev.usher.seats.booking.CounterMoney;
 import dev.usher.seats.booking.Orders;
+import dev.usher.seats.proto.MoneyMovement;
+import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.TaxedAmount;
 import dev.usher.ticket.BookingName;
 import dev.usher.ticket.BookingNumber;
@@ -194,17 +196,37 @@ final class ReceiptPages {
     }
   }
 
-  /** A part of an order owes by itself only what was paid for it at the till. */
+  /**
+   * A part of an order owes by itself only what was paid for it at the till. What goes back to an
+   * order or to exchanged tickets may only lower their invoice, so it is not called a refund.
+   */
   private void refunds() throws IOException {
     var refund = receipt.record().getRefund();
-    long own = Orders.isPart(papers.booking()) ? refund.getPayoutMinor() : receipt.refundMinor();
+    boolean isPart = Orders.isPart(papers.booking());
+    long own = isPart ? refund.getPayoutMinor() : receipt.refundMinor() - toOldTickets();
     if (receipt.refundMinor() > own) {
-      row(words.say("receipt.to-order"), "", money(receipt.refundMinor() - own), PLAIN);
+      row(
+          words.say(isPart ? "receipt.to-order" : "receipt.to-old-booking"),
+          "",
+          money(receipt.refundMinor() - own),
+          PLAIN);
     }
     if (own > 0) {
       boolean isSetOff = CounterMoney.isSetOff(papers.booking(), refund.getNumber());
       row(words.say(isSetOff ? "receipt.to-booking" : "refund"), "", money(own), PLAIN);
     }
+  }
+
+  /** Only an exchange that may leave money open can have had unpaid old tickets. */
+  private long toOldTickets() {
+    var booking = papers.booking();
+    return booking.getRefundsList().stream()
+        .filter(any -> booking.getCounter().getOrigin().getTraced())
+        .filter(refund -> refund.getMethod() == MoneyMovement.Method.METHOD_EXCHANGE)
+        .filter(refund -> refund.getCreateTimeMillis() == receipt.record().getTimeMillis())
+        .filter(refund -> refund.getNumber() <= receipt.record().getRefund().getNumber())
+        .mapToLong(RefundRecord::getAmountMinor)
+        .sum();
   }
 
   private void row(String text, String vat, String amount, Style style) throws IOException {

@@ -112,10 +112,18 @@ public final class LinkFinder {
   }
 
   /**
-   * Returns the purchases whose ended links a reissue does not mail itself. It mails the link of
-   * its booking, and those in the mail of the booking's order.
+   * Returns the purchases whose ended links a reissue does not mail itself. It mails the links of
+   * its bookings, and those in the mail of a booking's order.
    */
-  List<BookingRecord> unmailedByReissue(BookingRecord reissued, List<BookingRecord> ended) {
+  List<BookingRecord> unmailedByReissue(List<BookingRecord> reissued, List<BookingRecord> ended) {
+    var left = ended;
+    for (var booking : reissued) {
+      left = unmailedByReissue(booking, left);
+    }
+    return left;
+  }
+
+  private List<BookingRecord> unmailedByReissue(BookingRecord reissued, List<BookingRecord> ended) {
     var left = new ArrayList<>(ended);
     boolean isBuyers = left.removeIf(each -> keyOf(each).equals(keyOf(reissued)));
     if (!isBuyers || !Orders.isPart(reissued)) {

@@ -288,7 +288,7 @@ public final class LinkMailer {
 
   /** Mails new links, except those that a reissue mails itself. */
   public void offerNewLinksAfterReissue(
-      BookingRecord reissued, List<BookingRecord> ended, CallContext call) {
+      List<BookingRecord> reissued, List<BookingRecord> ended, CallContext call) {
     if (!ended.isEmpty()) {
       offer(
           "links",

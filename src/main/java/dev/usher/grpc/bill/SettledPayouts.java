@@ -27,13 +27,14 @@ import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.purchase.Balance;
 import dev.usher.seats.purchase.PurchaseReader;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
 /** Makes the payout of a return or an exchange by a {@link SettleCall} within the same call. */
 public record SettledPayouts(OrderReads reads, CounterOrderRpcHandler orders) implements Payouts {
   @Override
-  public Optional<Money> payable(BookingRecord changed, CallContext call) {
+  public Optional<Money> payable(List<BookingRecord> changed, CallContext call) {
     if (!(call.has(Role.BOX_OFFICE) || call.has(Role.FINANCE))
         || call.eventScope().isPresent()
         || !ClusterFeature.ONE_MAIL_PER_ACT.isOn(call.seats().all())) {
@@ -44,8 +45,10 @@ public record SettledPayouts(OrderReads reads, CounterOrderRpcHandler orders) im
         .map(balance -> MoneyCodec.toProto(-balance.toSettle(), balance.currency()));
   }
 
-  private static Balance balanceOf(BookingRecord changed, CallContext call) {
-    return await(PurchaseReader.read(changed, call.seats(), call.timeout())).balance();
+  private static Balance balanceOf(List<BookingRecord> changed, CallContext call) {
+    return await(PurchaseReader.read(changed, call.seats(), call.timeout()))
+        .of(changed.getFirst())
+        .balance();
   }
 
   @Override
@@ -59,12 +62,12 @@ public record SettledPayouts(OrderReads reads, CounterOrderRpcHandler orders) im
   }
 
   @Override
-  public void requirePossible(Payout payout, BookingRecord changed, CallContext call) {
+  public void requirePossible(Payout payout, List<BookingRecord> changed, CallContext call) {
     var request = requestOf(payout, call);
     var balance = balanceOf(changed, call);
     if (!MoneyCodec.toProto(balance.toSettle(), balance.currency())
         .equals(request.getExpectedBalance())) {
-      throw SettleCall.balanceChanged(BookingRefs.nameOf(changed), balance);
+      throw SettleCall.balanceChanged(BookingRefs.nameOf(changed.getFirst()), balance);
     }
     var way = wayOf(request, call);
     if (CounterMoney.sum(way.payments()) > -balance.toSettle()) {

@@ -79,8 +79,14 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
     var order = orderToCorrect(before, booking, in.getCorrectOrder(), call);
     var purchase = order.orElse(booking);
     var move = AddressMove.ofGuest(before.userId(), in.getMove(), call.has(Role.BOX_OFFICE), call);
-    move.replaceCodesOf(in.getKeepCodes() ? List.of() : withParts(purchase));
-    var mailLinks = setAddress(before, purchase, email, in, move, call);
+    var night =
+        in.getWholeNight()
+            ? nightAtSameAddress(before, booking, purchase, call)
+            : List.<BookingRecord>of();
+    var own =
+        Stream.concat(withParts(purchase).stream(), night.stream().map(BookingRefs::of)).toList();
+    move.replaceCodesOf(in.getKeepCodes() ? List.of() : own);
+    var mailLinks = setAddress(before, purchase, own, email, in, move, call);
     var buyer = buyerOf(booking, call); // with the new address
     var renewal = renewal(buyer, BookingRefs.of(purchase), call);
     if (in.getKeepCodes()) {
@@ -89,6 +95,17 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
       renewParts(buyer, purchase, call);
       renewVouchers(buyer, purchase, call);
     }
+    for (var other : night) {
+      // The mail of an order has only its parts.
+      var step = renewal(buyer, BookingRefs.of(other), call).setWithOrder(order.isEmpty());
+      if (in.getKeepCodes()) {
+        step.clearAddressVersion();
+      } else {
+        renewVouchers(buyer, other, call);
+      }
+      call.propose("", SeatCommand.newBuilder().setRedirectTickets(step).build());
+    }
+    renewal.setWholeNight(order.isEmpty() && !night.isEmpty());
     var mailed =
         call.propose(SeatCommand.newBuilder().setRedirectTickets(renewal).build()).getBooking();
     if (order.isPresent() && !in.getKeepCodes()) {
@@ -99,6 +116,26 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
         buyer,
         order.isEmpty() ? mailed : call.readBooking(BookingRefs.of(booking)).orElse(booking),
         call);
+  }
+
+  /**
+   * Returns the other bookings of the night that move with a booking. One that has only its order's
+   * address stays with that order.
+   *
+   * @param corrected the booking, or the order that is corrected in its place
+   */
+  private static List<BookingRecord> nightAtSameAddress(
+      User buyer, BookingRecord booking, BookingRecord corrected, CallContext call) {
+    var email = PurchaseAddress.emailOf(buyer, booking);
+    var others =
+        Nights.read(booking, call).others().stream()
+            .filter(other -> !withParts(corrected).contains(BookingRefs.of(other)))
+            .filter(other -> buyer.isGuestOf(other.getEventId(), other.getBookingId()))
+            .filter(other -> PurchaseAddress.of(buyer, other).equals(BookingRefs.of(other)))
+            .filter(other -> PurchaseAddress.emailOf(buyer, other).equals(email))
+            .toList();
+    ApiErrors.requireSupported(others.isEmpty() || ClusterFeature.NIGHTS.isOn(call.seats().all()));
+    return others;
   }
 
   /** Returns a booking, or an order and then its parts. */
@@ -148,10 +185,15 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
     return buyer.get();
   }
 
-  /** Changes the address. Returns the step that renews and mails all but this purchase. */
+  /**
+   * Changes the address. Returns the step that renews and mails all but this purchase.
+   *
+   * @param own the booking or order, and then the bookings that move with it
+   */
   private Runnable setAddress(
       User buyer,
       BookingRecord booking,
+      List<BookingRef> own,
       String email,
       RedirectBookingRequest in,
       AddressMove move,
@@ -170,7 +212,7 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
       return () -> {}; // It goes on following its order.
     }
     var ended = isNew ? LinkRevocation.endLinks(booking, call) : List.<BookingRecord>of();
-    var own = withParts(booking);
+
     boolean isGuests = buyer.guest() && wrong.equals(buyer.email()) && speaksForGuest(buyer, call);
     boolean movesGuest =
         isGuests

@@ -361,7 +361,17 @@ public final class BookingRpcHandler {
     boolean hasAccount = booking.getUser().equals(caller) && !call.isGuest();
     booking = booking.toBuilder().setBuyerHasAccount(hasAccount).build();
     booking = TransferRpcHandler.withRecipients(booking, call);
+    if (in.getIncludeNight() && found.record().isPresent()) {
+      booking = booking.toBuilder().addAllNight(night(found.record().get(), in, call)).build();
+    }
     return in.getIncludeEmail() ? AddressRpcHandler.withEmail(booking, call) : booking;
+  }
+
+  private List<Booking> night(BookingRecord named, GetBookingRequest in, CallContext call) {
+    return Nights.read(named, call).others().stream()
+        .map(other -> in.toBuilder().setName(BookingRefs.nameOf(other)).clearIncludeNight().build())
+        .map(request -> (Booking) BookingMessages.complete(get(request, call), call))
+        .toList();
   }
 
   private record Found(Optional<BookingRecord> record, Optional<Booking> booking) {}

@@ -4,6 +4,7 @@ import com.google.type.Money;
 import dev.usher.api.booking.v1.Payout;
 import dev.usher.grpc.CallContext;
 import dev.usher.seats.proto.BookingRecord;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -14,9 +15,9 @@ public interface Payouts {
   /**
    * Returns what the caller could pay out after a change.
    *
-   * @param changed a member of the purchase, as the change would leave it
+   * @param changed members of one purchase, as the change would leave them
    */
-  Optional<Money> payable(BookingRecord changed, CallContext call);
+  Optional<Money> payable(List<BookingRecord> changed, CallContext call);
 
   /**
    * Checks the request's payout and the caller's rights.
@@ -27,7 +28,7 @@ public interface Payouts {
   String idOf(Payout payout, String name, CallContext call);
 
   /** Fails unless the payout can be made after a change that has not been made yet. */
-  void requirePossible(Payout payout, BookingRecord changed, CallContext call);
+  void requirePossible(Payout payout, List<BookingRecord> changed, CallContext call);
 
   /** Returns what was paid, which is nothing if balance or shift have changed since the check. */
   Optional<Money> pay(Payout payout, String name, CallContext call);

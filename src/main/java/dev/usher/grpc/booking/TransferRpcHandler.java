@@ -18,19 +18,29 @@ import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.ResourceNames.EventResource;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.account.BuyerRpcHandler;
 import dev.usher.grpc.account.LinkMailer;
 import dev.usher.grpc.account.LinkRevocation;
+import dev.usher.grpc.booking.NightSteps.Step;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
+import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.ReissueTickets;
 import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.proto.TransferTickets;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Transfers and reissues tickets. A transfer first makes a guest with the friend's address, and
@@ -98,43 +108,93 @@ record TransferRpcHandler(LinkMailer mails, BuyerRules buyers) {
 
   Booking reissue(ReissueTicketRequest in, CallContext call) {
     var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
-    var command =
-        ReissueTickets.newBuilder()
-            .setEventId(name.eventId())
-            .setBookingId(name.id())
-            .setStaffUserId(call.userId())
-            .addAllSeatIds(parseSeats(in.getSeatsList(), name.eventId(), call.fields()))
-            .setToBuyer(in.getToBuyer());
-    call.checkWithRequestId();
-    requireVersion(name.eventId(), call);
+    var steps = plan(in, name, call);
+    Function<Step, ReissueTickets> commandOf =
+        step -> {
+          var command =
+              ReissueTickets.newBuilder()
+                  .setEventId(name.eventId())
+                  .setBookingId(step.bookingId())
+                  .setStaffUserId(call.userId())
+                  .addAllSeatIds(step.tickets())
+                  .setToBuyer(in.getToBuyer());
+          steps.act().ifPresent(command::setAct);
+          return command.build();
+        };
+    Function<Step, SeatResult> preview =
+        commandOf.andThen(
+            command -> call.read(name.eventId(), view -> view.previewReissue(command)));
+    steps.validate(preview);
     // A reissue that is refused ends no link. A repeated one may be refused only in the preview.
-    var preview = call.read(name.eventId(), view -> view.previewReissue(command.build()));
-    List<BookingRecord> ended = List.of();
-    if (preview.hasDone()) {
-      ended = endLinks(preview.getDone().getBooking(), command.build(), in, call);
+    boolean isPossible = steps.left().stream().map(preview).allMatch(SeatResult::hasDone);
+    var ended = isPossible ? endLinks(name.eventId(), steps, in, call) : List.<BookingRecord>of();
+    var reissued =
+        steps
+            .run(
+                step ->
+                    call.propose(
+                        step.key(),
+                        SeatCommand.newBuilder().setReissueTickets(commandOf.apply(step)).build()))
+            .stream()
+            .map(Done::getBooking)
+            .toList();
+    if (!isPossible) {
+      ended = endLinks(name.eventId(), steps, in, call);
     }
-    var done = call.propose(SeatCommand.newBuilder().setReissueTickets(command).build());
-    if (!preview.hasDone()) {
-      ended = endLinks(done.getBooking(), command.build(), in, call);
+    for (var booking : reissued) {
+      // Recovery makes this step if it is not made in time.
+      var recovery = new PassOnRecovery(call.seats(), call.timeout().dividedBy(4));
+      awaitOrElse(recovery.endLinkOfOrder(booking), booking);
     }
-    // Recovery makes this step if it is not made in time.
-    var passed =
-        new PassOnRecovery(call.seats(), call.timeout().dividedBy(4))
-            .endLinkOfOrder(done.getBooking());
-    awaitOrElse(passed, done.getBooking());
-    mails.offerNewLinksAfterReissue(done.getBooking(), ended, call);
-    return HolderViews.of(done.getBooking(), call.userId(), true).orElseThrow();
+    mails.offerNewLinksAfterReissue(
+        reissued, withoutRestOfNight(ended, steps, reissued, call), call);
+    return HolderViews.of(steps.named(reissued), call.userId(), true).orElseThrow();
   }
 
-  private static List<BookingRecord> endLinks(
-      BookingRecord booking, ReissueTickets command, ReissueTicketRequest in, CallContext call) {
-    var holders =
-        command.getToBuyer()
-            ? List.of(booking.getUserId())
-            : command.getSeatIdsList().stream()
-                .map(id -> TicketHolders.holderOf(booking, id))
+  /** The mail of a whole night also has the new links of its bookings that are not reissued. */
+  private static List<BookingRecord> withoutRestOfNight(
+      List<BookingRecord> ended, NightSteps steps, List<BookingRecord> reissued, CallContext call) {
+    if (steps.act().isEmpty()) {
+      return ended;
+    }
+    var rest = new HashSet<BookingRef>();
+    ApiErrors.readBack(() -> Nights.read(reissued.getFirst(), call))
+        .others()
+        .forEach(each -> rest.add(BookingRefs.of(each)));
+    reissued.forEach(each -> rest.remove(BookingRefs.of(each)));
+    return ended.stream().filter(each -> !rest.contains(BookingRefs.of(each))).toList();
+  }
+
+  private static NightSteps plan(ReissueTicketRequest in, EventResource name, CallContext call) {
+    var seatIds =
+        in.getWholeNight() && in.getSeatsCount() == 0
+            ? List.<String>of()
+            : NightSteps.parseSeats(
+                    in.getSeatsList(), name.eventId(), "seats", in.getWholeNight(), call)
+                .stream()
+                .sorted()
                 .toList();
-    return LinkRevocation.endLinks(booking, holders, in.getEndGuestSessions(), call);
+    call.checkWithRequestId();
+    requireVersion(name.eventId(), call);
+    return in.getWholeNight()
+        ? NightSteps.plan(name, seatIds, in, night -> NightSteps.Rules.changing(line -> true), call)
+        : NightSteps.alone(name, seatIds, call);
+  }
+
+  /** Ends the links of all holders of the steps' tickets in one entry. */
+  private static List<BookingRecord> endLinks(
+      String eventId, NightSteps steps, ReissueTicketRequest in, CallContext call) {
+    var bookings = new ArrayList<BookingRecord>();
+    var holders = new LinkedHashSet<String>();
+    for (var step : steps.all()) {
+      var booking =
+          call.findStale(eventId, view -> view.booking(eventId, step.bookingId())).orElseThrow();
+      bookings.add(booking);
+      for (var id : step.tickets()) {
+        holders.add(in.getToBuyer() ? booking.getUserId() : TicketHolders.holderOf(booking, id));
+      }
+    }
+    return LinkRevocation.endLinks(bookings.getFirst(), holders, in.getEndGuestSessions(), call);
   }
 
   /** Sorted, so that a repeated request may name them in another order. */

@@ -41,6 +41,10 @@ final class CancelEventRpcHandler {
     if (in.getValidateOnly()) {
       CatalogProposer.requireVersion(command, call.seats().groupOf(eventId).clusterVersion());
       var event = read(eventId, call);
+      if (in.getWholeCancellation()) {
+        var totals = new CancellationTotals(event, call);
+        return totals.addTo(response(event, addRest(credited(event), cancel, totals::add, call)));
+      }
       if (!in.getWithDestinations()) {
         return response(event, addRest(credited(event), cancel, page -> {}, call));
       }

@@ -17,6 +17,7 @@ import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.balance.BalanceMessages;
 import dev.usher.grpc.booking.BookingProtoMapper;
+import dev.usher.grpc.booking.NightSteps;
 import dev.usher.grpc.ledger.ShiftName;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatLimits;
@@ -31,8 +32,11 @@ import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.CorrectKind;
 import dev.usher.seats.proto.CorrectMethod;
 import dev.usher.seats.proto.Correction;
+import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 
 /** Corrects a wrong method or a wrong kind of ticket. */
@@ -103,32 +107,61 @@ record CorrectionRpcHandler(CounterLog log, BookingCoordinator bookings, Environ
   }
 
   Booking kind(CorrectKindRequest in, CallContext call) {
-    var correction = parseName(in.getName(), call);
+    var name = ResourceNames.parseBookingOrOrder(in.getName(), "name", call.fields());
     ResourceNames.validateId(in.getKindId(), "kind_id", call.fields());
+    var seatIds =
+        in.getWholeNight() && in.getSeatsCount() == 0
+            ? List.<String>of()
+            : NightSteps.parseSeats(
+                in.getSeatsList(), name.eventId(), "seats", in.getWholeNight(), call);
     var command =
         CorrectKind.newBuilder()
-            .addAllSeatIds(
-                ResourceNames.parseSeats(
-                    in.getSeatsList(), correction.getEventId(), "seats", call.fields()))
             .setKindId(in.getKindId().equals(TicketPrice.FULL) ? "" : in.getKindId())
             .setExpected(TillPayment.expected(in.getExpectedTotal(), call.fields()));
-    if (in.getValidateOnly()) {
-      return preview(command.setCorrection(correction).build(), call);
+    var correction = command.getCorrectionBuilder().setEventId(name.eventId());
+    if (!in.getValidateOnly()) {
+      withCause(correction, in.getReason(), in.getRequestId(), call);
     }
-    command.setCorrection(withCause(correction, in.getReason(), in.getRequestId(), call));
+    var rules = NightSteps.Rules.changing(line -> !line.getKindId().equals(command.getKindId()));
+    var steps =
+        in.getWholeNight()
+            ? NightSteps.plan(name, seatIds, in, night -> rules, call)
+            : NightSteps.alone(name, seatIds, call);
+    if (in.getValidateOnly()) {
+      return preview(steps, command, call);
+    }
     command.setPayLater(NewInvoice.allowsLater(in.getPayLater(), call));
-    command.setPaidByVouchers(
-        ClusterFeature.SETTLING.isOn(call.seats().all())
-            && isPaidByVouchers(refOf(command.getCorrection()), call));
+    if (steps.all().size() > 1 && (!in.getPayLater() || in.hasTender() || in.hasExpectedTotal())) {
+      call.fields()
+          .add(
+              "pay_later",
+              "is required for tickets of several bookings, without tender and expected_total");
+    }
     if (in.hasTender()) {
       var payment = TillPayment.parse(in.getTender(), call.fields());
       command.addAllPayments(payment.payments()).setShift(payment.findShift(call));
     } else {
-      NewInvoice.dueOf(refOf(command.getCorrection()), call).ifPresent(command::setDue);
+      NewInvoice.dueOf(BookingRefs.of(name.eventId(), name.id()), call).ifPresent(command::setDue);
     }
-    var corrected =
-        call.propose("", SeatCommand.newBuilder().setCorrectKind(command).build()).getBooking();
-    return log.show(refund(corrected, call), call);
+    steps.act().ifPresent(command::setAct);
+    steps.validate(step -> preview(commandOf(step, command).build(), call).result());
+    var corrected = steps.run(step -> correct(commandOf(step, command), call));
+    var refunded = corrected.stream().map(done -> refund(done.getBooking(), call)).toList();
+    return log.show(steps.named(refunded), call);
+  }
+
+  private static CorrectKind.Builder commandOf(NightSteps.Step step, CorrectKind.Builder ofAll) {
+    var command = ofAll.clone().addAllSeatIds(step.tickets());
+    command.getCorrectionBuilder().setBookingId(step.bookingId());
+    return command;
+  }
+
+  /** The booking remembers the request's id, so the proposal needs no key. */
+  private static Done correct(CorrectKind.Builder command, CallContext call) {
+    command.setPaidByVouchers(
+        ClusterFeature.SETTLING.isOn(call.seats().all())
+            && isPaidByVouchers(refOf(command.getCorrection()), call));
+    return call.propose("", SeatCommand.newBuilder().setCorrectKind(command).build());
   }
 
   private static BookingRef refOf(Correction correction) {
@@ -153,35 +186,52 @@ record CorrectionRpcHandler(CounterLog log, BookingCoordinator bookings, Environ
         : corrected;
   }
 
-  private static Booking preview(CorrectKind command, CallContext call) {
-    record Previewed(Optional<BookingRecord> before, SeatResult result) {}
+  private record Previewed(Optional<BookingRecord> before, SeatResult result) {}
+
+  private static Previewed preview(CorrectKind command, CallContext call) {
     var eventId = command.getCorrection().getEventId();
-    var read =
-        call.read(
-            eventId,
-            view ->
-                new Previewed(
-                    view.booking(eventId, command.getCorrection().getBookingId()),
-                    view.counter().preview(command)));
-    var result = read.result();
-    if (result.hasRefusal()) {
-      throw ApiErrors.refusal(result.getRefusal());
+    return call.read(
+        eventId,
+        view ->
+            new Previewed(
+                view.booking(eventId, command.getCorrection().getBookingId()),
+                view.counter().preview(command)));
+  }
+
+  private static Booking preview(NightSteps steps, CorrectKind.Builder command, CallContext call) {
+    var before = new ArrayList<BookingRecord>();
+    var after = new ArrayList<BookingRecord>();
+    for (var step : steps.all()) {
+      var read = preview(commandOf(step, command).build(), call);
+      if (read.result().hasRefusal()) {
+        throw ApiErrors.refusal(read.result().getRefusal());
+      }
+      before.add(read.before().orElseThrow());
+      after.add(read.result().getDone().getBooking());
     }
-    var after = result.getDone().getBooking();
-    var before = read.before().orElseThrow();
-    long moreMinor = after.getTotalMinor() - before.getTotalMinor();
-    // The preview has new prices and old payments, so it gets the present balance instead.
-    var preview =
-        BookingProtoMapper.booking(after).orElseThrow().toBuilder()
-            .setPriceDifference(MoneyCodec.toProto(moreMinor, after.getCurrency()))
-            .clearBalance();
-    long paidMinor = BalanceMessages.paidByRefund(before, moreMinor, call);
+    long moreMinor = totalMinor(after) - totalMinor(before);
+    var named = steps.named(after);
+    var currency = named.getCurrency();
+    var preview = repriced(named).setPriceDifference(MoneyCodec.toProto(moreMinor, currency));
+    after.stream()
+        .filter(each -> !each.equals(named))
+        .forEach(each -> preview.addNight(repriced(each)));
+    long paidMinor = BalanceMessages.paidByRefund(before.getFirst(), moreMinor, call);
     if (paidMinor > 0) {
       preview
-          .setPaidByRefund(MoneyCodec.toProto(paidMinor, after.getCurrency()))
-          .setLeftToPay(MoneyCodec.toProto(moreMinor - paidMinor, after.getCurrency()));
+          .setPaidByRefund(MoneyCodec.toProto(paidMinor, currency))
+          .setLeftToPay(MoneyCodec.toProto(moreMinor - paidMinor, currency));
     }
     return preview.build();
+  }
+
+  private static long totalMinor(List<BookingRecord> bookings) {
+    return bookings.stream().mapToLong(BookingRecord::getTotalMinor).sum();
+  }
+
+  /** A preview has new prices and old payments, so it gets the present balance instead. */
+  private static Booking.Builder repriced(BookingRecord booking) {
+    return BookingProtoMapper.booking(booking).orElseThrow().toBuilder().clearBalance();
   }
 
   private static Correction.Builder parseName(String booking, CallContext call) {

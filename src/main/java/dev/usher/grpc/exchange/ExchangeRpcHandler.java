@@ -3,12 +3,10 @@ package dev.usher.grpc.exchange;
 import static dev.usher.environment.Waiting.await;
 
 import com.google.protobuf.ByteString;
-import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.exchange.v1.ExchangeServiceGrpc;
 import dev.usher.api.exchange.v1.ExchangeSums;
 import dev.usher.api.exchange.v1.ExchangeTicketsRequest;
 import dev.usher.api.exchange.v1.ExchangeTicketsResponse;
-import dev.usher.api.exchange.v1.MoveTicketRequest;
 import dev.usher.booking.BookingCoordinator;
 import dev.usher.booking.ResourceIds;
 import dev.usher.booking.exchange.ExchangeOrder;
@@ -49,7 +47,6 @@ import dev.usher.seats.proto.Done;
 import dev.usher.seats.proto.ExchangeCommand;
 import dev.usher.seats.proto.ExchangeOffer;
 import dev.usher.seats.proto.ExchangeRecord;
-import dev.usher.seats.proto.MoveTickets;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatCommand;
@@ -67,7 +64,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Exchanges tickets, and moves them to other seats. */
+/** Exchanges tickets. */
 public record ExchangeRpcHandler(
     BookingCoordinator bookings,
     TicketCodeService ticketCodes,
@@ -78,7 +75,7 @@ public record ExchangeRpcHandler(
     var rpcs =
         all.requiring(
             call -> ApiErrors.requireSupported(ClusterFeature.BOX_OFFICE.isOn(call.seats().all())));
-    rpcs.unary(ExchangeServiceGrpc.getMoveTicketMethod(), this::move);
+    rpcs.unary(ExchangeServiceGrpc.getMoveTicketMethod(), MoveRpcHandler::move);
     rpcs.unary(ExchangeServiceGrpc.getExchangeTicketsMethod(), this::exchange);
   }
 
@@ -129,7 +126,7 @@ public record ExchangeRpcHandler(
             "The exchange refunds nothing, so it was not made; leave out the payout.",
             Map.of("name", in.getName()));
       }
-      payouts.requirePossible(in.getPayout(), afterExchange(locked, order, price), call);
+      payouts.requirePossible(in.getPayout(), List.of(afterExchange(locked, order, price)), call);
     }
     if (old.isPresent()) {
       var successor = new Successor(old.get(), call);
@@ -353,7 +350,9 @@ public record ExchangeRpcHandler(
             && freePairs(old, given, eventId, price.lines(), call).size() == given.size();
     var response = ExchangeTicketsResponse.newBuilder();
     if (price.refundMinor() > 0) {
-      payouts.payable(afterExchange(old, order, price), call).ifPresent(response::setPayable);
+      payouts
+          .payable(List.of(afterExchange(old, order, price)), call)
+          .ifPresent(response::setPayable);
     }
     return response.setSums(sums.toBuilder().setFreeChange(isFree)).build();
   }
@@ -456,29 +455,5 @@ public record ExchangeRpcHandler(
     BalanceMessages.set(sums::setOffInvoice, price.offInvoiceMinor(), currency);
     price.lines().forEach(line -> sums.addNewPrices(TicketKinds.toProto(eventId, currency, line)));
     return sums.build();
-  }
-
-  private Booking move(MoveTicketRequest in, CallContext call) {
-    var name = ResourceNames.parseEventResource(in.getName(), "bookings", "name", call.fields());
-    var eventId = name.eventId();
-    var command =
-        MoveTickets.newBuilder()
-            .setEventId(eventId)
-            .setBookingId(name.id())
-            .setStaffUserId(call.userId())
-            .addAllSeatIds(
-                ResourceNames.parseSeats(in.getSeatsList(), eventId, "seats", call.fields()))
-            .addAllNewSeatIds(
-                ResourceNames.parseSeats(in.getNewSeatsList(), eventId, "new_seats", call.fields()))
-            .setAllowCompanionAlone(in.getAllowCompanionAlone());
-    if (in.getNewSeatsCount() != in.getSeatsCount()) {
-      call.fields()
-          .add("new_seats", "needs one seat for each of the " + in.getSeatsCount() + " tickets");
-    } else if (in.getSeatsCount() > 0 && in.getNewSeatsList().equals(in.getSeatsList())) {
-      call.fields().add("new_seats", "the tickets have these seats already");
-    }
-    call.checkWithRequestId();
-    var done = call.propose(SeatCommand.newBuilder().setMoveTickets(command).build());
-    return HolderViews.of(done.getBooking(), call.userId(), true).orElseThrow();
   }
 }

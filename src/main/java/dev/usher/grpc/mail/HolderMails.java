@@ -4,6 +4,7 @@ import static dev.usher.environment.Waiting.await;
 
 import com.google.common.collect.Lists;
 import com.google.protobuf.CodedOutputStream;
+import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.mail.v1.MessageHoldersRequest;
 import dev.usher.api.mail.v1.MessageHoldersResponse;
 import dev.usher.api.mail.v1.ResendTicketsRequest;
@@ -21,6 +22,7 @@ import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.Contacts;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.booking.Nights;
 import dev.usher.mail.outbox.JobMailer;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.Replica;
@@ -72,16 +74,22 @@ final class HolderMails {
     var name = ResourceNames.parseBookingOrOrder(in.getName(), "name", call.fields());
     call.checkWithRequestId();
     var group = call.seats().groupOf(name.eventId());
-    var command =
-        MailCommand.newBuilder()
-            .setQueueTickets(
-                QueueTickets.newBuilder().setEventId(name.eventId()).setBookingId(name.id()))
-            .build();
     var found = call.read(name.eventId(), view -> view.booking(name.eventId(), name.id()));
-    var booking = found.orElseThrow(() -> ApiErrors.notFound(in.getName()));
+    var named = found.orElseThrow(() -> ApiErrors.notFound(in.getName()));
+    var others = in.getWholeNight() ? Nights.read(named, call).others() : List.<BookingRecord>of();
+    var booking =
+        Stream.concat(Stream.of(named), others.stream())
+            .filter(HolderMails::hasOwnTickets)
+            .findFirst()
+            .orElse(named);
     requireTickets(booking, in.getName());
     var email = addressOf(booking, "tickets", call);
-    propose(group, command, call);
+    var tickets =
+        QueueTickets.newBuilder()
+            .setEventId(name.eventId())
+            .setBookingId(booking.getBookingId())
+            .setWholeNight(!others.isEmpty());
+    propose(group, MailCommand.newBuilder().setQueueTickets(tickets).build(), call);
     return ResendTicketsResponse.newBuilder().setEmail(email).build();
   }
 
@@ -125,6 +133,10 @@ final class HolderMails {
                 ApiErrors.of(
                     ErrorReason.EMAIL_REQUIRED,
                     "The buyer is erased or has no address. Print the " + what + " instead."));
+  }
+
+  private static boolean hasOwnTickets(BookingRecord booking) {
+    return BookingStatus.withoutEvent(booking).allows(Booking.Action.ACTION_RESEND, 0);
   }
 
   private static void requireTickets(BookingRecord booking, String name) {

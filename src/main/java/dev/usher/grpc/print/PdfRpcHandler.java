@@ -26,12 +26,12 @@ import dev.usher.grpc.BoundedPool;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.RpcRegistry;
+import dev.usher.grpc.booking.Nights;
 import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.TicketHolders;
-import dev.usher.seats.proto.TicketLine;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +74,7 @@ public final class PdfRpcHandler {
       case CONTENT_RESERVATION -> printReservation(found, paper, call);
       case CONTENT_INVOICE -> printInvoices(List.of(found), paper, call);
       case CONTENT_UNSPECIFIED, CONTENT_RECEIPTS, CONTENT_WITHOUT_INVOICE, UNRECOGNIZED ->
-          print(found, in, paper, call);
+          print(in.getWholeNight() ? night(found, in, call) : List.of(found), in, paper, call);
     };
   }
 
@@ -171,35 +171,45 @@ public final class PdfRpcHandler {
         language.isEmpty() ? own : language);
   }
 
+  private List<BookingPapers> night(
+      BookingPapers named, GetBookingPdfRequest in, CallContext call) {
+    return Nights.read(named.booking(), call).withNamed().stream()
+        .map(
+            each ->
+                each.equals(named.booking())
+                    ? named
+                    : read(BookingRefs.nameOf(each), in.getLanguage(), call))
+        .toList();
+  }
+
   private BookingPdf print(
-      BookingPapers found, GetBookingPdfRequest in, Paper paper, CallContext call) {
+      List<BookingPapers> found, GetBookingPdfRequest in, Paper paper, CallContext call) {
     var name = in.getName();
-    boolean withInvoice =
-        in.getContent() != Content.CONTENT_WITHOUT_INVOICE || found.tickets().isEmpty();
-    var booking = withInvoice ? found : found.withoutInvoice();
+    int valid = found.stream().mapToInt(each -> each.tickets().size()).sum();
+    boolean withInvoice = in.getContent() != Content.CONTENT_WITHOUT_INVOICE || valid == 0;
+    var all = withInvoice ? found : found.stream().map(BookingPapers::withoutInvoice).toList();
     boolean onlyReceipts = in.getContent() == Content.CONTENT_RECEIPTS;
-    if (onlyReceipts && booking.receipts().isEmpty()) {
+    boolean hasReceipts = all.stream().anyMatch(each -> !each.receipts().isEmpty());
+    if (onlyReceipts && !hasReceipts) {
       throw ApiErrors.of(
           ErrorReason.RESOURCE_NOT_FOUND, name + " has no receipt.", Map.of("name", name));
     }
-    List<TicketLine> tickets = onlyReceipts ? List.of() : booking.tickets();
-    if (tickets.isEmpty() && booking.receipts().isEmpty()) {
+    boolean withTickets = !onlyReceipts && valid > 0;
+    if (!withTickets && !hasReceipts) {
       throw ApiErrors.of(
-          BookingStatus.isUnpaid(booking.booking())
+          BookingStatus.isUnpaid(all.getFirst().booking())
               ? ErrorReason.TICKET_UNPAID
               : ErrorReason.TICKET_CANCELLED,
           name + " has neither a valid ticket nor a receipt.",
           Map.of("name", name));
     }
-    boolean withTickets = !tickets.isEmpty();
     var invoices =
-        new InvoiceReads(papers, clock, call)
-            .of(withInvoice ? List.of(booking) : List.of(), withTickets);
+        new InvoiceReads(papers, clock, call).of(withInvoice ? all : List.of(), withTickets);
     return file(
-            PdfPrinter.fileName(booking, withTickets),
-            on -> on.print(List.of(booking), withTickets, invoices, paper))
+            PdfPrinter.fileName(all.getFirst(), withTickets),
+            on -> on.printNight(all, withTickets, invoices, paper))
         .toBuilder()
-        .setTicketCount(tickets.size())
+        .setTicketCount(withTickets ? valid : 0)
         .build();
   }
 }

@@ -20,6 +20,7 @@ import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.balance.BalanceMessages;
 import dev.usher.grpc.booking.BookingProtoMapper;
+import dev.usher.grpc.booking.Nights;
 import dev.usher.grpc.ledger.LedgerMapper;
 import dev.usher.grpc.order.OrderProtoMapper;
 import dev.usher.seats.SeatGroupView;
@@ -38,6 +39,7 @@ import dev.usher.seats.purchase.PurchaseReader;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -74,12 +76,26 @@ final class BookingHistories {
         ReportSources.read(group, view -> find(view, name), call)
             .orElseThrow(() -> noHistory(in.getName()));
     var booking = stored.booking();
-    var userIds = new ArrayList<>(TicketHolders.recipients(booking));
-    userIds.add(buyerOf(booking));
+    var night = new HashMap<>(Map.of(booking.getBookingId(), booking));
+    var ofNight = new ArrayList<>(stored.records());
+    for (var other :
+        in.getWholeNight() ? Nights.read(booking, call).withEnded() : List.of(booking)) {
+      var otherId = other.getBookingId();
+      if (night.putIfAbsent(otherId, other) == null) {
+        call
+            .readStale(name.eventId(), view -> view.ledger().ofBooking(name.eventId(), otherId))
+            .stream()
+            .filter(record -> record.getRevision() <= other.getRevision())
+            .forEach(ofNight::add);
+      }
+    }
+    ofNight.sort(Comparator.comparingLong(LedgerRecord::getNumber));
+    var userIds = new ArrayList<>(List.of(buyerOf(booking)));
+    night.values().forEach(each -> userIds.addAll(TicketHolders.recipients(each)));
     var elsewhere =
-        in.getIncludePurchase() ? moneyElsewhere(booking, call) : List.<LedgerRecord>of();
-    var records =
-        Lists.newArrayList(Iterables.mergeSorted(List.of(stored.records(), elsewhere), BY_TIME));
+        (in.getIncludePurchase() ? moneyElsewhere(booking, call) : List.<LedgerRecord>of())
+            .stream().filter(record -> !night.containsKey(record.getBookingId())).toList();
+    var records = Lists.newArrayList(Iterables.mergeSorted(List.of(ofNight, elsewhere), BY_TIME));
     records.forEach(record -> userIds.add(record.getStaffUserId()));
     var people = sources.people(userIds, call);
     var id = Reservations.contactId(booking);
@@ -132,11 +148,12 @@ final class BookingHistories {
         entry.setStaff(people.of(booking, record.getStaffUserId()).toBuilder().clearEmail());
       }
       if (record.getType() == Type.TYPE_TRANSFER || record.getType() == Type.TYPE_REISSUE) {
+        var issued = night.getOrDefault(record.getBookingId(), booking);
         entry.setHolder(
             people.of(
-                booking,
+                issued,
                 ReportSources.known(
-                    booking, TicketHolders.holderOfIssue(booking, record.getIssue()))));
+                    issued, TicketHolders.holderOfIssue(issued, record.getIssue()))));
       }
     }
     return history.build();

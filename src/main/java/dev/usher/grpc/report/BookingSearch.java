@@ -1,5 +1,6 @@
 package dev.usher.grpc.report;
 
+import static dev.usher.environment.Waiting.await;
 import static dev.usher.grpc.report.ReportSources.buyerOf;
 import static dev.usher.grpc.report.ReportSources.read;
 import static dev.usher.grpc.report.ReportSources.readAgain;
@@ -13,10 +14,12 @@ import dev.usher.auth.link.PurchaseAddress;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.CallContext;
+import dev.usher.grpc.MoneyCodec;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.balance.SubscriptionBalances;
 import dev.usher.grpc.booking.BookingMessages;
 import dev.usher.grpc.booking.BookingProtoMapper;
+import dev.usher.grpc.booking.Nights;
 import dev.usher.grpc.booking.OldCodeLookup;
 import dev.usher.grpc.booking.TicketCodeService;
 import dev.usher.grpc.search.NameQuery;
@@ -28,16 +31,22 @@ import dev.usher.grpc.search.UserSearch;
 import dev.usher.grpc.search.UserSearch.Buyer;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.ledger.ReceiptNumbers;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
+import dev.usher.seats.purchase.Night;
+import dev.usher.seats.purchase.PurchaseReader;
 import dev.usher.text.Characters;
 import dev.usher.ticket.BookingNumber;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -88,6 +97,10 @@ public final class BookingSearch {
           .thenComparingLong(hit -> hit.booking().getCreateTimeMillis())
           .thenComparing(hit -> hit.booking().getBookingId())
           .reversed();
+
+  /** These matches mean one booking, and not its whole night. */
+  private static final Set<Match> OF_ONE_BOOKING =
+      Set.of(Match.MATCH_BOOKING, Match.MATCH_RECEIPT, Match.MATCH_TICKET_CODE, Match.MATCH_HOLDER);
 
   /** The best hits so far, and one more than is shown. */
   private static final class Hits {
@@ -163,6 +176,7 @@ public final class BookingSearch {
     if (ORDER_ID.matcher(query).matches()) {
       orders.addById(query);
     }
+    hits.addAll(byBuyerOrderNumber(query, orders, call));
     for (var person : buyers.stream().limit(MAX_PEOPLE).toList()) {
       hits.addAll(of(person, names, hits, call));
       orders.addOf(person.user(), person.names(), names);
@@ -174,9 +188,41 @@ public final class BookingSearch {
       hits.addAll(byNumber(number.get(), orders, call));
     }
     var best = hits.best.toList();
-    return orders.addTo(
-        response(best.subList(0, Math.min(best.size(), MAX_RESULTS)), call)
-            .setIncomplete(hasMorePeople || best.size() > MAX_RESULTS));
+    var shown = best.subList(0, Math.min(best.size(), MAX_RESULTS));
+    var response = in.getWholeNight() ? responseByNight(shown, call) : response(shown, call);
+    return orders.addTo(response.setIncomplete(hasMorePeople || best.size() > MAX_RESULTS));
+  }
+
+  /** Gives each night the place of its best hit. A booking without seats keeps its own line. */
+  private SearchBookingsResponse.Builder responseByNight(List<Hit> hits, CallContext call) {
+    record Line(Hit hit, Night night) {}
+    var purchases =
+        await(
+            PurchaseReader.read(
+                hits.stream().map(Hit::booking).toList(), sources.seats(), call.timeout()));
+    var lines = new LinkedHashMap<BookingRef, Line>();
+    for (var hit : hits) {
+      var night = Nights.of(purchases.of(hit.booking()), hit.booking(), call);
+      var oldest = night.withNamed().getFirst();
+      if (!lines.containsKey(BookingRefs.of(oldest))) {
+        var shown =
+            OF_ONE_BOOKING.contains(hit.match()) || oldest.equals(hit.booking())
+                ? hit
+                : byId(oldest.getEventId(), oldest.getBookingId(), hit.match(), call).getFirst();
+        lines.put(BookingRefs.of(oldest), new Line(shown, night));
+      }
+    }
+    var response = response(lines.values().stream().map(Line::hit).toList(), call);
+    var found = response.getBookingsBuilderList().iterator();
+    for (var line : lines.values()) {
+      var next = found.next();
+      var booking = line.hit().booking();
+      if (BookingStatus.hasSeats(booking)) {
+        next.setNightTicketCount(line.night().ticketCount())
+            .setNightTotal(MoneyCodec.toProto(line.night().valueMinor(), booking.getCurrency()));
+      }
+    }
+    return response;
   }
 
   private SearchBookingsResponse.Builder response(List<Hit> hits, CallContext call) {
@@ -293,6 +339,23 @@ public final class BookingSearch {
                     call)
                     .stream())
         .toList();
+  }
+
+  /** Adds the orders with this buyer's order number to {@code orders}, and returns the bookings. */
+  private List<Hit> byBuyerOrderNumber(String query, OrderSearch orders, CallContext call) {
+    var hits = new ArrayList<Hit>();
+    var match = Match.MATCH_BUYER_ORDER_NUMBER;
+    for (var group : sources.seats().all()) {
+      for (var found :
+          read(group, view -> view.withBuyerOrderNumber(query, MAX_RESULTS + 1), call)) {
+        if (found.hasOrder()) {
+          orders.add(found, match);
+        } else {
+          hits.addAll(byId(found.getEventId(), found.getBookingId(), match, call));
+        }
+      }
+    }
+    return hits;
   }
 
   /** Adds the orders with this number to {@code orders}, and returns the bookings. */

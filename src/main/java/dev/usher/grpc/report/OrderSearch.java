@@ -16,6 +16,7 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.ticket.BookingName;
 import dev.usher.ticket.BookingNumber;
 import java.util.LinkedHashMap;
@@ -45,6 +46,10 @@ public final class OrderSearch {
 
   boolean isEmpty() {
     return hits.isEmpty();
+  }
+
+  void add(BookingRecord sold, Match match) {
+    hits.putIfAbsent(StoredOrder.ofSold(sold), match);
   }
 
   void addById(String id) {

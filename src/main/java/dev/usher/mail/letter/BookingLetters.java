@@ -12,6 +12,7 @@ import dev.usher.document.InvoicePapers;
 import dev.usher.document.Wording;
 import dev.usher.document.pdf.PdfPrinter;
 import dev.usher.document.pdf.PdfPrinter.Paper;
+import dev.usher.document.receipt.ReceiptDocument;
 import dev.usher.mail.letter.Letter.Fact;
 import dev.usher.seats.booking.Additions;
 import dev.usher.seats.booking.BookingPayments;
@@ -21,22 +22,25 @@ import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.RefundTrail;
+import dev.usher.seats.booking.RefundTrail.Share;
 import dev.usher.seats.booking.Reservations;
 import dev.usher.seats.booking.TicketHolders;
+import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.ExchangeRecord;
-import dev.usher.seats.proto.LedgerLine;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MailJob;
 import dev.usher.seats.proto.MailNotice;
 import dev.usher.seats.proto.TicketLine;
 import dev.usher.seats.purchase.Balance;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Writes the mails about one booking. */
+/** Writes the mails about one booking, or about all bookings of its night. */
 public final class BookingLetters {
   public static final String PDF = "application/pdf";
 
@@ -53,18 +57,52 @@ public final class BookingLetters {
   private final BalanceWording balance;
   private final Optional<InvoicePapers> invoice;
   private final Optional<OldTickets> old;
+  private final List<NightBooking> others;
+
+  /** The papers of the booking and of {@link #others}, oldest first. */
+  private final List<BookingPapers> night;
 
   /**
    * What a mail knows about the money of its booking.
    *
    * @param invoice it takes the place of the booking's receipts
    * @param old the tickets that the counter has exchanged for the booking's
+   * @param others the further bookings of a mail about a whole night
    */
   public record Accounts(
       RefundParagraphs refunds,
       BalanceWording balance,
       Optional<InvoicePapers> invoice,
-      Optional<OldTickets> old) {}
+      Optional<OldTickets> old,
+      List<NightBooking> others) {}
+
+  /**
+   * A booking in the mail about its night.
+   *
+   * @param step what the call has done to it; empty if it stays as it is
+   */
+  public record NightBooking(
+      BookingPapers papers, String link, RefundTrail refunds, Optional<LedgerRecord> step) {}
+
+  /** A record that the mail tells. */
+  private record Change(BookingPapers papers, RefundTrail refunds, LedgerRecord record) {
+    List<Share> shares() {
+      return refunds.withUnpaid(record);
+    }
+
+    List<ReceiptDocument> receipts() {
+      return papers.receipts().stream()
+          .filter(receipt -> receipt.record().getNumber() == record.getNumber())
+          .toList();
+    }
+
+    List<String> returnedSeats() {
+      return record.getLinesList().stream()
+          .filter(line -> line.getCount() < 0)
+          .map(line -> papers.seatName(line.getSeatId()))
+          .toList();
+    }
+  }
 
   /** Where a subscriber can take another night for a cancelled one. */
   public enum MakeUp {
@@ -86,6 +124,11 @@ public final class BookingLetters {
     this.balance = accounts.balance();
     this.invoice = accounts.invoice();
     this.old = accounts.old();
+    this.others = accounts.others();
+    this.night =
+        Stream.concat(Stream.of(papers), others.stream().map(NightBooking::papers))
+            .sorted(Comparator.comparingLong(each -> each.booking().getCreateTimeMillis()))
+            .toList();
     this.papers = papers;
     this.words = papers.words();
     this.link = link.pathAndFragment();
@@ -120,8 +163,8 @@ public final class BookingLetters {
       case KIND_SENT -> Optional.of(sent(job.getIssue(), otherParty));
       case KIND_WITHDRAWN -> Optional.of(withdrawn());
       case KIND_REISSUE -> newCodes("reissue", "");
+      case KIND_RELEASED -> Optional.of(released());
       case KIND_REMINDER,
-          KIND_RELEASED,
           KIND_PAYMENT,
           KIND_INVOICE,
           KIND_SUBSCRIPTION,
@@ -136,7 +179,40 @@ public final class BookingLetters {
   }
 
   public Letter sold() {
-    return papers.tickets().isEmpty() ? ticketsGone() : tickets();
+    return ticketCount() == 0 ? ticketsGone() : tickets();
+  }
+
+  private int ticketCount() {
+    return night.stream().mapToInt(each -> each.tickets().size()).sum();
+  }
+
+  private long takenMinor() {
+    return night.stream().mapToLong(each -> BookingPayments.taken(each.booking())).sum();
+  }
+
+  /** Returns a record of the booking, and those of the same call at the other bookings. */
+  private List<Change> changes(LedgerRecord own) {
+    var further =
+        others.stream()
+            .flatMap(
+                each ->
+                    each
+                        .step()
+                        .map(step -> new Change(each.papers(), each.refunds(), step))
+                        .stream());
+    return Stream.concat(Stream.of(new Change(papers, refunds.trail(), own)), further).toList();
+  }
+
+  /**
+   * Adds the booking's link. A link opens one booking, so each other one with tickets has its own.
+   */
+  private Letter withLinks(Letter letter, String labelKey) {
+    letter.button(words.say(labelKey), link);
+    others.stream()
+        .filter(each -> BookingStatus.hasSeats(each.papers().booking()))
+        .forEach(
+            each -> letter.button(words.say("find.button", each.papers().number()), each.link()));
+    return letter;
   }
 
   private Optional<LedgerRecord> creditOf(Predicate<LedgerRecord> wanted) {
@@ -167,30 +243,29 @@ public final class BookingLetters {
   private Letter tickets() {
     var letter =
         begin("tickets")
-            .paragraph(words.count("tickets.text", papers.tickets().size()))
+            .paragraph(words.count("tickets.text", ticketCount()))
             .paragraph(papers.newCodesNotice());
     if (papers.booking().getCounter().hasOrigin()) {
       letter.paragraph(words.say("exchanged.replaces"));
-    } else if (Additions.addedTo(papers.booking()).isPresent()) {
+    } else if (others.isEmpty() && Additions.addedTo(papers.booking()).isPresent()) {
       letter.paragraph(words.say("added.text"));
     }
     old.ifPresent(tickets -> tickets.addRefund(letter));
-    long taken = BookingPayments.taken(papers.booking());
+    long taken = takenMinor();
     long paid = (isInOrderMail() ? balance.hasPaid(taken) : balance.isJustPaid(taken)) ? taken : 0;
-    withBalance(letter)
-        .button(words.say("tickets.button"), link)
+    withLinks(withBalance(letter), "tickets.button")
         .facts(
             List.of(
                 when(),
                 where(),
-                validTickets(words.count("tickets", papers.tickets().size())),
+                validTickets(words.count("tickets", ticketCount())),
                 new Fact(words.say("paid"), paid == 0 ? "" : papers.money(paid)),
                 number()))
         .note(papers.returnRule());
-    if (invoice.isPresent() || papers.isInvoiced()) {
+    if (invoice.isPresent() || night.stream().anyMatch(BookingPapers::isInvoiced)) {
       withReceipts(withTickets(letter.note(words.say("invoice.attached"))));
     } else {
-      withTickets(letter, printer.print(List.of(papers), true, List.of(), Paper.A4));
+      withTickets(letter, printer.printNight(night, true, List.of(), Paper.A4));
     }
     old.ifPresent(tickets -> tickets.addTo(letter, printer));
     return letter;
@@ -205,11 +280,9 @@ public final class BookingLetters {
     return isInOrderMail()
         ? letter
         : letter
+            .paragraph(balance.covered())
             .paragraph(balance.outcome())
-            .paragraph(
-                balance.isJustPaid(BookingPayments.taken(papers.booking()))
-                    ? ""
-                    : balance.summary());
+            .paragraph(balance.isJustPaid(takenMinor()) ? "" : balance.summary());
   }
 
   private Letter reservation() {
@@ -233,19 +306,30 @@ public final class BookingLetters {
         .note(words.say("link.private"));
   }
 
+  private Letter released() {
+    var seats = papers.booking().getSeatIdsList();
+    return begin("released")
+        .paragraph(words.say("released.text"))
+        .quote(papers.booking().getStaffActionsList().getLast().getReason())
+        .facts(
+            List.of(
+                when(),
+                new Fact(
+                    words.count("reservation.seats", seats.size()),
+                    seats.stream().map(papers::seatName).collect(Collectors.joining("\n"))),
+                number()));
+  }
+
   /** Has no text from the sender, so that a transfer is no way to send spam. */
   private Optional<Letter> newCodes(String kind, String introduction) {
-    int count = papers.tickets().size();
+    int count = ticketCount();
     if (count == 0) {
       return Optional.empty();
     }
-    var letter =
-        begin(kind)
-            .paragraph(introduction)
-            .paragraph(words.count(kind + ".text", count))
-            .button(words.say("tickets.button"), link)
-            .facts(List.of(when(), where(), validTickets(words.count("tickets", count)), number()))
-            .note(papers.returnRule());
+    var letter = begin(kind).paragraph(introduction).paragraph(words.count(kind + ".text", count));
+    withLinks(letter, "tickets.button")
+        .facts(List.of(when(), where(), validTickets(words.count("tickets", count)), number()))
+        .note(papers.returnRule());
     return Optional.of(withTickets(letter));
   }
 
@@ -343,12 +427,12 @@ public final class BookingLetters {
     if (invoice.isPresent()) {
       return InvoiceLetter.attach(letter, invoice.get(), printer);
     }
-    return papers.receipts().isEmpty()
+    return night.stream().allMatch(each -> each.receipts().isEmpty())
         ? letter
         : letter.attach(
             PdfPrinter.fileName(papers, false),
             PDF,
-            printer.printReceipts(papers, papers.receipts()));
+            printer.printNight(night, false, List.of(), Paper.A4));
   }
 
   private Status status() {
@@ -371,33 +455,34 @@ public final class BookingLetters {
 
   private Optional<Letter> corrected(long revision) {
     return papers.receipts().stream()
-        .filter(receipt -> receipt.record().getRevision() == revision)
+        .map(ReceiptDocument::record)
+        .filter(record -> record.getRevision() == revision)
         .findFirst()
         .map(
-            receipt -> {
-              var key = receipt.isCreditNote() ? "correction.less" : "correction.more";
+            own -> {
+              long moreMinor =
+                  changes(own).stream()
+                      .mapToLong(each -> TicketLines.gross(each.record().getLinesList()))
+                      .sum();
+              var key = moreMinor < 0 ? "correction.less" : "correction.more";
               var letter =
                   begin("correction")
-                      .paragraph(words.say(key, papers.money(Math.abs(receipt.totalMinor()))))
+                      .paragraph(words.say(key, papers.money(Math.abs(moreMinor))))
                       .paragraph(words.say("correction.note"));
-              return withReceipts(withBalance(letter))
-                  .facts(List.of(when(), validTickets(words.say("refund.valid")), number()))
-                  .button(words.say("booking.button"), link);
+              withReceipts(withBalance(letter))
+                  .facts(List.of(when(), validTickets(words.say("refund.valid")), number()));
+              return withLinks(letter, "booking.button");
             });
   }
 
   private Letter refund(LedgerRecord credit) {
-    long unpaid =
-        refunds.trail().of(credit).stream()
-            .filter(share -> share.destination() == RefundTrail.Destination.UNPAID)
-            .mapToLong(RefundTrail.Share::minor)
-            .sum();
-    long refund = credit.getRefund().getAmountMinor() - unpaid;
+    var changes = changes(credit);
+    var shares = changes.stream().flatMap(each -> each.shares().stream()).toList();
+    long unpaid = RefundParagraphs.unpaidMinor(shares);
+    long refund = shares.stream().mapToLong(Share::minor).sum() - unpaid;
     var returned =
-        credit.getLinesList().stream()
-            .filter(line -> line.getCount() < 0)
-            .map(LedgerLine::getSeatId)
-            .map(papers::seatName)
+        changes.stream()
+            .flatMap(each -> each.returnedSeats().stream())
             .collect(Collectors.joining("\n"));
     boolean isExchange = !credit.getExchangeBooking().isEmpty();
     var withoutRefund = isExchange ? "exchanged" : "returned";
@@ -411,14 +496,14 @@ public final class BookingLetters {
               each -> BookingRefs.name(each.getNewBooking()).equals(credit.getExchangeBooking()))
           .forEach(each -> letter.paragraph(exchanged(List.of(each))));
     }
-    withCredit(letter.quote(credit.getReason()), credit)
+    withCredit(letter.quote(credit.getReason()), changes)
         .facts(
             List.of(
                 when(),
                 new Fact(words.say(isExchange ? "exchanged.seats" : "returned.seats"), returned),
                 validTickets(words.say("refund.valid")),
-                number()))
-        .button(words.say("booking.button"), link);
+                number()));
+    withLinks(letter, "booking.button");
     for (var voucher : refunds.credit()) {
       OrderLetter.addVoucher(letter, voucher, printer)
           .paragraph(words.say("voucher.use", papers.house().shopUrl()))
@@ -460,7 +545,7 @@ public final class BookingLetters {
             .quote(papers.event().getCancellation().getReason());
     var credit = creditOf(each -> each.getActor() == LedgerRecord.Actor.ACTOR_EVENT_CANCELLATION);
     if (credit.isPresent()) {
-      withCalendar(withCredit(letter, credit.get()));
+      withCalendar(withCredit(letter, changes(credit.get())));
     } else if (papers.booking().getExchangesCount() > 0) {
       return Optional.empty();
     } else if (papers.booking().getTotalMinor() > 0) {
@@ -488,7 +573,7 @@ public final class BookingLetters {
   }
 
   private Letter withTickets(Letter letter) {
-    return withTickets(letter, printer.printTickets(papers));
+    return withTickets(letter, printer.printTickets(night));
   }
 
   private Letter withTickets(Letter letter, ByteString pdf) {
@@ -501,25 +586,29 @@ public final class BookingLetters {
 
   private Letter withCalendar(Letter letter) {
     var file = CalendarFile.of(papers, page);
-    return letter.attach(file.name(), file.mediaType(), ByteString.copyFromUtf8(file.content()));
+    letter.attach(file.name(), file.mediaType(), ByteString.copyFromUtf8(file.content()));
+    // Each booking has its own entry in the calendar, and that names its seats.
+    others.stream()
+        .filter(each -> each.step().isPresent())
+        .forEach(each -> OldTickets.addCalendar(letter, each.papers()));
+    return letter;
   }
 
-  private Letter withCredit(Letter letter, LedgerRecord credit) {
-    var notes =
-        papers.receipts().stream()
-            .filter(receipt -> receipt.record().getNumber() == credit.getNumber())
-            .toList();
+  private Letter withCredit(Letter letter, List<Change> changes) {
+    var noted = changes.stream().filter(each -> !each.receipts().isEmpty()).toList();
     refunds
-        .addTo(letter, words, credit)
+        .addTo(letter, words, changes.stream().flatMap(each -> each.shares().stream()).toList())
+        .paragraph(balance.covered())
         .paragraph(balance.outcome())
         .paragraph(balance.summary())
-        .paragraph(notes.isEmpty() ? "" : words.say("refund.note"));
-    return notes.isEmpty()
-        ? letter
-        : letter.attach(
-            words.say("file.credit-note", notes.getFirst().number()) + ".pdf",
-            PDF,
-            printer.printReceipts(papers, notes));
+        .paragraph(noted.isEmpty() ? "" : words.count("refund.note", noted.size()));
+    for (var each : noted) {
+      letter.attach(
+          words.say("file.credit-note", each.receipts().getFirst().number()) + ".pdf",
+          PDF,
+          printer.printReceipts(each.papers(), each.receipts()));
+    }
+    return letter;
   }
 
   private Fact when() {
@@ -535,12 +624,18 @@ public final class BookingLetters {
   }
 
   private Fact number() {
-    return new Fact(words.say("booking"), papers.number());
+    return new Fact(
+        words.say("booking"),
+        night.stream().map(BookingPapers::number).collect(Collectors.joining("\n")));
   }
 
   private Fact validTickets(String label) {
     return new Fact(
-        label, papers.tickets().stream().map(this::describe).collect(Collectors.joining("\n")));
+        label,
+        night.stream()
+            .flatMap(each -> each.tickets().stream())
+            .map(this::describe)
+            .collect(Collectors.joining("\n")));
   }
 
   private String describe(TicketLine ticket) {

@@ -30,7 +30,10 @@ public record RefundLetters(
   }
 
   private Letter withBalance(Letter letter) {
-    return letter.paragraph(balance.outcomeOfEach()).paragraph(balance.summary());
+    return letter
+        .paragraph(balance.covered())
+        .paragraph(balance.outcomeOfEach())
+        .paragraph(balance.summary());
   }
 
   /**
@@ -86,6 +89,7 @@ public record RefundLetters(
     return end(
         OrderLetter.addVoucher(begin("credit"), voucher, printer)
             .paragraph(words.say("voucher.use", house.shopUrl()))
+            .paragraph(balance.covered())
             .paragraph(balance.summary()));
   }
 

@@ -22,7 +22,8 @@ import java.util.stream.Collectors;
 
 /**
  * Says where refunds go, with one sentence for each way, and offers a voucher for those that have
- * failed. What lowers an invoice or waits for a payout has no sentence, since the balance says it.
+ * failed. What waits for a payout has no sentence, since the balance says it. What lowers an
+ * invoice is no refund, and has a paragraph of its own.
  *
  * @param links the reader's link to a booking or order; empty if that goes to another address
  * @param payouts the records of the payout that came with the refund
@@ -40,7 +41,7 @@ public record RefundParagraphs(
   }
 
   public Letter addTo(Letter letter, Wording words, LedgerRecord record) {
-    return addTo(letter, words, trail.of(record));
+    return addTo(letter, words, trail.withUnpaid(record));
   }
 
   public Letter addTo(Letter letter, Wording words, List<Share> shares) {
@@ -48,7 +49,10 @@ public record RefundParagraphs(
     for (var share : shares) {
       keyOf(share).ifPresent(key -> sums.merge(sentence(key, share), share.minor(), Long::sum));
     }
-    letter.paragraph(say(words, sums)).paragraph(paidOut(words, payouts));
+    letter
+        .paragraph(offInvoice(words, shares))
+        .paragraph(say(words, sums))
+        .paragraph(paidOut(words, payouts));
     shares.stream()
         .filter(share -> share.destination() == Destination.OWED && share.isCreditable())
         .flatMap(share -> links.apply(share.payer()).stream())
@@ -59,6 +63,20 @@ public record RefundParagraphs(
                     .paragraph(words.say("refund.offer"))
                     .button(words.say("refund.offer.button"), link));
     return letter;
+  }
+
+  private String offInvoice(Wording words, List<Share> shares) {
+    long minor = unpaidMinor(shares);
+    return minor == 0
+        ? ""
+        : words.say("invoice.lowered", words.money(minor, trail.booking().getCurrency()));
+  }
+
+  static long unpaidMinor(List<Share> shares) {
+    return shares.stream()
+        .filter(share -> share.destination() == Destination.UNPAID)
+        .mapToLong(Share::minor)
+        .sum();
   }
 
   /** Returns one sentence for each way by which these records have paid money out. */

@@ -4,6 +4,7 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.RefundTrail;
+import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.outbox.MailRules;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.ExchangeRecord;
@@ -12,6 +13,7 @@ import dev.usher.seats.proto.MailJob;
 import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.purchase.Purchase;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -24,6 +26,7 @@ import java.util.stream.Stream;
  * <pre>
  *   a return:                 return → voucher or payout
  *   an exchange at a counter: sale → return of the old tickets → payout
+ *   a call for a whole night: first booking → … → last booking → vouchers or payout
  * </pre>
  *
  * <p>The first job waits for the other steps, and its mail tells them all. A later job has nothing
@@ -47,6 +50,74 @@ record ActReader(OrderMailer orders, Purchase purchase) {
       BookingRecord old,
       Optional<LedgerRecord> returned,
       String payoutId) {}
+
+  /** What a call for a whole night has done to one booking. */
+  record Step(BookingRecord booking, LedgerRecord record) {
+    /** Friends who hold tickets have mails of their own, and a correction may have none. */
+    boolean isMailedToBuyer() {
+      return record.getType() == LedgerRecord.Type.TYPE_KIND_CORRECTION
+          ? record.hasReceipt() && !booking.getCounter().getNoCustomer()
+          : TicketHolders.holderOfIssue(booking, record.getIssue()).equals(booking.getUserId());
+    }
+
+    boolean isSame(Step other) {
+      return record.getNumber() == other.record.getNumber();
+    }
+  }
+
+  /**
+   * Returns the steps that one mail tells, among them this one. The first has that mail. Steps that
+   * were made late, by a repeated call, share another mail in the same way.
+   */
+  List<Step> toldWith(Step own, Predicate<BookingRecord> hasSameAddress) {
+    var told = new ArrayList<Step>();
+    for (var step : stepsOf(own)) {
+      if (!step.isMailedToBuyer() || !hasSameAddress.test(step.booking())) {
+        continue;
+      }
+      if (!told.isEmpty() && !isPrompt(step.record(), told.getFirst().record().getTimeMillis())) {
+        if (told.stream().anyMatch(own::isSame)) {
+          break;
+        }
+        told.clear();
+      }
+      told.add(step);
+    }
+    return told.stream().anyMatch(own::isSame) ? told : List.of(own);
+  }
+
+  private static boolean isPrompt(LedgerRecord step, long beginMs) {
+    return step.getTimeMillis() <= beginMs + PROMPT.toMillis();
+  }
+
+  /** Returns the steps that a call has made so far, in their order. */
+  private List<Step> stepsOf(Step any) {
+    var act = any.record().getAct();
+    return act.getStepsList().stream()
+        .map(step -> BookingRefs.of(any.booking().getEventId(), step.getBookingId()))
+        .flatMap(ref -> purchase.member(ref).stream())
+        .flatMap(
+            member ->
+                recordsOf(member)
+                    .filter(record -> record.getAct().getId().equals(act.getId()))
+                    .filter(record -> record.getRevision() <= member.getRevision())
+                    .map(record -> new Step(member, record)))
+        .toList();
+  }
+
+  /** Returns since when, in log time, a call for a whole night has a step or a refund to come. */
+  OptionalLong unfinishedSinceMs(Step own) {
+    var made = stepsOf(own);
+    boolean isUnfinished =
+        made.stream().map(Step::booking).distinct().count() < own.record().getAct().getStepsCount()
+            || made.stream()
+                .filter(step -> step.record().hasRefund())
+                .anyMatch(
+                    step ->
+                        purchase.refundsOf(step.booking()).underWaySinceMs().isPresent()
+                            || credit(step).anyMatch(RefundTrail.Share::isDue));
+    return isUnfinished ? OptionalLong.of(own.record().getTimeMillis()) : OptionalLong.empty();
+  }
 
   /** Returns the act that a job of this member begins. */
   Optional<Act> begunBy(MailJob job, BookingRecord member) {
@@ -79,9 +150,14 @@ record ActReader(OrderMailer orders, Purchase purchase) {
 
   /** Returns the vouchers of a return for credit, but none that was taken for its refund later. */
   Stream<RefundTrail.Share> credit(Act act) {
-    return act.returned().stream()
-        .filter(record -> isForCredit(act.old(), record))
-        .flatMap(record -> purchase.refundsOf(act.old()).of(record).stream())
+    return act.returned().stream().flatMap(record -> credit(new Step(act.old(), record)));
+  }
+
+  Stream<RefundTrail.Share> credit(Step step) {
+    return Stream.of(step.record())
+        .filter(record -> record.getType() == LedgerRecord.Type.TYPE_RETURN)
+        .filter(record -> isForCredit(step.booking(), record))
+        .flatMap(record -> purchase.refundsOf(step.booking()).of(record).stream())
         .filter(share -> share.destination() == RefundTrail.Destination.CREDIT);
   }
 
@@ -97,8 +173,17 @@ record ActReader(OrderMailer orders, Purchase purchase) {
     return purchase.members().stream()
         .filter(hasSameAddress)
         .flatMap(each -> Stream.concat(exchangeFor(each).stream(), returnsOf(each)))
-        .filter(act -> step.getTimeMillis() <= act.beginMs() + PROMPT.toMillis())
+        .filter(act -> isPrompt(step, beginOfMailMs(act, hasSameAddress)))
         .anyMatch(act -> isLaterStep(act, member, step));
+  }
+
+  /** The mail about a return may be that of an earlier booking of its night. */
+  private long beginOfMailMs(Act act, Predicate<BookingRecord> hasSameAddress) {
+    return act.returned()
+        .filter(LedgerRecord::hasAct)
+        .map(record -> toldWith(new Step(act.old(), record), hasSameAddress).getFirst())
+        .map(first -> first.record().getTimeMillis())
+        .orElse(act.beginMs());
   }
 
   private boolean isLaterStep(Act act, BookingRecord member, LedgerRecord step) {

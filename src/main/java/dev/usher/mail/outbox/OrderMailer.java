@@ -101,7 +101,8 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
           default -> OptionalLong.empty();
         };
     var patience = job.getKind() == MailJob.Kind.KIND_CANCELLED ? PATIENCE_OF_NOTICES : PATIENCE;
-    return sinceMs.isPresent() && nowMs < sinceMs.getAsLong() + patience.toMillis();
+    return LongStream.concat(sinceMs.stream(), new NightMailer(this).unfinishedSinceMs().stream())
+        .anyMatch(since -> nowMs < since + patience.toMillis());
   }
 
   private OptionalLong refundUnderWaySinceMs() {
@@ -131,6 +132,9 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
 
   /** Whether the job is a later step of an act, and the mail of the first step tells it. */
   boolean isToldByAct(Addressee to) {
+    if (new NightMailer(this).isToldByEarlierStep(to)) {
+      return true;
+    }
     boolean mayBeStep =
         switch (job.getKind()) {
           case KIND_REFUND, KIND_PAYMENT -> true;
@@ -241,7 +245,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
             sole,
             current.get(),
             new BookingLetters.Accounts(
-                refunds, papers.balance(), goods.invoice(), Optional.empty()));
+                refunds, papers.balance(), goods.invoice(), Optional.empty(), List.of()));
     return () ->
         Optional.of(new OrderLetter(papers, refunds, printer, booking.sold()).besides(goods));
   }
@@ -339,7 +343,10 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
             house,
             words,
             refunds(purchase, booking, to),
-            balance(words, zone, withOthers(purchase, settledWith(booking, records)), to));
+            listing(
+                house,
+                balance(words, zone, withOthers(purchase, settledWith(booking, records)), to),
+                to));
     if (job.getKind() == MailJob.Kind.KIND_PAYMENT) {
       return () -> letters.settled(records);
     }
@@ -400,7 +407,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
   }
 
   /** Reads nothing for a booking that stands alone. */
-  private Purchase purchaseOf(BookingRecord member) {
+  Purchase purchaseOf(BookingRecord member) {
     return mailer.await(PurchaseReader.readAtOnce(List.of(member), seats, TIMEOUT)).of(member);
   }
 
@@ -411,17 +418,23 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
         job.getKind() == MailJob.Kind.KIND_TICKETS || job.getKind() == MailJob.Kind.KIND_CORRECTION;
     boolean isCredit =
         job.getKind() == MailJob.Kind.KIND_REFUND || job.getKind() == MailJob.Kind.KIND_CANCELLED;
+    var night = new NightMailer(this).others(booking, to);
     if (papers.stored().isReceived() || !(hasReceipts || isCredit)) {
       return new BookingLetters.Accounts(
           new RefundParagraphs(RefundTrail.alone(booking), links(to)),
           balance(papers.words(), papers.zone(), List.of(), to),
           Optional.empty(),
-          Optional.empty());
+          Optional.empty(),
+          night);
     }
     var purchase = purchaseOf(booking);
-    var balance = balance(papers.words(), papers.zone(), List.of(purchase), to);
+    var sums = balance(papers.words(), papers.zone(), List.of(purchase), to);
+    // The tickets of a booking that stands alone are all that its invoice covers.
+    var balance = isCredit || Purchase.isLinked(booking) ? listing(papers.house(), sums, to) : sums;
     var invoice =
-        hasReceipts && papers.needsInvoice(balance)
+        hasReceipts
+                && (papers.needsInvoice(balance)
+                    || night.stream().anyMatch(each -> each.papers().needsInvoice(balance)))
             ? Optional.of(invoice(papers.house(), balance, to))
             : Optional.<InvoicePapers>empty();
     var acts = new ActReader(this, purchase);
@@ -431,11 +444,20 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
             .orElse(null);
     if (act == null) {
       return new BookingLetters.Accounts(
-          refunds(purchase, booking, to), balance, invoice, Optional.empty());
+          refunds(purchase, booking, to), balance, invoice, Optional.empty(), night);
     }
     boolean isReturn = job.getKind() == MailJob.Kind.KIND_REFUND;
+    var ofNight =
+        night.stream()
+            .flatMap(
+                each ->
+                    each
+                        .step()
+                        .map(step -> new ActReader.Step(each.papers().booking(), step))
+                        .stream())
+            .flatMap(acts::credit);
     var credit =
-        acts.credit(act)
+        Stream.concat(acts.credit(act), ofNight)
             .filter(share -> isReturn && share.isMade() && membersOpenTo(to).test(share.payer()))
             .flatMap(share -> voucher(share.refund().getVoucherId(), papers.house(), to).stream())
             .toList();
@@ -449,12 +471,13 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
             acts.payouts(act, membersOpenTo(to)),
             credit);
     return isReturn
-        ? new BookingLetters.Accounts(ofAct, balance, invoice, Optional.empty())
+        ? new BookingLetters.Accounts(ofAct, balance, invoice, Optional.empty(), night)
         : new BookingLetters.Accounts(
             refunds(purchase, booking, to),
             balance,
             invoice,
-            act.returned().flatMap(record -> oldTickets(act.old(), record, ofAct, to)));
+            act.returned().flatMap(record -> oldTickets(act.old(), record, ofAct, to)),
+            night);
   }
 
   private Optional<OldTickets> oldTickets(
@@ -472,6 +495,13 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     return new BalanceWording(
             words, zone, settings().current().getBankAccount(), purchases, membersOpenTo(to))
         .asOf(mailer.environment().instant());
+  }
+
+  /** Adds what the open invoices cover to a balance that asks for money. */
+  BalanceWording listing(Letterhead house, BalanceWording balance, Addressee to) {
+    return balance.showsSums() && balance.isUnpaid()
+        ? balance.listing(invoice(house, balance.ofUnpaid(), to).entries())
+        : balance;
   }
 
   /**
@@ -508,7 +538,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
   }
 
   /** Matches the bookings and orders that are mailed to the same address as the job's. */
-  private Predicate<BookingRecord> membersOpenTo(Addressee to) {
+  Predicate<BookingRecord> membersOpenTo(Addressee to) {
     var own =
         PurchaseAddress.of(
             to.user(), BookingRefs.of(job.getEventId(), job.getBookingId()), to.orderId());
@@ -542,11 +572,11 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     return readOwn(view -> view.ledger().ofBooking(job.getEventId(), job.getBookingId()));
   }
 
-  private List<LedgerRecord> recordsOfJob() {
+  List<LedgerRecord> recordsOfJob() {
     return records().stream().filter(record -> record.getRevision() == job.getRevision()).toList();
   }
 
-  private Optional<BookingRecord> booking() {
+  Optional<BookingRecord> booking() {
     return readOwn(view -> view.booking(job.getEventId(), job.getBookingId()));
   }
 

@@ -22,6 +22,7 @@ import dev.usher.seats.booking.RefundTrail.Share;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.OrderTerms;
 import dev.usher.seats.proto.SeriesRecord;
@@ -167,8 +168,14 @@ record SubscriptionMailer(OrderMailer orders) {
     var purchases = purchasesOf(dates);
     var first = old.getFirst();
     var balance =
-        orders.balance(
-            first.words(), first.zone(), dates.stream().map(purchases::of).distinct().toList(), to);
+        orders.listing(
+            first.house(),
+            orders.balance(
+                first.words(),
+                first.zone(),
+                dates.stream().map(purchases::of).distinct().toList(),
+                to),
+            to);
     Optional<InvoicePapers> invoice =
         balance.showsSums() && balance.isUnpaid()
             ? Optional.of(orders.invoice(first.house(), balance, to))
@@ -187,7 +194,8 @@ record SubscriptionMailer(OrderMailer orders) {
                 next,
                 credited,
                 refunded,
-                new BookingLetters.Accounts(refunds, balance, invoice, Optional.empty())));
+                new BookingLetters.Accounts(
+                    refunds, balance, invoice, Optional.empty(), List.of())));
   }
 
   /** Returns the refunds of all dates. */
@@ -196,8 +204,9 @@ record SubscriptionMailer(OrderMailer orders) {
     for (var date : old) {
       var trail = purchases.of(date.booking()).expectedRefundsOf(date.booking());
       date.stored().records().stream()
-          .filter(record -> record.getRebooked() && record.hasRefund())
-          .forEach(record -> shares.addAll(trail.of(record)));
+          .filter(
+              record -> record.getRebooked() && record.getType() == LedgerRecord.Type.TYPE_RETURN)
+          .forEach(record -> shares.addAll(trail.withUnpaid(record)));
     }
     return shares;
   }
@@ -221,6 +230,7 @@ record SubscriptionMailer(OrderMailer orders) {
     exceptions.forEach(letter::paragraph);
     refunds
         .addTo(letter, words, refunded)
+        .paragraph(accounts.balance().covered())
         .paragraph(accounts.balance().outcome())
         .paragraph(accounts.balance().summary());
     accounts

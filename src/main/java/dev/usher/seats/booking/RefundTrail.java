@@ -1,5 +1,6 @@
 package dev.usher.seats.booking;
 
+import dev.usher.seats.ledger.TicketLines;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.LedgerRecord;
@@ -148,6 +149,26 @@ public record RefundTrail(BookingRecord booking, Optional<RefundTrail> payer) {
     shares.addAll(
         spread(creditedMinor - record.getRefund().getAmountMinor(), none -> false, false));
     return shares;
+  }
+
+  /** As {@link #of}, with what the record has taken off the booking's own invoice. */
+  public List<Share> withUnpaid(LedgerRecord record) {
+    var shares = new ArrayList<>(of(record));
+    // An exchange does not lower a debt, but passes it on to the new tickets.
+    if (record.getExchangeBooking().isEmpty()) {
+      long creditedMinor = -TicketLines.gross(record.getLinesList());
+      shares.addAll(unpaid(creditedMinor - record.getRefund().getAmountMinor()));
+    }
+    return shares;
+  }
+
+  /**
+   * Returns a part of a credit that has made no refund, if it has lowered the booking's invoice.
+   */
+  public List<Share> unpaid(long minor) {
+    return spread(minor, none -> false, false).stream()
+        .filter(share -> share.destination() == Destination.UNPAID)
+        .toList();
   }
 
   /** The newest refunds, as far as they add up to an amount. */

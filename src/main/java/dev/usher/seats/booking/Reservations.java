@@ -38,6 +38,13 @@ public final class Reservations {
   }
 
   /**
+   * Whether the booking is an open reservation, or one that has ended without a sale of its own.
+   */
+  public static boolean wasNeverSold(BookingRecord booking) {
+    return booking.getCounter().getPayByMillis() != 0 && !booking.getInLedger();
+  }
+
+  /**
    * When a reservation was paid or ended; {@link Long#MAX_VALUE} while it is open. Before cluster
    * version 8 that was not stored, so the result is then the last time at which it is known to have
    * been open.
@@ -72,10 +79,7 @@ public final class Reservations {
 
   /** Whether a seat has left a reservation before any sale. */
   public static boolean isReleased(BookingRecord booking, TicketLine line) {
-    return line.getGivenUp()
-        || (line.getReturned()
-            && booking.getCounter().getPayByMillis() != 0
-            && !booking.getInLedger());
+    return line.getGivenUp() || (line.getReturned() && wasNeverSold(booking));
   }
 
   /** Whether a seat was still reserved when its reservation lapsed. */

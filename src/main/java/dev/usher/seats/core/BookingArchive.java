@@ -95,6 +95,7 @@ public final class BookingArchive {
   private final HashIndex byEvent;
   private final HashIndex bySeat;
   private final HashIndex byNumber;
+  private final HashIndex byBuyerOrderNumber;
   private final TreeSet<String> eventIds = new TreeSet<>();
   private Bytes digest = Bytes.EMPTY;
   private int count;
@@ -113,6 +114,7 @@ public final class BookingArchive {
     this.byEvent = new HashIndex(indexPages);
     this.bySeat = new HashIndex(indexPages);
     this.byNumber = new HashIndex(indexPages);
+    this.byBuyerOrderNumber = new HashIndex(indexPages);
   }
 
   /** Adds a block of settled bookings of one event. */
@@ -141,6 +143,10 @@ public final class BookingArchive {
     for (var booking : block.getBookingsList()) {
       byId.add(booking.getBookingId().hashCode(), address);
       byNumber.add(BookingNumber.hashOf(eventId, Codec.decodeId(booking.getBookingId())), address);
+      var orderNumber = buyerOrderNumber(booking);
+      if (!orderNumber.isEmpty()) {
+        byBuyerOrderNumber.add(orderNumber.hashCode(), address);
+      }
       int day = dayOf(booking.getCreateTimeMillis());
       byUser.add(userHash(booking.getUserId()) + day, address);
       recipients(booking).forEach(id -> byRecipient.add(id.hashCode(), address));
@@ -159,6 +165,20 @@ public final class BookingArchive {
     return booking.getIssuesList().stream()
         .filter(issue -> !issue.getByStaff())
         .map(TicketIssue::getHolderId);
+  }
+
+  private static String buyerOrderNumber(ArchivedBooking booking) {
+    return OrderNumberIndex.numberOf(
+        booking.hasWholeOrder() ? booking.getWholeOrder().getCounter() : booking.getCounter());
+  }
+
+  /** Reads only the newest blocks, since many buyers may have given the same number. */
+  Stream<Sold> withBuyerOrderNumber(String number, int maxBlocks) {
+    int[] all =
+        Arrays.stream(byBuyerOrderNumber.find(number.hashCode())).sorted().distinct().toArray();
+    return read(
+        Arrays.copyOfRange(all, Math.max(0, all.length - maxBlocks), all.length),
+        booking -> buyerOrderNumber(booking).equals(number));
   }
 
   Stream<Sold> sentTo(String userId) {
@@ -197,7 +217,7 @@ public final class BookingArchive {
   }
 
   private Stream<HashIndex> indexes() {
-    return Stream.of(byId, byUser, byRecipient, byEvent, bySeat, byNumber);
+    return Stream.of(byId, byUser, byRecipient, byEvent, bySeat, byNumber, byBuyerOrderNumber);
   }
 
   public Optional<Sold> find(ResourceKey key) {

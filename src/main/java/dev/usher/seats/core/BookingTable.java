@@ -21,6 +21,7 @@ import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatSnapshotPiece;
 import dev.usher.seats.storage.ScratchFile;
+import dev.usher.text.Names;
 import dev.usher.ticket.BookingName;
 import dev.usher.ticket.BookingNumber;
 import java.time.Duration;
@@ -140,6 +141,7 @@ public final class BookingTable {
   private final Map<String, ResourceKey> soldById = new HashMap<>();
   // Of all rows. A user gets tickets of one booking, as a rule.
   private final Map<String, TreeSet<ResourceKey>> byRecipient = new HashMap<>();
+  private final OrderNumberIndex orderNumbers = new OrderNumberIndex();
   private final SettlementIndex settlements =
       new SettlementIndex(this::get, key -> row(key).open().pendingSinceMs(), this::sharedKeyOf);
   private final TimedQueue<ResourceKey> purgeQueue = new TimedQueue<>();
@@ -343,6 +345,19 @@ public final class BookingTable {
                 BookingRef.newBuilder().setEventId(key.eventId()).setBookingId(key.id()).build());
   }
 
+  /** See {@link SeatGroupView#withBuyerOrderNumber}. An archived state may have an older number. */
+  public List<BookingRecord> withBuyerOrderNumber(String typed, int limit) {
+    var number = Names.key(typed);
+    return Stream.concat(
+            orderNumbers.find(number).limit(limit),
+            archive.withBuyerOrderNumber(number, limit).map(Sold::key))
+        .distinct()
+        .map(this::get)
+        .filter(booking -> OrderNumberIndex.numberOf(booking.getCounter()).equals(number))
+        .limit(limit)
+        .toList();
+  }
+
   /** An order that has changed in the archive comes repeatedly, its newest version first. */
   public Stream<BookingRecord> orders() {
 
@@ -436,6 +451,7 @@ public final class BookingTable {
     putRow(row);
     settlements.indexReversals(booking);
     indexRecipients(booking, key);
+    orderNumbers.put(key, booking);
     if (openBefore.purgeMs() != NEVER) {
       purgeQueue.remove(openBefore.purgeMs(), key);
     }
@@ -577,6 +593,7 @@ public final class BookingTable {
       removeSettled(row);
       removeSold(sold.booking().getUserId(), row);
       removeRecipients(sold);
+      orderNumbers.remove(row.key());
       if (BookingStatus.hasSeats(sold.booking())
           && !row.isInArchive()
           && !sold.booking().hasOrder()) {
@@ -662,6 +679,7 @@ public final class BookingTable {
     putRow(Row.of(key, state.getBooking(), state.getSoldRevision(), open, isInArchive));
     settlements.indexReversals(state.getBooking());
     indexRecipients(state.getBooking(), key);
+    orderNumbers.put(key, state.getBooking());
     if (purgeMs != NEVER) {
       purgeQueue.add(purgeMs, key);
     }
@@ -690,6 +708,7 @@ public final class BookingTable {
     settledCount = 0;
     byUser.clear();
     byRecipient.clear();
+    orderNumbers.clear();
     soldById.clear();
     settlements.clear();
     purgeQueue.clear();

@@ -379,6 +379,9 @@ record CorrectionHandler(
             .addAllLines(outAndIn(booking, corrected.getLinesList()))
             .addAllMoney(money)
             .setInvoiceDueMillis(isInvoiced ? Invoices.dueMs(corrected) : 0);
+    if (command.hasAct()) {
+      record.setAct(command.getAct());
+    }
     if (isSetOff) {
       InvoiceHandler.dropPayouts(corrected);
     }

@@ -172,6 +172,11 @@ public final class MailRules {
         .build();
   }
 
+  /** Returns the mail about a reservation that staff have cancelled. */
+  public static MailJob release(BookingRecord reservation) {
+    return confirmation(reservation).toBuilder().setKind(Kind.KIND_RELEASED).build();
+  }
+
   /** For an open order that the cancellation of one of its events has ended. */
   public static MailJob cancelledOrder(BookingRecord order) {
     return confirmation(order).toBuilder().setKind(Kind.KIND_CANCELLED).setForOrder(true).build();

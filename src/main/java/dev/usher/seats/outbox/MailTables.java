@@ -288,6 +288,7 @@ public final class MailTables implements MailView {
             .setRevision(index)
             .setEventId(command.getEventId())
             .setBookingId(command.getBookingId())
+            .setWholeNight(command.getWholeNight())
             .build();
     waitingByBooking
         .find(bookingOf(job))

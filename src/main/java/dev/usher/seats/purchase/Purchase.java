@@ -71,6 +71,13 @@ public final class Purchase {
         : Optional.of(new Purchase(Map.of(BookingRefs.of(booking), booking)));
   }
 
+  /** Returns the purchase as it would be after a change of these members. */
+  public Purchase after(List<BookingRecord> changed) {
+    var members = new LinkedHashMap<>(stored);
+    changed.forEach(member -> members.replace(BookingRefs.of(member), member));
+    return new Purchase(members);
+  }
+
   /** Whether the purchase of a booking or order may have further members. */
   public static boolean isLinked(BookingRecord member) {
     return parentOf(member).isPresent()

@@ -104,6 +104,9 @@ public final class CreditHandler {
         command,
         plan -> {
           var booking = execute(index, timeMs, plan);
+          if (command.getReturnTickets().getReleases() && !Reservations.isOpen(booking)) {
+            mail.tellBuyer(timeMs, booking, MailRules::release);
+          }
           var summary = plan.summary().toBuilder();
           if (booking.getReceiptsCount() > plan.before().getReceiptsCount()) {
             summary.setCreditNote(booking.getReceiptsList().getLast().getNumber());
@@ -237,6 +240,12 @@ public final class CreditHandler {
           }
           var cause = command.hasStaff() ? byStaff(command.getStaff()) : Bookkeeper.byBuyer();
           cause.setPayoutId(command.getPayoutId());
+          if (command.hasAct()) {
+            cause.setAct(command.getAct());
+          }
+          if (command.getReleases() && !Reservations.isOpen(booking)) {
+            return SeatResults.refused(Reservations.checkOpen(booking).orElseThrow());
+          }
           if (command.getSeatIdsCount() == 0 && !BookingStatus.hasSeats(booking)) {
             return then.apply(plan(timeMs, booking, line -> line, cause, false));
           }
@@ -412,6 +421,10 @@ public final class CreditHandler {
           if (refusal.isPresent()) {
             return SeatResults.refused(refusal.get());
           }
+          var cause = byStaff(command.getStaff());
+          if (command.hasAct()) {
+            cause.setAct(command.getAct());
+          }
           var shares = TicketLines.divide(command.getTotalMinor(), linesOf(booking, seatIds));
           var plan =
               plan(
@@ -421,7 +434,7 @@ public final class CreditHandler {
                       command.getTotalMinor() > 0
                           ? TicketLines.credited(line, shares.getOrDefault(line, 0L))
                           : seatIds.contains(line.getSeatId()) ? credited(line, command) : line,
-                  byStaff(command.getStaff()),
+                  cause,
                   false);
           return then.apply(command.getExplains() ? explaining(plan) : plan);
         });

@@ -251,7 +251,9 @@ public final class EventCancellationHandler {
       if (BookingTable.isSold(booking)) {
         var planned = credits.previewAll(timeMs, booking);
         add(sums, booking, planned.getCredit());
-        refunding.add(new SeatGroupView.Refunding(planned.getBooking(), booking.getRefundsCount()));
+        refunding.add(
+            new SeatGroupView.Refunding(
+                planned.getBooking(), booking.getRefundsCount(), planned.getCredit()));
       }
     }
     return new CancellationPage(

@@ -25,6 +25,7 @@ import dev.usher.seats.proto.CancelEvent;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.CorrectPlan;
 import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.MoveTickets;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PromoCodeStatus;
@@ -41,6 +42,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -241,6 +243,11 @@ final class SeatGroupReader implements SeatGroupView {
   }
 
   @Override
+  public List<BookingRecord> withBuyerOrderNumber(String number, int limit) {
+    return upgraded(core.bookings().withBuyerOrderNumber(number, limit));
+  }
+
+  @Override
   public List<BookingRecord> bookingsOf(UserBookingsQuery query) {
     return upgraded(core.bookings().bookingsOf(query));
   }
@@ -268,6 +275,11 @@ final class SeatGroupReader implements SeatGroupView {
   @Override
   public SeatResult previewReissue(ReissueTickets command) {
     return modules.ticket.transfers().previewReissue(command);
+  }
+
+  @Override
+  public SeatResult previewMove(MoveTickets command, Set<String> freedSeatIds) {
+    return modules.ticket.transfers().previewMove(revision(), command, freedSeatIds);
   }
 
   private List<BookingRecord> upgraded(List<BookingRecord> stored) {

@@ -107,6 +107,9 @@ public final class SeatMove {
               .setActor(LedgerRecord.Actor.ACTOR_STAFF)
               .setStaffUserId(command.getStaffUserId())
               .setIssue(booking.getIssuesCount() + records.size() + 1);
+      if (command.hasAct()) {
+        record.setAct(command.getAct());
+      }
       seatIds.forEach(id -> record.addAllLines(outAndIn(line(id), categoryOf)));
       records.add(record);
     }

@@ -36,6 +36,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -113,6 +114,9 @@ public final class TransferHandler {
         Bookkeeper.record(Type.TYPE_REISSUE)
             .setActor(Actor.ACTOR_STAFF)
             .setStaffUserId(command.getStaffUserId());
+    if (command.hasAct()) {
+      record.setAct(command.getAct());
+    }
     return decideReissue(command, (booking, issues) -> put(index, timeMs, booking, issues, record));
   }
 
@@ -183,7 +187,8 @@ public final class TransferHandler {
     var tickets =
         QueueTickets.newBuilder()
             .setEventId(booking.getEventId())
-            .setBookingId(booking.getBookingId());
+            .setBookingId(booking.getBookingId())
+            .setWholeNight(command.getWholeNight());
     var refusal =
         command.getWithOrder()
             ? Optional.<Refusal>empty()
@@ -230,6 +235,19 @@ public final class TransferHandler {
   }
 
   SeatResult move(long index, long timeMs, MoveTickets command) {
+    return decideMove(index, command, Set.of(), booking -> move(index, timeMs, booking, command));
+  }
+
+  /** Whether {@link #move} would refuse once these seats are free; otherwise the booking. */
+  public SeatResult previewMove(long index, MoveTickets command, Set<String> freedSeatIds) {
+    return decideMove(index, command, freedSeatIds, SeatResults::done);
+  }
+
+  private SeatResult decideMove(
+      long index,
+      MoveTickets command,
+      Set<String> freedSeatIds,
+      Function<BookingRecord, SeatResult> then) {
     var seatIds = command.getSeatIdsList();
     return withBooking(
         new ResourceKey(command.getEventId(), command.getBookingId()),
@@ -238,16 +256,17 @@ public final class TransferHandler {
         booking ->
             SeatCommandChecks.ids("staff_user_id", command.getStaffUserId())
                 .or(() -> checkValid(booking, seatIds))
-                .or(() -> checkNewSeats(index, booking, command))
+                .or(() -> checkNewSeats(index, booking, command, freedSeatIds))
                 .or(
                     () ->
                         checkLimits(
                             booking, seatIds, true, new SeatMove(booking, command).issues().size()))
                 .map(SeatResults::refused)
-                .orElseGet(() -> move(index, timeMs, booking, command)));
+                .orElseGet(() -> then.apply(booking)));
   }
 
-  private Optional<Refusal> checkNewSeats(long index, BookingRecord booking, MoveTickets command) {
+  private Optional<Refusal> checkNewSeats(
+      long index, BookingRecord booking, MoveTickets command, Set<String> freedSeatIds) {
     var event = events.get(booking.getEventId());
     var newSeatIds = command.getNewSeatIdsList();
     var malformed =
@@ -261,7 +280,8 @@ public final class TransferHandler {
     if (!unknown.isEmpty()) {
       return Optional.of(SeatResults.seatsNotFound(event.id(), unknown));
     }
-    var taken = event.seats().taken(SeatMove.takenSeats(command), true);
+    var needed = SeatMove.takenSeats(command).stream().filter(id -> !freedSeatIds.contains(id));
+    var taken = event.seats().taken(needed.toList(), true);
     if (!taken.isEmpty()) {
       return Optional.of(SeatResults.seatsUnavailable(taken, index));
     }

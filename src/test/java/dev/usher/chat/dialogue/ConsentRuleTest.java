@@ -52,7 +52,7 @@ class ConsentRuleTest {
           false);
   private static final ConfirmationRequest CANCELLATION =
       new ConfirmationRequest.OfCancellation(
-          "hamlet-fri", "b1", "Hamlet", START_MS, "Europe/London", SEATS, 9000, 0, "GBP", false);
+          "hamlet-fri", "b1", "Hamlet", START_MS, "Europe/London", SEATS, 9000, 0, 0, "GBP", false);
 
   private static final Assistant ENGLISH = Assistant.speaking("en");
   private static final Assistant GERMAN = Assistant.speaking("de");

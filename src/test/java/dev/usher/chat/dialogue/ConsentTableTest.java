@@ -71,6 +71,7 @@ class ConsentTableTest {
                   SEATS,
                   9000,
                   0,
+                  0,
                   "GBP",
                   false))
           .afterReply(ReplyId.CONFIRM_CANCELLATION);

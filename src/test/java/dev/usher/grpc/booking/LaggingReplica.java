@@ -23,6 +23,7 @@ import dev.usher.seats.proto.CancelEvent;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.CorrectPlan;
 import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.MoveTickets;
 import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PromoCodeStatus;
@@ -39,6 +40,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -72,6 +74,16 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     @Override
     public Stream<BookingRef> withNumber(String number) {
       return now.withNumber(number);
+    }
+
+    @Override
+    public List<BookingRecord> withBuyerOrderNumber(String number, int limit) {
+      return now.withBuyerOrderNumber(number, limit);
+    }
+
+    @Override
+    public SeatResult previewMove(MoveTickets command, Set<String> freedSeatIds) {
+      return now.previewMove(command, freedSeatIds);
     }
 
     @Override

@@ -31,6 +31,12 @@ record MailBalance(HouseModel house, ModelPayer subject, ModelMail.Delivered mai
     if (!shown.text().isEmpty()) {
       compare(shown);
     }
+    Expect.that(
+        shown.sum(Figure.TO_PAY) == 0
+            || !mail.kind().matches("refund|cancelled|correction|payment|subscription")
+            || mail.text().covered().isPresent(),
+        "the mail %s asks for money, and does not say what for",
+        mail.id());
     // A purchase that is simply paid shows only that amount.
     long paid = mail.text().sum(Figure.PAID);
     if (subject instanceof ModelBooking && paid != 0) {
@@ -46,10 +52,18 @@ record MailBalance(HouseModel house, ModelPayer subject, ModelMail.Delivered mai
 
   /**
    * The sentences of a mail add up to one of these refunds. They leave out what the box office has
-   * to pay out or has taken off an invoice, since the balance says that.
+   * to pay out, since the balance says that. What comes off an invoice is no refund.
    */
   void expectRefund(Collection<Long> amounts) {
     long told = mail.text().sum(Figure.REFUND);
+    long offInvoice = mail.text().sum(Figure.OFF_INVOICE);
+    Expect.that(
+        offInvoice == 0 || amounts.stream().anyMatch(each -> each >= told + offInvoice),
+        "the mail %s refunds %d and takes %d off the invoice, which is more than any of %s",
+        mail.id(),
+        told,
+        offInvoice,
+        amounts);
     if (amounts.contains(told) || !subject.isPaid()) {
       mail.expectOneOf(Figure.REFUND, amounts);
       return;

@@ -4,6 +4,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -14,6 +16,7 @@ public record MailText(String text) {
   public enum Figure {
     PART("\\d+ \\S+ · |€[\\d.,]+$|[\\d.,]+\\h€$"),
     BALANCE("Balance of|Saldo"),
+    OFF_INVOICE(".* (comes off your invoice|ziehen wir von Ihrer Rechnung ab)"),
     SURPLUS(
         "Nothing is left to pay|You can collect|We will refund|Für den Kauf|.* können Sie an der"
             + " Theaterkasse abholen|Wir überweisen"),
@@ -56,18 +59,39 @@ public record MailText(String text) {
       Pattern.compile("\\b(Sie|Ihre?[nmr]?|Buchung|Bestellung|und)\\b");
   private static final Pattern OLD_TICKETS =
       Pattern.compile("(?m)^(Your old tickets|Ihre alten Karten): ");
+  private static final Pattern COVERED =
+      Pattern.compile("(?m)^(Your invoice now covers|Ihre Rechnung umfasst jetzt):\n(.+\n)+");
   private static final Pattern WITHOUT_SUMS =
       Pattern.compile("The buyer can ask|Wer die Karten gekauft hat");
   private static final DateTimeFormatter DAY_AND_TIME =
       DateTimeFormatter.ofPattern("EEEE, d MMMM yyyy, HH:mm", Locale.ENGLISH);
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm");
 
-  /** In cents, from the lowest. */
+  /** Returns the sum of the list of what an invoice covers; empty if the mail has no such list. */
+  Optional<Long> covered() {
+    return COVERED
+        .matcher(text)
+        .results()
+        .findFirst()
+        .map(
+            list ->
+                ModelPayer.sum(
+                    AMOUNT.matcher(list.group()).results().map(MailText::cents).toList()));
+  }
+
+  private static Long cents(MatchResult amount) {
+    return Long.valueOf(amount.group().replaceAll("[^-\\d]", ""));
+  }
+
+  /** In cents, from the lowest. The list of what an invoice covers does not count. */
   public List<Long> amounts(Figure figure) {
-    return text.lines()
+    return COVERED
+        .matcher(text)
+        .replaceAll("")
+        .lines()
         .filter(line -> line.contains("€") && Figure.of(line) == figure)
         .flatMap(line -> AMOUNT.matcher(line).results())
-        .map(found -> Long.valueOf(found.group().replaceAll("[^-\\d]", "")))
+        .map(MailText::cents)
         .sorted()
         .toList();
   }

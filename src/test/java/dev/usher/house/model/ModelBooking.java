@@ -602,6 +602,37 @@ public final class ModelBooking extends ModelPayer {
   }
 
   /**
+   * Staff return tickets of this booking, and all of another one of its night, in one call. Friends
+   * hold none of them.
+   *
+   * @param call makes the call, and returns what it has credited
+   */
+  public void returnedWith(List<ModelTicket> own, ModelBooking other, LongSupplier call) {
+    var given = Stream.concat(own.stream(), other.ticketsLeft().stream()).toList();
+    for (var each : List.of(this, other)) {
+      each.mail.allow("refund", each.mail.buyer());
+      each.mail.sums.credited(valueOf(each.inOrder(given)));
+      each.mail.sums.credited(valueOf(given));
+    }
+    try {
+      long amount = call.getAsLong();
+      if (!show.wasAsked(Kind.CANCEL)) {
+        Expect.equal(amount, valueOf(given), "the credit for the night of %s", name);
+        mail.requireRefundUnlessToldBy(other.mail);
+      }
+    } finally {
+      // The show's cancellation may have come before the call, or between its steps.
+      if (show.wasAsked(Kind.CANCEL) || !other.hasPlainMoney() || !hasPlainMoney()) {
+        List.of(this, other).forEach(each -> each.mail.sums.creditsAreUnknown());
+      }
+    }
+    for (var ticket : given) {
+      ticket.credited = ticket.price;
+      ticket.isReturned = true;
+    }
+  }
+
+  /**
    * @param each empty for all that is left
    */
   public void credited(List<ModelTicket> given, OptionalLong each, long amount) {

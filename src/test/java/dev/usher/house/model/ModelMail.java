@@ -81,6 +81,7 @@ public final class ModelMail {
   private String buyer;
   private boolean isCertain = true;
   private boolean hasToldOldTickets;
+  private boolean hasToldRefund;
 
   ModelMail(ModelBooking booking) {
     this.booking = booking;
@@ -131,8 +132,20 @@ public final class ModelMail {
     expectIf("refund", () -> !next.hasToldOldTickets && next.isCertain && next.buyers.size() == 1);
   }
 
+  /** Either booking may have the one mail about a return of both, and a late step has its own. */
+  void requireRefundUnlessToldBy(ModelMail other) {
+    requireAllowed(
+        "refund",
+        () ->
+            !other.hasToldRefund
+                && other.isCertain
+                && other.buyers.size() == 1
+                && buyers.size() == 1);
+  }
+
   /** Call it for all bookings before any {@link #check}. */
   void receive(List<Delivered> mailed) {
+    hasToldRefund = mailed.stream().anyMatch(mail -> mail.kind().equals("refund"));
     hasToldOldTickets =
         mailed.stream()
             .anyMatch(mail -> mail.kind().equals("tickets") && mail.text().tellsOldTickets());

@@ -14,6 +14,7 @@ import dev.usher.api.booking.v1.GetBookingRequest;
 import dev.usher.api.booking.v1.Hold;
 import dev.usher.api.booking.v1.ReissueTicketRequest;
 import dev.usher.api.booking.v1.ReturnTicketsRequest;
+import dev.usher.api.booking.v1.ReturnTicketsResponse;
 import dev.usher.api.booking.v1.Seat;
 import dev.usher.api.booking.v1.TicketPrice;
 import dev.usher.api.counter.v1.HoldSeatsRequest;
@@ -55,6 +56,7 @@ import dev.usher.house.model.ModelTicket;
 import dev.usher.house.people.Patrons.Visitor;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** The box office. */
@@ -225,7 +227,10 @@ final class Clerks {
         booking -> booking.isReserved() && !booking.ticketsLeft().isEmpty(),
         (booking, errand) -> {
           if (house.chance(20)) {
-            cancel(booking);
+            house
+                .loop
+                .anyOf(List.<Consumer<ModelBooking>>of(this::cancel, this::release))
+                .accept(booking);
             return;
           }
           if (house.chance(25)) {
@@ -239,6 +244,13 @@ final class Clerks {
 
   void cancel(ModelBooking reservation) {
     clerk.call(CancelBookingRequest.newBuilder().setName(reservation.name()).setReason(REASON));
+    reservation.endedUnpaid();
+  }
+
+  /** A return needs no reason for a reservation, and tells its customer. */
+  private void release(ModelBooking reservation) {
+    clerk.call(ReturnTicketsRequest.newBuilder().setName(reservation.name()).setWholeNight(true));
+    reservation.mail().expect("released", reservation.mail().buyer());
     reservation.endedUnpaid();
   }
 
@@ -269,6 +281,38 @@ final class Clerks {
             .setKeepFee(house.chance(30));
     booking.returned(tickets, request.getKeepFee(), Preview.credit(clerk, request, booking));
     house.count(Reached.STAFF_RETURN_TICKETS);
+  }
+
+  /** Returns some of a booking's tickets together with those that were added to it. */
+  void takeBackNight(ModelBooking old, ModelBooking added) {
+    var own = house.someOf(old.ticketsLeft());
+    if (added.isTaken()
+        || !hasTickets(added)
+        || Stream.concat(own.stream(), added.ticketsLeft().stream())
+            .anyMatch(ticket -> !old.mail().holderOf(ticket).equals(old.mail().buyer()))) {
+      return;
+    }
+    try (var errand = added.take()) {
+      var request =
+          ReturnTicketsRequest.newBuilder()
+              .setName(old.name())
+              .addAllSeats(seatNames(old, own))
+              .addAllSeats(seatNames(added, added.ticketsLeft()))
+              .setWholeNight(true)
+              .setReason(REASON);
+      old.returnedWith(
+          own,
+          added,
+          () ->
+              cents(
+                  Preview.<ReturnTicketsResponse>of(clerk, request)
+                      .act(
+                          answer -> answer.getCredit().getAmount(),
+                          () -> !old.show().wasAsked(ModelShow.Kind.CANCEL))
+                      .getCredit()
+                      .getAmount()));
+      house.count(Reached.WHOLE_NIGHT_IS_RETURNED);
+    }
   }
 
   /** Pays all that is owed at the counter. Returns whether there was anything. */

@@ -19,6 +19,7 @@ import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.core.BookingArchive;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRecord.State;
@@ -130,6 +131,33 @@ class BookingArchiveTest {
     assertThat(group.view().tableSizes()).containsEntry("bookings", 0);
     assertThat(group.state("a-1")).isEqualTo(SeatState.BOOKED);
     assertThat(group.state("a-3")).isEqualTo(SeatState.FREE);
+  }
+
+  private void giveOrderNumber(String bookingId, String number) {
+    var edit = SeatCommand.newBuilder();
+    edit.getEditPurchaseBuilder()
+        .setBooking(BookingRefs.of(EVENT, bookingId))
+        .setBuyerOrderNumber(number);
+    group.done(edit);
+  }
+
+  @Test
+  void theBuyersOrderNumberFindsABookingInTheArchiveAndAfterARestore() {
+    for (int i = 1; i <= 2; i++) {
+      group.confirmed("b" + i, "ann", "a-" + i);
+      giveOrderNumber("b" + i, "PO 1");
+    }
+    group.archive();
+    giveOrderNumber("b2", "PO 2");
+
+    for (var each : List.of(group, group.restored(group.model.snapshot()))) {
+      assertThat(each.view().withBuyerOrderNumber("po 1", 10))
+          .extracting(BookingRecord::getBookingId)
+          .containsExactly("b1");
+      assertThat(each.view().withBuyerOrderNumber("po 2", 10))
+          .extracting(BookingRecord::getBookingId)
+          .containsExactly("b2");
+    }
   }
 
   @Test

@@ -1,0 +1,106 @@
+package dev.usher.seats.purchase;
+
+import dev.usher.seats.booking.Additions;
+import dev.usher.seats.booking.BookingMoney;
+import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Reservations;
+import dev.usher.seats.proto.BookingRecord;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The bookings of one purchase that are for the same event, belong to the same person and still
+ * have seats. Sold bookings go with sold ones, and reservations with reservations. A night is not
+ * stored (docs/reference/nights.md).
+ *
+ * @param named the booking from which the night is seen. It may have no seats left.
+ * @param bookings oldest first
+ * @param ended the bookings that would belong to the night if they had seats, last changed first
+ */
+public record Night(
+    Purchase purchase,
+    BookingRecord named,
+    List<BookingRecord> bookings,
+    List<BookingRecord> ended) {
+  public static final int MAX_BOOKINGS = Additions.MAX_PER_BOOKING + 1;
+  public static final int MAX_TICKETS = 200;
+
+  /**
+   * Returns the night of a member. A booking beyond the limits is a night of its own, and so is an
+   * order.
+   *
+   * @param maySee matches the other bookings that the reader may open
+   */
+  public static Night of(Purchase purchase, BookingRecord named, Predicate<BookingRecord> maySee) {
+    var related =
+        purchase.members().stream()
+            .filter(each -> !named.hasOrder() && each.getEventId().equals(named.getEventId()))
+            .filter(each -> each.getUserId().equals(named.getUserId()))
+            .filter(each -> isSame(each, named) || maySee.test(each))
+            .sorted(Comparator.comparingLong(BookingRecord::getCreateTimeMillis))
+            .toList();
+    var seated =
+        withinLimits(
+            related.stream()
+                .filter(BookingStatus::hasSeats)
+                .filter(each -> Reservations.isOpen(each) == Reservations.isOpen(named))
+                .toList());
+    boolean isLeftOut =
+        !named.hasOrder()
+            && BookingStatus.hasSeats(named)
+            && seated.stream().noneMatch(each -> isSame(each, named));
+    var ended =
+        related.stream()
+            .filter(each -> !BookingStatus.hasSeats(each))
+            .sorted(Comparator.comparingLong(BookingRecord::getRevision).reversed())
+            .limit(MAX_BOOKINGS)
+            .toList();
+    return new Night(purchase, named, isLeftOut ? List.of(named) : seated, ended);
+  }
+
+  private static List<BookingRecord> withinLimits(List<BookingRecord> all) {
+    var oldest = new ArrayList<BookingRecord>();
+    int tickets = 0;
+    for (var booking : all) {
+      tickets += booking.getSeatIdsCount();
+      if (oldest.size() == MAX_BOOKINGS || tickets > MAX_TICKETS) {
+        break;
+      }
+      oldest.add(booking);
+    }
+    return List.copyOf(oldest);
+  }
+
+  private static boolean isSame(BookingRecord one, BookingRecord other) {
+    return one.getBookingId().equals(other.getBookingId());
+  }
+
+  /** Returns the night's bookings without the named one. */
+  public List<BookingRecord> others() {
+    return bookings.stream().filter(each -> !isSame(each, named)).toList();
+  }
+
+  /** Returns the night's bookings, and the named one even if it has no seats. */
+  public List<BookingRecord> withNamed() {
+    return others().size() < bookings.size()
+        ? bookings
+        : Stream.concat(Stream.of(named), bookings.stream()).toList();
+  }
+
+  /** Returns {@link #withNamed}, followed by the other bookings that have ended. */
+  public List<BookingRecord> withEnded() {
+    return Stream.concat(withNamed().stream(), ended.stream().filter(each -> !isSame(each, named)))
+        .toList();
+  }
+
+  public int ticketCount() {
+    return bookings.stream().mapToInt(BookingRecord::getSeatIdsCount).sum();
+  }
+
+  public long valueMinor() {
+    return bookings.stream().mapToLong(BookingMoney::value).sum();
+  }
+}
