@@ -98,8 +98,8 @@ record BillPages(TextPages pages) {
       body.add(new Paragraph(entry.text(), plain, gap));
     }
     body.add(new Paragraph(invoice.earlierReceipts(), small, gap));
-    body.add(new Paragraph(invoice.balance().sums(), plain, 2 * gap));
     body.add(new Paragraph(invoice.severalInvoices(), plain, gap));
+    body.add(new Paragraph(invoice.balance().sums(), plain, 2 * gap));
     body.add(new Paragraph(invoice.words().say("order.invoice.note"), small, gap));
     return body;
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.common.collect.Iterables;
 import dev.usher.api.booking.v1.ReturnTicketsResponse;
 import dev.usher.api.catalog.v1.CancelEventResponse;
+import dev.usher.api.chatbot.v1.SendMessageResponse;
 import dev.usher.api.report.v1.FoundBooking.Match;
 import dev.usher.api.report.v1.SearchBookingsResponse;
 import dev.usher.chat.TestAssistant;
@@ -62,12 +63,18 @@ class UnpaidMoneyTest {
   void theAssistantPromisesNoRefundForAPartOfAnUnpaidOrder() {
     TestAssistant.install(house.edge);
     var scene = bought("invoiced order");
-    var say = "text: '%s' in_page: true booking: '$it'";
+    var asked =
+        scene.things.call(
+            SendMessageResponse.class,
+            "owner",
+            "SendMessage",
+            "text: 'Cancel my booking' in_page: true booking: '$it' request_id: 'ask$n'");
+    var yes =
+        "text: 'Yes' in_page: true confirmed: true conversation: '%s' confirmation_token: '%s'"
+            .formatted(asked.getConversation(), asked.getConfirmationToken());
+    var done = scene.act("owner", "SendMessage text", yes);
 
-    var asked = scene.act("owner", "SendMessage text", say.formatted("Cancel my booking"));
-    var done = scene.act("owner", "SendMessage text", say.formatted("Yes"));
-
-    assertThat(asked).contains("there is no money to give back");
+    assertThat(asked.getText()).contains("there is no money to give back");
     assertThat(done).contains("€80.00", "your invoice").doesNotContainIgnoringCase("refund");
   }
 

@@ -283,8 +283,13 @@ final class Clerks {
     house.count(Reached.STAFF_RETURN_TICKETS);
   }
 
-  /** Returns some of a booking's tickets together with those that were added to it. */
-  void takeBackNight(ModelBooking old, ModelBooking added) {
+  /** A party grows by a ticket, which then comes back together with some of its first ones. */
+  void takeBackNight() {
+    house.withBooking(
+        SimulatedHouse::hasTickets, (old, errand) -> takeBackNight(old, addATicket(old)));
+  }
+
+  private void takeBackNight(ModelBooking old, ModelBooking added) {
     var own = house.someOf(old.ticketsLeft());
     if (added.isTaken()
         || !hasTickets(added)

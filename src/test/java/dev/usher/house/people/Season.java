@@ -187,6 +187,7 @@ public final class Season {
         new Errand(orders::payByLink, 4, 3, 2),
         new Errand(clerks::serveReservation, 3, 2, 2),
         new Errand(clerks::takeBack, 2, 4, 3),
+        new Errand(clerks::takeBackNight, 2, 3, 2),
         new Errand(clerks::payOut, 1, 1, 1),
         new Errand(clerks::moveSeats, 1, 3, 2),
         new Errand(clerks::exchange, 3, 8, 5),

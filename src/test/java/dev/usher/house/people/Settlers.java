@@ -49,7 +49,7 @@ record Settlers(SimulatedHouse house, Clerks clerks, OrderClerks counter) {
   void serveACaller() {
     house.withBooking(
         SimulatedHouse::hasTickets,
-        (old, errand) -> changeAndSettle(old, house.chance(old.isOnline() ? 35 : 20)));
+        (old, errand) -> changeAndSettle(old, old.isOnline() && house.chance(35)));
   }
 
   private void changeAndSettle(ModelBooking old, boolean adds) {
@@ -58,9 +58,7 @@ record Settlers(SimulatedHouse house, Clerks clerks, OrderClerks counter) {
     if (house.chance(60)) {
       house.together(Collections.nCopies(house.upTo(2), () -> settle(next)));
     }
-    if (adds && SimulatedHouse.hasTickets(old) && house.chance(60)) {
-      clerks.takeBackNight(old, next);
-    } else if (SimulatedHouse.hasTickets(old) && house.chance(60)) {
+    if (SimulatedHouse.hasTickets(old) && house.chance(60)) {
       clerks.takeBack(old, house.someOf(old.ticketsLeft()));
     }
     if (house.chance(50)) {
