@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param maySee matches the members whose money the reader may see. A reader who may not see a
  *     payer learns only whether something is left to pay
  * @param nowMs the time of {@link #asOf}; 0 for the calls that print as earlier releases did
- * @param entries what the open invoices cover; none unless a mail has read that
+ * @param covered says what the open invoices are for; empty unless a mail has read that
  */
 public record BalanceWording(
     Wording words,
@@ -31,14 +31,14 @@ public record BalanceWording(
     List<Purchase> purchases,
     Predicate<BookingRecord> maySee,
     long nowMs,
-    List<InvoicePapers.Entry> entries) {
+    String covered) {
   public BalanceWording(
       Wording words,
       ZoneId zone,
       String bankAccount,
       List<Purchase> purchases,
       Predicate<BookingRecord> maySee) {
-    this(words, zone, bankAccount, purchases, maySee, 0, List.of());
+    this(words, zone, bankAccount, purchases, maySee, 0, "");
   }
 
   /**
@@ -47,12 +47,19 @@ public record BalanceWording(
    */
   public BalanceWording asOf(Instant now) {
     return new BalanceWording(
-        words, zone, bankAccount, purchases, maySee, now.toEpochMilli(), entries);
+        words, zone, bankAccount, purchases, maySee, now.toEpochMilli(), covered);
   }
 
-  /** Returns the wording with the entries that {@link #covered} lists. */
-  public BalanceWording listing(List<InvoicePapers.Entry> covered) {
-    return new BalanceWording(words, zone, bankAccount, purchases, maySee, nowMs, covered);
+  /** Returns the wording with the list of what the buyer still has. */
+  public BalanceWording listing(List<InvoicePapers.Entry> entries) {
+    var list =
+        entries.isEmpty()
+            ? words.say("invoice.covers.nothing")
+            : entries.stream()
+                .map(entry -> entry.title() + "\n" + entry.text())
+                .collect(Collectors.joining("\n"));
+    return new BalanceWording(
+        words, zone, bankAccount, purchases, maySee, nowMs, words.say("invoice.covers", list));
   }
 
   /** Returns the wording of those purchases that have an open invoice. */
@@ -61,7 +68,7 @@ public record BalanceWording(
   }
 
   private BalanceWording of(List<Purchase> some) {
-    return new BalanceWording(words, zone, bankAccount, some, maySee, nowMs, List.of());
+    return new BalanceWording(words, zone, bankAccount, some, maySee, nowMs, "");
   }
 
   /** Says what a reservation costs, and until when it is kept. */
@@ -99,8 +106,7 @@ public record BalanceWording(
   /** Adds further purchases of the same reader. */
   public BalanceWording plus(BalanceWording other) {
     var all = Stream.concat(purchases.stream(), other.purchases.stream()).toList();
-    return new BalanceWording(
-        words, zone, bankAccount, all, maySee.or(other.maySee), nowMs, List.of());
+    return new BalanceWording(words, zone, bankAccount, all, maySee.or(other.maySee), nowMs, "");
   }
 
   private Balance balance() {
@@ -144,15 +150,6 @@ public record BalanceWording(
         .findFirst()
         .orElse(purchases.getFirst())
         .reference();
-  }
-
-  /** Says what the buyer still has for the money that a mail asks for. */
-  public String covered() {
-    return entries.isEmpty()
-        ? ""
-        : entries.stream()
-            .map(entry -> entry.title() + "\n" + entry.text())
-            .collect(Collectors.joining("\n", words.say("invoice.covers") + "\n", ""));
   }
 
   /** Says what is left to pay, by when and where. It is empty if nothing was ever invoiced. */

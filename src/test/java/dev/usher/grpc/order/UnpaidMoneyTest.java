@@ -60,6 +60,23 @@ class UnpaidMoneyTest {
   }
 
   @Test
+  void aDebtWithoutTicketsIsLeftToTheBalanceToExplain() {
+    var scene = bought("cash");
+    var seat = scene.booking("clerk").getSeats(0);
+    scene.act(
+        "clerk",
+        "ReturnTickets",
+        "name: '$it' reason: 'Ill' seats: '" + seat + "'" + PurchaseScene.cashPayout(40));
+    scene.undergo("not paid");
+    scene.mails();
+
+    scene.undergo("returned");
+
+    assertThat(Iterables.getOnlyElement(scene.mails()).text())
+        .containsSubsequence("No tickets.", "Please transfer €40.00", "Paid back €40.00");
+  }
+
+  @Test
   void theAssistantPromisesNoRefundForAPartOfAnUnpaidOrder() {
     TestAssistant.install(house.edge);
     var scene = bought("invoiced order");

@@ -34,7 +34,7 @@ record MailBalance(HouseModel house, ModelPayer subject, ModelMail.Delivered mai
     Expect.that(
         shown.sum(Figure.TO_PAY) == 0
             || !mail.kind().matches("refund|cancelled|correction|payment|subscription")
-            || mail.text().covered().isPresent(),
+            || mail.text().saysWhatItsInvoiceCovers(),
         "the mail %s asks for money, and does not say what for",
         mail.id());
     // A purchase that is simply paid shows only that amount.

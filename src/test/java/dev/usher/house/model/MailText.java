@@ -4,8 +4,6 @@ import java.time.format.DateTimeFormatter;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -67,20 +65,8 @@ public record MailText(String text) {
       DateTimeFormatter.ofPattern("EEEE, d MMMM yyyy, HH:mm", Locale.ENGLISH);
   private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm");
 
-  /** Returns the sum of the list of what an invoice covers; empty if the mail has no such list. */
-  Optional<Long> covered() {
-    return COVERED
-        .matcher(text)
-        .results()
-        .findFirst()
-        .map(
-            list ->
-                ModelPayer.sum(
-                    AMOUNT.matcher(list.group()).results().map(MailText::cents).toList()));
-  }
-
-  private static Long cents(MatchResult amount) {
-    return Long.valueOf(amount.group().replaceAll("[^-\\d]", ""));
+  boolean saysWhatItsInvoiceCovers() {
+    return COVERED.matcher(text).find();
   }
 
   /** In cents, from the lowest. The list of what an invoice covers does not count. */
@@ -91,7 +77,7 @@ public record MailText(String text) {
         .lines()
         .filter(line -> line.contains("€") && Figure.of(line) == figure)
         .flatMap(line -> AMOUNT.matcher(line).results())
-        .map(MailText::cents)
+        .map(found -> Long.valueOf(found.group().replaceAll("[^-\\d]", "")))
         .sorted()
         .toList();
   }
