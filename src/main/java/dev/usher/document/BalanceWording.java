@@ -22,6 +22,7 @@ import java.util.stream.Stream;
  * @param maySee matches the members whose money the reader may see. A reader who may not see a
  *     payer learns only whether something is left to pay
  * @param nowMs the time of {@link #asOf}; 0 for the calls that print as earlier releases did
+ * @param covered says what the open invoices are for; empty unless a mail has read that
  */
 public record BalanceWording(
     Wording words,
@@ -29,14 +30,15 @@ public record BalanceWording(
     String bankAccount,
     List<Purchase> purchases,
     Predicate<BookingRecord> maySee,
-    long nowMs) {
+    long nowMs,
+    String covered) {
   public BalanceWording(
       Wording words,
       ZoneId zone,
       String bankAccount,
       List<Purchase> purchases,
       Predicate<BookingRecord> maySee) {
-    this(words, zone, bankAccount, purchases, maySee, 0);
+    this(words, zone, bankAccount, purchases, maySee, 0, "");
   }
 
   /**
@@ -44,7 +46,29 @@ public record BalanceWording(
    * transfer to a buyer who has paid by transfer.
    */
   public BalanceWording asOf(Instant now) {
-    return new BalanceWording(words, zone, bankAccount, purchases, maySee, now.toEpochMilli());
+    return new BalanceWording(
+        words, zone, bankAccount, purchases, maySee, now.toEpochMilli(), covered);
+  }
+
+  /** Returns the wording with the list of what the buyer still has. */
+  public BalanceWording listing(List<InvoicePapers.Entry> entries) {
+    var list =
+        entries.isEmpty()
+            ? words.say("invoice.covers.nothing")
+            : entries.stream()
+                .map(entry -> entry.title() + "\n" + entry.text())
+                .collect(Collectors.joining("\n"));
+    return new BalanceWording(
+        words, zone, bankAccount, purchases, maySee, nowMs, words.say("invoice.covers", list));
+  }
+
+  /** Returns the wording of those purchases that have an open invoice. */
+  public BalanceWording ofUnpaid() {
+    return of(purchases.stream().filter(each -> !each.debtors().isEmpty()).toList());
+  }
+
+  private BalanceWording of(List<Purchase> some) {
+    return new BalanceWording(words, zone, bankAccount, some, maySee, nowMs, "");
   }
 
   /** Says what a reservation costs, and until when it is kept. */
@@ -82,7 +106,7 @@ public record BalanceWording(
   /** Adds further purchases of the same reader. */
   public BalanceWording plus(BalanceWording other) {
     var all = Stream.concat(purchases.stream(), other.purchases.stream()).toList();
-    return new BalanceWording(words, zone, bankAccount, all, maySee.or(other.maySee), nowMs);
+    return new BalanceWording(words, zone, bankAccount, all, maySee.or(other.maySee), nowMs, "");
   }
 
   private Balance balance() {
@@ -165,7 +189,7 @@ public record BalanceWording(
     return !showsSums() || !isUnpaid()
         ? outcome()
         : purchases.stream()
-            .map(each -> new BalanceWording(words, zone, bankAccount, List.of(each), maySee, nowMs))
+            .map(each -> of(List.of(each)))
             .map(BalanceWording::request)
             .filter(text -> !text.isEmpty())
             .collect(Collectors.joining("\n"));

@@ -215,6 +215,8 @@ public enum ClusterFeature {
   KEPT_SESSIONS(ClusterVersion.V11),
   /** A seat group counts its sales and refusals. */
   SALES_COUNTS(ClusterVersion.V11),
+  /** One call acts on all bookings of a night, and a cancelled reservation is mailed. */
+  NIGHTS(ClusterVersion.V11),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

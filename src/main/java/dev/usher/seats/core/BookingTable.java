@@ -24,6 +24,7 @@ import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatSnapshotPiece;
 import dev.usher.seats.storage.ScratchFile;
+import dev.usher.text.Names;
 import dev.usher.ticket.BookingName;
 import dev.usher.ticket.BookingNumber;
 import java.time.Duration;
@@ -145,6 +146,7 @@ public final class BookingTable {
   private final Map<String, TreeSet<ResourceKey>> byRecipient = new HashMap<>();
   private final SetMultimap<String, Row> refusedByUser =
       MultimapBuilder.hashKeys().treeSetValues(BY_LAST_CHANGE.reversed()).build();
+  private final OrderNumberIndex orderNumbers = new OrderNumberIndex();
   private final SettlementIndex settlements =
       new SettlementIndex(this::get, key -> row(key).open().pendingSinceMs(), this::sharedKeyOf);
   private final TimedQueue<ResourceKey> purgeQueue = new TimedQueue<>();
@@ -369,6 +371,19 @@ public final class BookingTable {
                 BookingRef.newBuilder().setEventId(key.eventId()).setBookingId(key.id()).build());
   }
 
+  /** See {@link SeatGroupView#withBuyerOrderNumber}. An archived state may have an older number. */
+  public List<BookingRecord> withBuyerOrderNumber(String typed, int limit) {
+    var number = Names.key(typed);
+    return Stream.concat(
+            orderNumbers.find(number).limit(limit),
+            archive.withBuyerOrderNumber(number, limit).map(Sold::key))
+        .distinct()
+        .map(this::get)
+        .filter(booking -> OrderNumberIndex.numberOf(booking.getCounter()).equals(number))
+        .limit(limit)
+        .toList();
+  }
+
   /** An order that has changed in the archive comes repeatedly, its newest version first. */
   public Stream<BookingRecord> orders() {
 
@@ -462,6 +477,7 @@ public final class BookingTable {
     putRow(row);
     settlements.indexReversals(booking);
     indexRecipients(booking, key);
+    orderNumbers.put(key, booking);
     if (openBefore.purgeMs() != NEVER) {
       purgeQueue.remove(openBefore.purgeMs(), key);
     }
@@ -613,6 +629,7 @@ public final class BookingTable {
       removeSettled(row);
       removeSold(sold.booking().getUserId(), row);
       removeRecipients(sold);
+      orderNumbers.remove(row.key());
       if (BookingStatus.hasSeats(sold.booking())
           && !row.isInArchive()
           && !sold.booking().hasOrder()) {
@@ -698,6 +715,7 @@ public final class BookingTable {
     putRow(Row.of(key, state.getBooking(), state.getSoldRevision(), open, isInArchive));
     settlements.indexReversals(state.getBooking());
     indexRecipients(state.getBooking(), key);
+    orderNumbers.put(key, state.getBooking());
     if (purgeMs != NEVER) {
       purgeQueue.add(purgeMs, key);
     }
@@ -727,6 +745,7 @@ public final class BookingTable {
     byUser.clear();
     byRecipient.clear();
     refusedByUser.clear();
+    orderNumbers.clear();
     soldById.clear();
     settlements.clear();
     purgeQueue.clear();
