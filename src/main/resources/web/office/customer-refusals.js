@@ -14,7 +14,7 @@ import { CUSTOMERS } from './customer-field.js';
 import { loadHall } from './hall-places.js';
 import { SCAN } from './report-parts.js';
 
-/** @import { ListRefusalsResponseJson, RefusedPurchase_ShowJson, RefusedPurchaseJson } from '@api/customer/v1/customer_service_pb.js' */
+/** @import { ListRefusalsRequestJson, ListRefusalsResponseJson, RefusedPurchase_ShowJson, RefusedPurchaseJson } from '@api/customer/v1/customer_service_pb.js' */
 /** @import { Column } from '../staff/table.js' */
 
 const t = ownWords({
@@ -26,12 +26,12 @@ const t = ownWords({
     none: 'No refusal is known. Seats that could not be chosen leave no trace, and a declined card shows after a minute.',
     incomplete: 'Older refusals are left out.',
     noProvider: 'The payment provider did not answer, so declined cards may be missing.',
-    time: 'Time',
-    tickets: 'Tickets',
-    why: 'Why',
-    money: 'Money',
+    purchase: 'Purchase',
+    outcome: 'What happened',
+    unfinished: (/** @type {string} */ time) => `The payment is not finished. The buyer can still pay until ${time}`,
+    voucher: (/** @type {string} */ amount) => `${amount} from vouchers: not used`,
     unknownCard: 'The payment provider no longer knew the saved card',
-    notCompleted: (/** @type {string} */ way) => `The payment with ${way} was not completed`,
+    notCompleted: (/** @type {string} */ way) => `The payment with ${way} was not completed in time, or failed`,
     reasons: {
       HOLD_EXPIRED: 'The time to pay ran out, or the buyer gave the seats back',
       SEAT_UNAVAILABLE: 'Somebody else had the seats first',
@@ -56,8 +56,9 @@ const t = ownWords({
       CHARGE_NONE: 'Not charged',
       CHARGE_RELEASING: 'Not charged. The bank may still show it as reserved.',
       CHARGE_RELEASED: 'Not charged. What the bank had reserved is released.',
-      CHARGE_REFUND_DUE: 'Charged. The refund is under way.',
-      CHARGE_REFUNDED: 'Charged and refunded',
+      CHARGE_REFUND_DUE: 'Paid after the purchase had ended. The refund is under way.',
+      CHARGE_REFUNDED: 'Paid after the purchase had ended, and refunded',
+      CHARGE_UNFINISHED: 'Not charged yet',
     },
   },
   de: {
@@ -68,12 +69,12 @@ const t = ownWords({
     none: 'Es ist keine Ablehnung bekannt. Plätze, die nicht gewählt werden konnten, hinterlassen keine Spur, und eine abgelehnte Karte erscheint nach einer Minute.',
     incomplete: 'Ältere Ablehnungen fehlen.',
     noProvider: 'Der Zahlungsanbieter hat nicht geantwortet. Abgelehnte Karten können fehlen.',
-    time: 'Zeit',
-    tickets: 'Karten',
-    why: 'Grund',
-    money: 'Geld',
+    purchase: 'Kauf',
+    outcome: 'Was geschah',
+    unfinished: (time) => `Die Zahlung ist nicht abgeschlossen. Sie ist noch bis ${time} möglich`,
+    voucher: (amount) => `${amount} aus Gutscheinen: nicht verbraucht`,
     unknownCard: 'Der Zahlungsanbieter kannte die gespeicherte Karte nicht mehr',
-    notCompleted: (way) => `Die Zahlung mit ${way} wurde nicht abgeschlossen`,
+    notCompleted: (way) => `Die Zahlung mit ${way} kam nicht rechtzeitig, oder schlug fehl`,
     reasons: {
       HOLD_EXPIRED: 'Die Zeit zum Bezahlen lief ab, oder die Plätze wurden freigegeben',
       SEAT_UNAVAILABLE: 'Jemand anderes hatte die Plätze zuerst',
@@ -98,29 +99,39 @@ const t = ownWords({
       CHARGE_NONE: 'Nicht belastet',
       CHARGE_RELEASING: 'Nicht belastet. Die Bank kann den Betrag noch als vorgemerkt zeigen.',
       CHARGE_RELEASED: 'Nicht belastet. Was die Bank vorgemerkt hatte, ist freigegeben.',
-      CHARGE_REFUND_DUE: 'Belastet. Die Erstattung ist unterwegs.',
-      CHARGE_REFUNDED: 'Belastet und erstattet',
+      CHARGE_REFUND_DUE: 'Erst nach dem Ende des Kaufs bezahlt. Die Erstattung ist unterwegs.',
+      CHARGE_REFUNDED: 'Erst nach dem Ende des Kaufs bezahlt, und erstattet',
+      CHARGE_UNFINISHED: 'Noch nicht belastet',
     },
   },
 });
 
 /** A reason without words here gets the server's message, which is English. @param {RefusedPurchaseJson} row */
-function why({ refusal: { reason = '', message, metadata: { wayToPay, declineCode = '' } = {} } = {} }) {
+function why({ expireTime, refusal: { reason = '', message, metadata = {} } = {} }) {
+  const { wayToPay, declineCode = '', code = '' } = metadata;
+  if (expireTime) return t.unfinished(when(expireTime, houseZone()));
   if (wayToPay) return t.notCompleted(wayName(wayToPay));
   // The provider has failed, and no bank was asked.
   if (declineCode.startsWith('attempt_')) return t.reasons.BOOKING_FENCED;
   if (declineCode === 'resource_missing') return t.unknownCard;
   const title = Reflect.get(t.reasons, reason);
-  const detail = reason === 'PAYMENT_REJECTED' ? message : (Reflect.get(t.declines, declineCode) ?? declineCode);
+  const detail = Reflect.get(t.declines, declineCode) ?? (declineCode || code);
   return title ? html`${title}${detail && html`<small>${detail}</small>`}` : html`<span lang="en">${message}</span>`;
+}
+
+/** A hold has no payment, so it has no line. @type {(row: RefusedPurchaseJson) => string[]} */
+function moneyLines({ total, charge, voucherAmount }) {
+  if (!charge) return [];
+  const paid = [total && exactMoney(total), Reflect.get(t.charges, charge)].filter(Boolean).join(': ');
+  return voucherAmount ? [paid, t.voucher(exactMoney(voucherAmount))] : [paid];
 }
 
 /** @typedef {Map<string | undefined, Map<string | undefined, object> | undefined>} Halls the seats of each event */
 
-/** @type {(name: string) => Promise<ListRefusalsResponseJson & { halls: Halls }>} */
-async function load(name) {
+/** @type {(buyer: ListRefusalsRequestJson) => Promise<ListRefusalsResponseJson & { halls: Halls }>} */
+async function load(buyer) {
   /** @type {ListRefusalsResponseJson} */
-  const found = await api(CUSTOMERS, 'ListRefusals', { parent: name }, SCAN);
+  const found = await api(CUSTOMERS, 'ListRefusals', buyer, SCAN);
   const shows = (found.refusals ?? []).flatMap((row) => row.shows ?? []).filter(({ seats }) => seats);
   /** @type {Halls} */
   const halls = new Map();
@@ -138,14 +149,12 @@ function Rows({ refusals = [], incomplete, providerUnavailable, halls }) {
     <div><${EventName} event=${event} /><small>${seatsText({ places: halls.get(event?.name) }, seats).join('; ')}</small></div>`;
   /** @type {Column<RefusedPurchaseJson>[]} */
   const columns = [
-    { title: t.time, cell: (row) => html`${when(row.refuseTime, houseZone())}<small>${row.number}</small>` },
-    { title: t.tickets, cell: ({ shows = [] }) => shows.map(tickets) },
-    { title: t.why, cell: why },
     {
-      title: t.money,
-      cell: ({ total, charge = '' }) =>
-        html`${total && exactMoney(total)}<small>${Reflect.get(t.charges, charge)}</small>`,
+      title: t.purchase,
+      cell: ({ refuseTime, number, shows = [] }) =>
+        html`${shows.map(tickets)}<small>${[when(refuseTime, houseZone()), number].filter(Boolean).join(' · ')}</small>`,
     },
+    { title: t.outcome, cell: (row) => html`${why(row)}${moneyLines(row).map((line) => html`<small>${line}</small>`)}` },
   ];
   return html`
     ${providerUnavailable && html`<${Note} title=${t.noProvider} />`}
@@ -156,10 +165,20 @@ function Rows({ refusals = [], incomplete, providerUnavailable, halls }) {
 /** @param {{ name: string }} props the customer */
 export function Refusals({ name }) {
   const [reads, setReads] = useState(0);
-  const state = useLoaded(async () => (reads > 0 ? load(name) : undefined), [name, reads]);
+  const state = useLoaded(async () => (reads > 0 ? load({ parent: name }) : undefined), [name, reads]);
   const button = html`<button class="quiet" name="refusals" onClick=${() => setReads(reads + 1)}>${reads > 0 ? t.again : t.show}</button>`;
   return html`
     <${Card} title=${t.title} text=${t.text} actions=${button}>
       ${reads > 0 && html`<${Loaded} state=${state}>${(/** @type {object} */ found) => html`<${Rows} ...${found} />`}<//>`}
     <//>`;
+}
+
+/**
+ * Shows the buyer's refusals if a query that has found nothing else is the number of one.
+ *
+ * @param {{ query: string, otherwise: import('../staff/layout.js').Content }} props
+ */
+export function RefusalsByNumber({ query, otherwise }) {
+  const { value } = useLoaded(() => load({ number: query }).catch(() => undefined), [query]);
+  return value?.refusals ? html`<${Card} title=${t.title} text=${t.text}><${Rows} ...${value} /><//>` : otherwise;
 }

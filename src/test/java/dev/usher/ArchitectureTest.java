@@ -218,6 +218,7 @@ class ArchitectureTest {
             "LinkFinder",
             "OfferedActions",
             "OwedReports",
+            "RefusedPurchases",
             "SettleCall",
             "SettlementRpcHandler");
   }

@@ -215,7 +215,8 @@ final class CreditCommands {
     var lines = new ArrayList<String>();
     lines.add(
         "%s %s of %s".formatted(verb, seats.of(credit.getSeatsList(), ", "), booking.getName()));
-    lines.add("Refund: " + Amounts.text(credit.getRefund()) + whyLess(credit, booking));
+    var shares = dryRun ? credit.getSharesList() : booking.getOrderRefundsList();
+    lines.add(label(shares) + Amounts.text(credit.getRefund()) + whyLess(credit, booking));
     if (credit.hasPayout()) {
       lines.add("Owed at the counter: " + Amounts.text(credit.getPayout()));
     }
@@ -233,6 +234,16 @@ final class CreditCommands {
       lines.add("→ Its order pays it back, or owes it: usher order show " + booking.getOrder());
     }
     return String.join("\n", lines);
+  }
+
+  /** A part of an order hands its money to the order, which may not have been paid. */
+  private static String label(List<Refund> shares) {
+    if (shares.stream().noneMatch(Refund::getOffInvoice)) {
+      return "Refund: ";
+    }
+    return shares.stream().allMatch(Refund::getOffInvoice)
+        ? "Off the invoice: "
+        : "Off the invoice, or back as far as it was paid: ";
   }
 
   private static String whyLess(Credit credit, Booking booking) {

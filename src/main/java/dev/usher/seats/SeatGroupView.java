@@ -151,6 +151,12 @@ public interface SeatGroupView {
   /** A user's rejected bookings and orders, from the one that changed last. */
   List<BookingRecord> refusedOf(String userId, int limit);
 
+  /**
+   * The users whose rejected bookings or orders have this number. Like {@link #withNumber}, the
+   * stream is read after the view.
+   */
+  Stream<String> refusedUsersByNumber(String number);
+
   /** A user's holds that have ended without a booking, from the one that ended last. */
   List<HoldRecord> endedHoldsOf(String userId, int limit);
 

@@ -100,7 +100,7 @@ class CallLogTest {
     var story = log.grep(name);
     assertThat(log.grep(BookingNumber.of(ids.eventId(), ids.bookingId()))).isEqualTo(story);
     assertThat(log.grep(ids.bookingId())).isEqualTo(story);
-    return story.stream().map(line -> line.split("[= ]")[1]).toList();
+    return story.stream().map(line -> line.split("[= ]", -1)[1]).toList();
   }
 
   @Test

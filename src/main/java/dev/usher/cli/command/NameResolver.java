@@ -101,7 +101,8 @@ public final class NameResolver {
                     "No booking that you may look up has the number or id "
                         + key.get()
                         + ". Only box office and finance can look up those of other buyers;"
-                        + " otherwise give events/EVENT/bookings/ID."));
+                        + " otherwise give events/EVENT/bookings/ID. For a purchase that has"
+                        + " failed, see usher customer refusals."));
   }
 
   /** Empty if the text is no number or id, or if the caller may see nothing that has it. */

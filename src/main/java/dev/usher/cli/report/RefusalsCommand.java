@@ -16,6 +16,7 @@ import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
 import dev.usher.cli.term.Times;
+import dev.usher.ticket.BookingNumber;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -27,28 +28,43 @@ import picocli.CommandLine.Parameters;
     header = "Show what a buyer has tried to buy in vain, why, and whether money moved.",
     description = {
       "",
-      "Lists declined and refused payments, and holds that ended without a purchase. Requires the"
-          + " role box-office or finance."
+      "Lists declined, refused and unfinished payments, and holds that ended without a purchase."
+          + " Requires the role box-office or finance."
     },
     footer = {"", "Example:", "  usher customer refusals anna@example.org"})
 final class RefusalsCommand extends ApiCommand {
   @Parameters(
       arity = "1..*",
       paramLabel = "BUYER",
-      description = "The buyer's email address, name, telephone number or user.")
+      description =
+          "The buyer's email address, name, telephone number or user, or the number of a refused"
+              + " purchase.")
   List<String> words = List.of();
 
   @Override
   protected int run(UsherClient client) {
     var patient = client.withAttemptTimeout(Duration.ofSeconds(timeoutSeconds));
-    var request = ListRefusalsRequest.newBuilder().setParent(buyer(patient)).build();
-    var response = patient.call(CustomerServiceGrpc.getListRefusalsMethod(), request);
+    var typed = String.join(" ", words).strip();
+    // A name such as Hoffmann can be read as a number too.
+    var response =
+        BookingNumber.parse(typed)
+            .map(number -> list(patient, ListRefusalsRequest.newBuilder().setNumber(number)))
+            .filter(found -> found.getRefusalsCount() > 0)
+            .orElseGet(
+                () ->
+                    list(
+                        patient,
+                        ListRefusalsRequest.newBuilder().setParent(buyer(patient, typed))));
     return print(response, () -> text(response));
   }
 
+  private static ListRefusalsResponse list(
+      UsherClient client, ListRefusalsRequest.Builder request) {
+    return client.call(CustomerServiceGrpc.getListRefusalsMethod(), request.build());
+  }
+
   /** The records at one address have the same refusals, so any of them will do. */
-  private String buyer(UsherClient client) {
-    var typed = String.join(" ", words).strip();
+  private static String buyer(UsherClient client, String typed) {
     if (NameResolver.is(NameKind.USER, typed)) {
       return NameKind.USER.fullName(typed);
     }
@@ -62,7 +78,8 @@ final class RefusalsCommand extends ApiCommand {
     if (found.isEmpty()) {
       throw new CliException(
           ExitCode.REFUSED,
-          "Nobody matches '" + typed + "'. A guest who has bought nothing is erased after a day.");
+          "Nobody matches '%s'. Try the email address. A guest who has bought nothing is erased after a day."
+              .formatted(typed));
     }
     return found.stream()
         .filter(each -> each.getEmail().equalsIgnoreCase(typed))
@@ -94,7 +111,7 @@ final class RefusalsCommand extends ApiCommand {
           seats(first),
           row.hasTotal() ? Amounts.text(row.getTotal()) : "",
           reason(row),
-          money(row.getCharge()),
+          money(row) + (row.hasVoucherAmount() ? ", voucher not used" : ""),
           row.getNumber());
       shows.forEachRemaining(show -> table.row("", title(show), seats(show), "", "", "", ""));
     }
@@ -124,14 +141,15 @@ final class RefusalsCommand extends ApiCommand {
     return row.getRefusal().getReason() + (code.isEmpty() ? "" : " (" + code + ")");
   }
 
-  private static String money(RefusedPurchase.Charge charge) {
-    return switch (charge) {
+  private static String money(RefusedPurchase row) {
+    return switch (row.getCharge()) {
       case CHARGE_UNSPECIFIED, UNRECOGNIZED -> "";
       case CHARGE_NONE -> "not charged";
       case CHARGE_RELEASING -> "not charged, being released";
       case CHARGE_RELEASED -> "not charged, released";
-      case CHARGE_REFUND_DUE -> "charged, refund under way";
-      case CHARGE_REFUNDED -> "charged and refunded";
+      case CHARGE_REFUND_DUE -> "paid too late, refund under way";
+      case CHARGE_REFUNDED -> "paid too late, refunded";
+      case CHARGE_UNFINISHED -> "not charged yet, open until " + Times.text(row.getExpireTime());
     };
   }
 }

@@ -2,6 +2,7 @@ package dev.usher.grpc.customer;
 
 import static dev.usher.environment.Waiting.awaitAll;
 
+import com.google.common.collect.Ordering;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.customer.v1.ListRefusalsRequest;
 import dev.usher.api.customer.v1.ListRefusalsResponse;
@@ -20,13 +21,17 @@ import dev.usher.grpc.search.KnownUser;
 import dev.usher.payment.PaymentClient;
 import dev.usher.payment.PaymentProvider;
 import dev.usher.payment.PaymentProvider.Payment;
+import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.HoldStatus;
-import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
+import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.HoldRecord;
+import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.OrderPart;
+import dev.usher.seats.proto.PaymentAttempt;
 import dev.usher.seats.proto.Refusal;
+import dev.usher.seats.purchase.Balance;
 import dev.usher.ticket.BookingName;
 import dev.usher.ticket.BookingNumber;
 import java.util.ArrayList;
@@ -39,8 +44,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * One call of ListRefusals. The seat log has the refused bookings and the ended holds. A card that
- * was declined at once is only in the provider's list.
+ * One call of ListRefusals. The seat log has the refused bookings, the unfinished payments and the
+ * ended holds. A card that was declined at once is only in the provider's list.
  */
 final class RefusedPurchases {
   static final int MAX_ROWS = 100;
@@ -67,9 +72,13 @@ final class RefusedPurchases {
   }
 
   ListRefusalsResponse list(ListRefusalsRequest in, PaymentClient provider) {
-    var userIds = usersOf(ResourceNames.parse(in.getParent(), "users", "parent", call.fields()));
+    var userIds = buyerOf(in).map(this::usersOf).orElse(List.of());
     var payments = paymentsOf(userIds, provider);
     var rows = new ArrayList<Row>();
+    for (var attempt : unfinishedOf(userIds)) {
+      payments.remove(nameOf(attempt));
+      rows.add(new Row(attempt.getCreateTimeMillis(), () -> describe(attempt)));
+    }
     for (var rejected : rejectedOf(userIds)) {
       var payment = Optional.ofNullable(payments.remove(rejected.name()));
       rows.add(
@@ -86,15 +95,37 @@ final class RefusedPurchases {
     return response.setIncomplete(response.getIncomplete() || rows.size() > MAX_ROWS).build();
   }
 
+  private Optional<String> buyerOf(ListRefusalsRequest in) {
+    if (in.getNumber().isEmpty()) {
+      return Optional.of(ResourceNames.parse(in.getParent(), "users", "parent", call.fields()));
+    }
+    var number = BookingNumber.parse(in.getNumber());
+    if (number.isEmpty() || !in.getParent().isEmpty()) {
+      call.fields().add("number", "must be a number such as 7KQ2-M9XD, and come without parent");
+    }
+    call.check();
+    return call
+        .readAll(
+            view -> List.of(view.refusedUsersByNumber(number.orElseThrow())), Ordering.allEqual())
+        .stream()
+        .flatMap(users -> users)
+        .filter(id -> call.readDirectory(view -> view.user(id).filter(this::isBuyer).isPresent()))
+        .findFirst();
+  }
+
+  private boolean isBuyer(User user) {
+    return user.mayBeCustomer() && !user.isStandIn();
+  }
+
   /** A guest who tries again in another browser is another user at the same address. */
   private List<String> usersOf(String userId) {
-    var own = KnownUser.withDuplicates(userId, call).stream().map(KnownUser::user).toList();
+    var known = KnownUser.withDuplicates(userId, call);
+    var own = known.stream().map(KnownUser::user).toList();
     var atAddresses =
         call.readDirectory(
             view ->
-                own.stream()
-                    .map(User::email)
-                    .filter(email -> !email.isEmpty())
+                known.stream()
+                    .flatMap(user -> user.emails().stream())
                     .distinct()
                     .flatMap(email -> view.usersAt(email, MAX_USERS + 1))
                     .limit(MAX_USERS + 1)
@@ -102,7 +133,7 @@ final class RefusedPurchases {
     var ids =
         Stream.of(own.subList(0, 1), atAddresses, own)
             .flatMap(List::stream)
-            .filter(user -> user.mayBeCustomer() && !user.isStandIn())
+            .filter(this::isBuyer)
             .map(User::userId)
             .distinct()
             .toList();
@@ -135,6 +166,24 @@ final class RefusedPurchases {
                             .map(refusal -> new Rejected(booking, refusal)))
                 .toList(),
         Comparator.comparing(Rejected::name));
+  }
+
+  private List<PaymentAttempt> unfinishedOf(List<String> userIds) {
+    return call.readAll(
+        view -> userIds.stream().flatMap(id -> unfinishedOf(id, view)).toList(),
+        Comparator.comparing(RefusedPurchases::nameOf));
+  }
+
+  private static Stream<PaymentAttempt> unfinishedOf(String userId, SeatGroupView view) {
+    var orders =
+        view.orders().openOf(userId).stream()
+            .filter(order -> StoredOrder.Kind.of(order.terms()) == StoredOrder.Kind.ONLINE)
+            .flatMap(order -> order.attempt().stream());
+    return Stream.concat(view.attemptsOf(userId).stream(), orders);
+  }
+
+  private static String nameOf(PaymentAttempt attempt) {
+    return BookingName.of(attempt.getOrder().getEventId(), attempt.getOrder().getBookingId());
   }
 
   private List<HoldRecord> endedHoldsOf(List<String> userIds) {
@@ -174,16 +223,15 @@ final class RefusedPurchases {
   private RefusedPurchase.Builder describe(Rejected rejected, Optional<Payment> payment) {
     var booking = rejected.booking();
     var message =
-        RefusedPurchase.newBuilder()
-            .setName(rejected.name())
-            .setNumber(BookingNumber.of(booking.getEventId(), booking.getBookingId()))
-            .setUser(ResourceNames.user(booking.getUserId()))
+        summary(booking)
             .setRefusal(BookingProtoMapper.refusal(rejected.refusal()))
             .setCharge(chargeOf(booking));
-    if (!booking.getCurrency().isEmpty()) {
-      message.setTotal(MoneyCodec.toProto(booking.getTotalMinor(), booking.getCurrency()));
-    }
-    var seats = seatsOf(rejected);
+    var taken =
+        rejected.refusal().getDetailsList().stream()
+            .filter(detail -> detail.getKey().equals("seats") && !detail.getValue().isEmpty())
+            .flatMap(detail -> Stream.of(detail.getValue().split(",")))
+            .toList();
+    var seats = seatsOf(booking, taken);
     payment
         .flatMap(found -> PaidSeats.parse(found.label().seats()))
         .ifPresent(
@@ -196,9 +244,42 @@ final class RefusedPurchases {
     return message;
   }
 
+  private RefusedPurchase.Builder describe(PaymentAttempt attempt) {
+    var booking = StoredOrder.of(attempt).record();
+    var message =
+        summary(booking)
+            .setCharge(Charge.CHARGE_UNFINISHED)
+            .setExpireTime(Timestamps.fromMillis(attempt.getExpireTimeMillis()));
+    seatsOf(booking, attempt.getSeatIdsList())
+        .forEach((eventId, ids) -> message.addShows(show(eventId, ids)));
+    return message;
+  }
+
+  private static RefusedPurchase.Builder summary(BookingRecord booking) {
+    var message =
+        RefusedPurchase.newBuilder()
+            .setName(BookingName.of(booking.getEventId(), booking.getBookingId()))
+            .setNumber(BookingNumber.of(booking.getEventId(), booking.getBookingId()))
+            .setUser(ResourceNames.user(booking.getUserId()));
+    if (booking.getCurrency().isEmpty()) {
+      return message;
+    }
+    long byVoucher =
+        booking.getOrder().getPrepaidList().stream()
+            .filter(each -> each.getMethod() == MoneyMovement.Method.METHOD_VOUCHER)
+            .mapToLong(MoneyMovement::getAmountMinor)
+            .sum();
+    if (byVoucher > 0) {
+      message.setVoucherAmount(MoneyCodec.toProto(byVoucher, booking.getCurrency()));
+    }
+    return message.setTotal(MoneyCodec.toProto(booking.getTotalMinor(), booking.getCurrency()));
+  }
+
   private static Charge chargeOf(BookingRecord refused) {
     if (BookingPayments.taken(refused) > 0) {
-      return BookingMoney.due(refused) > 0 ? Charge.CHARGE_REFUND_DUE : Charge.CHARGE_REFUNDED;
+      return Balance.shareOf(refused).refundsDue() > 0
+          ? Charge.CHARGE_REFUND_DUE
+          : Charge.CHARGE_REFUNDED;
     }
     if (BookingPayments.awaitsVoid(refused)) {
       return Charge.CHARGE_RELEASING;
@@ -208,19 +289,13 @@ final class RefusedPurchases {
         : Charge.CHARGE_RELEASED;
   }
 
-  /** Returns the seats that the log knows, by event. A refusal names those that were taken. */
-  private Map<String, List<String>> seatsOf(Rejected rejected) {
-    var booking = rejected.booking();
+  /** Returns the seats that the log knows, by event, or else the named ones. */
+  private Map<String, List<String>> seatsOf(BookingRecord booking, List<String> named) {
     var seats = new LinkedHashMap<String, List<String>>();
     for (var part : booking.getOrder().getPartsList()) {
       seats.put(part.getBooking().getEventId(), seatsOf(part, booking.getUserId()));
     }
     if (!booking.getEventId().equals(BookingName.ORDERS)) {
-      var named =
-          rejected.refusal().getDetailsList().stream()
-              .filter(detail -> detail.getKey().equals("seats") && !detail.getValue().isEmpty())
-              .flatMap(detail -> Stream.of(detail.getValue().split(",")))
-              .toList();
       seats.put(
           booking.getEventId(), booking.getSeatIdsCount() > 0 ? booking.getSeatIdsList() : named);
     }

@@ -55,7 +55,7 @@ public record KnownUser(
     return user.account().getImportMarks().getCustomerNumber();
   }
 
-  List<String> emails() {
+  public List<String> emails() {
     return purchaseEmails().stream().filter(email -> !email.isEmpty()).toList();
   }
 

@@ -241,6 +241,14 @@ public final class BookingTable {
     return refusedByUser.get(userId).stream().map(Row::booking);
   }
 
+  /** The users of the refused bookings with this number. It copies only the references. */
+  public Stream<String> refusedUsersByNumber(String number) {
+    return new ArrayList<>(refusedByUser.values())
+        .stream()
+            .filter(row -> BookingNumber.of(row.key().eventId(), row.key().id()).equals(number))
+            .map(row -> row.booking().getUserId());
+  }
+
   public List<BookingRecord> bookingsOf(UserBookingsQuery query) {
     return Stream.concat(
             archive.candidates(query).map(this::current).map(Sold::booking),

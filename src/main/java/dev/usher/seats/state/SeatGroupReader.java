@@ -234,6 +234,11 @@ final class SeatGroupReader implements SeatGroupView {
   }
 
   @Override
+  public Stream<String> refusedUsersByNumber(String number) {
+    return core.bookings().refusedUsersByNumber(number);
+  }
+
+  @Override
   public List<HoldRecord> endedHoldsOf(String userId, int limit) {
     return modules
         .hold

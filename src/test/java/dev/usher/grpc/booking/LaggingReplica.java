@@ -394,6 +394,11 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     }
 
     @Override
+    public Stream<String> refusedUsersByNumber(String number) {
+      return now.refusedUsersByNumber(number);
+    }
+
+    @Override
     public List<HoldRecord> endedHoldsOf(String userId, int limit) {
       return now.endedHoldsOf(userId, limit);
     }

@@ -13,6 +13,7 @@ import dev.usher.grpc.testing.GrpcTestClient;
 import dev.usher.seats.proto.SalesCount;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -123,7 +124,8 @@ class RefusedPurchasesTest {
   void aPaymentThatTheBuyerGivesUpIsListedWithItsHold() {
     var request = "parent: '$event' hold: '$hold' way_to_pay: 'paypal' request_id: 'w'";
     var unfinished = scene.call(Booking.class, "owner", "CreateBooking", request);
-    assertThat(rows("$user")).isEmpty();
+    assertThat(rows("$user")).containsExactly(" A-3 CHARGE_UNFINISHED");
+    assertThat(list("$user").getRefusals(0).hasExpireTime()).isTrue();
 
     scene.call("owner", "CancelBooking", "name: '" + unfinished.getName() + "'");
     scene.call("owner", "DeleteHold", "name: '$hold'");
@@ -131,6 +133,40 @@ class RefusedPurchasesTest {
     assertThat(rows("$user"))
         .containsExactlyInAnyOrder(
             "HOLD_EXPIRED A-3 CHARGE_UNSPECIFIED", "PAYMENT_CANCELLED A-3 CHARGE_RELEASED");
+  }
+
+  @Test
+  void anOrderIsListedWhileItsBuyerIsAtTheBank() {
+    scene.call(
+        "owner", "CreateOrder", "items { holds: '$hold' } way_to_pay: 'paypal' request_id: 'o'");
+
+    assertThat(rows("$user")).containsExactly(" A-3 CHARGE_UNFINISHED");
+  }
+
+  @Test
+  void aRefusedOrderIsFoundByItsNumber() {
+    scene.reason("owner", "CreateOrder", "items { holds: '$hold' }" + DECLINED);
+    var listed = list("$user");
+    var typed = listed.getRefusals(0).getNumber().toLowerCase(Locale.ROOT).replace('-', ' ');
+
+    assertThat(byNumber(typed)).isEqualTo(listed);
+    assertThat(byNumber("0000-0000").getRefusalsList()).isEmpty();
+    assertThat(scene.reason("clerk", "ListRefusals", "number: 'Anna'"))
+        .isEqualTo("INVALID_ARGUMENT");
+  }
+
+  @Test
+  void aRefusedOrderNamesWhatItsVoucherWasToPay() {
+    var order = "items { holds: '$hold' gifts { $euros } voucher_codes: '$giftCode' }";
+    assertThat(scene.reason("owner", "CreateOrder", order + DECLINED))
+        .isEqualTo("PAYMENT_DECLINED");
+
+    assertThat(list("$user").getRefusals(0).getVoucherAmount().getUnits()).isEqualTo(10);
+  }
+
+  private ListRefusalsResponse byNumber(String number) {
+    return scene.call(
+        ListRefusalsResponse.class, "clerk", "ListRefusals", "number: '" + number + "'");
   }
 
   @Test

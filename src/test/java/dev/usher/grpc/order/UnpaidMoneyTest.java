@@ -8,15 +8,20 @@ import dev.usher.api.catalog.v1.CancelEventResponse;
 import dev.usher.api.chatbot.v1.SendMessageResponse;
 import dev.usher.api.report.v1.FoundBooking.Match;
 import dev.usher.api.report.v1.SearchBookingsResponse;
+import dev.usher.auth.Role;
 import dev.usher.chat.TestAssistant;
+import dev.usher.cli.TestCli;
 import dev.usher.document.TestPdfs;
 import dev.usher.grpc.testing.PurchaseScene;
 import dev.usher.grpc.testing.StaffScene;
 import dev.usher.mail.outbox.TestOutbox;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -93,6 +98,22 @@ class UnpaidMoneyTest {
 
     assertThat(asked.getText()).contains("there is no money to give back");
     assertThat(done).contains("€80.00", "your invoice").doesNotContainIgnoringCase("refund");
+  }
+
+  @Test
+  void theCommandPromisesNoRefundForAPartOfAnUnpaidOrder(@TempDir Path home) {
+    var name = bought("invoiced order").booking("clerk").getName();
+    var key = house.edge.accounts.addKey("clerks", Set.of(Role.BOX_OFFICE), List.of());
+    var cli =
+        new TestCli(home)
+            .withEnvironment("USHER_NODES", "127.0.0.1:" + house.edge.server.address().getPort())
+            .withEnvironment("USHER_API_KEY", key);
+
+    var foreseen = cli.run("", "return", name, "--all", "--reason", "Ill", "--dry-run");
+    var done = cli.run("", "return", name, "--all", "--reason", "Ill");
+
+    assertThat(List.of(foreseen.out(), done.out()))
+        .allMatch(out -> out.contains("Off the invoice: ") && !out.contains("Refund"));
   }
 
   private static List<Long> sumsOfCancellation(PurchaseScene scene) {
