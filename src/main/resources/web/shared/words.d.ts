@@ -36,5 +36,8 @@ export function number(value: number | string): string;
 export function list(items: string[]): string;
 export function timeSpan(ms: number): string;
 export function duration(ms: number): string;
-export function describeSeats(seats: { section?: string; row?: string; number?: string }[]): string[];
+export function describeSeats(
+  seats: { section?: string; row?: string; number?: string }[],
+  shorten?: (numbers: string[]) => string[],
+): string[];
 export { translated } from './translated.js';

@@ -152,8 +152,8 @@ export function duration(ms) {
   return parts.map((part, i) => String(part).padStart(i > 0 ? 2 : 1, '0')).join(':');
 }
 
-/** Seats as a clerk names them, one text for each row: "Stalls, row D, seats 7 and 8". */
-export function describeSeats(seats) {
+/** Seats as a clerk names them, one text for each row: "Stalls, row D, seats 7 and 8". `shorten` rewrites a row's numbers. */
+export function describeSeats(seats, shorten = (numbers) => numbers) {
   const rows = new Map();
   seats.forEach((seat) => {
     const key = `${seat.section}\n${seat.row}`;
@@ -162,7 +162,9 @@ export function describeSeats(seats) {
   return [...rows.values()].map((row) => {
     const { section, row: name, rowLabel, seatLabel, standingArea } = row[0];
     if (standingArea) return w.standingPlaces(translated(section), row.length);
-    const named = seatLabel ? list(row.map((seat) => seat.seatLabel || seat.number)) : w.seatsOfRow(row.map((seat) => seat.number), list);
+    const named = seatLabel
+      ? list(row.map((seat) => seat.seatLabel || seat.number))
+      : w.seatsOfRow(row.map((seat) => seat.number ?? ''), (numbers) => list(shorten(numbers)));
     return [translated(section), rowLabel || (name && w.inRow(name)), named].filter(Boolean).join(', ');
   });
 }
