@@ -59,7 +59,7 @@ export const t = ownWords({
     send: 'Send the message',
     sent: (n = 0) => (n === 1 ? '1 email is on its way.' : `${n} emails are on their way.`),
     cancel: 'Cancel the event',
-    cancelText: 'Every ticket stops being valid, and every booking is refunded with its fees. This cannot be undone.',
+    cancelText: 'Every ticket stops being valid, and what was paid is refunded with its fees. This cannot be undone.',
     reasonHint: 'Buyers read it in the email, and everybody in the shop, for good. Name no person.',
     bookings: 'Bookings',
     tickets: 'Tickets',
@@ -70,6 +70,7 @@ export const t = ownWords({
       counter: 'Owed at the counter',
       outside: 'Too old for the provider; finance pays it',
     },
+    offInvoices: 'Never paid, and taken off invoices',
     refund: 'Refunds in all',
     confirmCancel: 'Cancel the event and refund',
     delete: 'Delete the event',
@@ -115,7 +116,7 @@ export const t = ownWords({
     sent: (n = 0) => (n === 1 ? '1 E-Mail ist unterwegs.' : `${n} E-Mails sind unterwegs.`),
     cancel: 'Veranstaltung absagen',
     cancelText:
-      'Alle Karten werden ungültig, und jede Buchung wird samt Gebühren erstattet. Das lässt sich nicht rückgängig machen.',
+      'Alle Karten werden ungültig, und Bezahltes wird samt Gebühren erstattet. Das lässt sich nicht rückgängig machen.',
     reasonHint: 'Er steht in der E-Mail an die Kundschaft und auf Dauer für alle im Shop. Nennen Sie keine Person.',
     bookings: 'Buchungen',
     tickets: 'Karten',
@@ -126,6 +127,7 @@ export const t = ownWords({
       counter: 'An der Kasse auszuzahlen',
       outside: 'Zu alt für den Anbieter; die Buchhaltung zahlt',
     },
+    offInvoices: 'Nie bezahlt, von Rechnungen abgezogen',
     refund: 'Erstattungen insgesamt',
     confirmCancel: 'Absagen und erstatten',
     delete: 'Veranstaltung löschen',
@@ -293,8 +295,7 @@ export function CancelDialog(props) {
   const { name, etag, displayName, startTime, timeZone } = props.event;
   const { values, field } = useValues({ reason: '' });
   const audience = useAudience(props.event);
-  const preview = { name, reason: t.cancel, validateOnly: true, withDestinations: true };
-  const sums = async () => sumsOf(await api(CATALOG, 'CancelEvent', preview, SCAN));
+  const sums = async () => sumsOf(await previewCancellation(name));
   const cancel = async () =>
     props.onChange((await api(CATALOG, 'CancelEvent', { name, etag, ...values })).event ?? props.event);
   return html`
@@ -305,16 +306,25 @@ export function CancelDialog(props) {
     <//>`;
 }
 
+/** Adds up a cancellation, before or after it is made. @param {string} [name] of the event */
+const previewCancellation = (name) =>
+  api(
+    CATALOG,
+    'CancelEvent',
+    { name, reason: t.cancel, validateOnly: true, withDestinations: true, wholeCancellation: true },
+    SCAN,
+  );
+
 /** @param {import('@api/catalog/v1/catalog_service_pb.js').CancelEventResponseJson} sums */
-function sumsOf({ bookingCount = 0, ticketCount = 0, refund = {}, voided, payout = {}, destinations }) {
+function sumsOf({ bookingCount = 0, ticketCount = 0, voided, offInvoices, destinations }) {
   const shares = Object.entries(destinations ?? {});
-  const all = sum(destinations ? Object.values(destinations) : [refund, payout]);
   return [
     [t.bookings, number(bookingCount)],
     [t.tickets, number(ticketCount)],
     !isFree(voided) && [t.voided, exactMoney(voided)],
+    !isFree(offInvoices) && [t.offInvoices, exactMoney(offInvoices)],
     ...shares.map(([key, amount]) => !isFree(amount) && [Reflect.get(t.to, key), exactMoney(amount)]),
-    [t.refund, exactMoney(all)],
+    destinations && [t.refund, exactMoney(sum(Object.values(destinations)))],
   ];
 }
 
@@ -324,10 +334,7 @@ function sumsOf({ bookingCount = 0, ticketCount = 0, refund = {}, voided, payout
  * @param {EventJson} event
  */
 export function useCancellationSums({ name, cancellation }) {
-  const { value } = useLoaded(
-    () => api(CATALOG, 'CancelEvent', { name, reason: cancellation?.reason, validateOnly: true }),
-    [name, cancellation?.complete],
-  );
+  const { value } = useLoaded(() => previewCancellation(name), [name, cancellation?.complete]);
   return value && { total: value.bookingCount ?? 0, rows: sumsOf(value) };
 }
 
