@@ -1,7 +1,7 @@
 /** The agreed dates of a subscription, each with the bookings that stand for it. */
 
 import { html } from '../shared/preact.js';
-import { describeSeats } from '../shared/words.js';
+import { seatRanges } from '../shared/seat-ranges.js';
 import { inArea } from '../staff/area.js';
 import { Table } from '../staff/table.js';
 import { when } from '../staff/words.js';
@@ -31,7 +31,7 @@ export function AgreedDates({ dates, events }) {
   /** @param {Row} row */
   const tickets = ({ booking: { name, seats, status = 'STATUS_UNSPECIFIED', canMakeUp } }) =>
     seats
-      ? describeSeats(seats).join('; ')
+      ? seatRanges(seats).join('; ')
       : html`${Reflect.get(b.statuses, status)} ${canMakeUp && html`<a href="/counter/${name}/exchange">${t.makeUp}</a>`}`;
   /** @type {Column<Row>[]} */
   const columns = [

@@ -5,8 +5,9 @@ import { Note } from '../shared/parts.js';
 import { BOOKED } from '../shared/plan.js';
 import { html, useEffect, useMemo, useRef, useState } from '../shared/preact.js';
 import { Sale } from '../shared/sale.js';
+import { seatRanges } from '../shared/seat-ranges.js';
 import { useLoaded } from '../shared/store.js';
-import { describeSeats, w } from '../shared/words.js';
+import { w } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { Card, Empty, Loaded } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
@@ -148,7 +149,7 @@ function Blocks({ sale, event }) {
       </div>
       <div class="stack">
         <${Card} title=${t.choice} text=${chosen.length === 0 && t.choiceText}>
-          ${chosen.length > 0 && html`<ul>${describeSeats(chosen.toSorted((a, b) => a - b).map((seat) => plan.seats[seat])).map((text) => html`<li>${text}</li>`)}</ul>`}
+          ${chosen.length > 0 && html`<ul>${seatRanges(chosen.toSorted((a, b) => a - b).map((seat) => plan.seats[seat])).map((text) => html`<li>${text}</li>`)}</ul>`}
           ${chosen.length === MAX_CHOSEN && html`<p class="hint" role="status">${t.limit(MAX_CHOSEN)}</p>`}
           <div class="cluster">
             ${

@@ -4,6 +4,7 @@ import { standingText } from '../shared/balance.js';
 import { isValid, statusOf } from '../shared/booking-status.js';
 import { lastPart } from '../shared/ids.js';
 import { html } from '../shared/preact.js';
+import { seatRanges } from '../shared/seat-ranges.js';
 import { describeSeats, isFree } from '../shared/words.js';
 import { inArea } from '../staff/area.js';
 import { Badge } from '../staff/layout.js';
@@ -50,7 +51,7 @@ export function seatText(booking, seat = '') {
 /** @type {(booking: PlacedBooking, seats: (string | undefined)[]) => string[]} one text for each row */
 export function seatsText(booking, seats) {
   const places = seats.flatMap((seat = '') => booking.places?.get(lastPart(seat)) ?? []);
-  return places.length === seats.length ? describeSeats(places) : seats.map((seat) => seatText(booking, seat));
+  return places.length === seats.length ? seatRanges(places) : seats.map((seat) => seatText(booking, seat));
 }
 
 /** @type {(booking: BookingJson, seat?: string) => NonNullable<BookingJson['tickets']>[number] | undefined} */

@@ -3,8 +3,9 @@
 import { lastPart } from '../shared/ids.js';
 import { ownWords } from '../shared/own-words.js';
 import { html, useMemo } from '../shared/preact.js';
+import { seatRanges } from '../shared/seat-ranges.js';
 import { useLoaded } from '../shared/store.js';
-import { describeSeats, language, nanos, number } from '../shared/words.js';
+import { language, nanos, number } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { SelectField, Switch, TextField } from '../staff/fields.js';
 import { Badge, Loaded } from '../staff/layout.js';
@@ -58,7 +59,7 @@ export function EventBookings({ event }) {
   /** @type {ListProps['describe']} */
   const describe = useMemo(
     () => (ids) =>
-      places.error ? ids.join(', ') : describeSeats(ids.flatMap((id) => places.value?.get(id) ?? [])).join('; '),
+      places.error ? ids.join(', ') : seatRanges(ids.flatMap((id) => places.value?.get(id) ?? [])).join('; '),
     [places.value, places.error, language.value],
   );
   const isDoor = list === 'door';

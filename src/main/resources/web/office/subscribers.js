@@ -6,9 +6,10 @@ import { Note } from '../shared/parts.js';
 import { html, useMemo, useRef, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { serverNow } from '../shared/rpc.js';
+import { seatRanges } from '../shared/seat-ranges.js';
 import { listSeries, SERIES } from '../shared/series.js';
 import { useLoaded } from '../shared/store.js';
-import { dateAndTime, describeSeats, w } from '../shared/words.js';
+import { dateAndTime, w } from '../shared/words.js';
 import { api, hasRole } from '../staff/api.js';
 import { Confirm } from '../staff/dialog.js';
 import { CheckField, Form, SelectField, TextField, TimeField, useValues } from '../staff/fields.js';
@@ -59,7 +60,7 @@ export function useSeatNames({ events = [] }) {
   const byPlace = (a, b) => (positions.get(a) ?? 0) - (positions.get(b) ?? 0);
   return (/** @type {string[]} */ ids = []) =>
     [
-      ...describeSeats([...ids].sort(byPlace).flatMap((id) => places?.get(id) ?? [])),
+      ...seatRanges([...ids].sort(byPlace).flatMap((id) => places?.get(id) ?? [])),
       ...ids.filter((id) => !places?.has(id)),
     ].join('; ');
 }
