@@ -1,4 +1,4 @@
-/** A booking's records in the ledger, the newest first. */
+/** A night's records in the ledger, the newest first. */
 
 import { html } from '../shared/preact.js';
 import { dateAndTime, isFree, nanos, sum } from '../shared/words.js';
@@ -11,14 +11,25 @@ import { b } from './booking-words.js';
 import { failureText } from './failed-refunds.js';
 import { o } from './order-words.js';
 import { isOwnMethod, methodName, t } from './report-words.js';
+import { t as reservationWords } from './reservation-words.js';
 
 /** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { HistoryEntryJson } from '@api/report/v1/report_service_pb.js' */
 
-/** @param {{ booking: BookingJson, entries?: HistoryEntryJson[] }} props */
+/** @typedef {BookingJson & Partial<import('./night.js').Night>} Subject a night, or the money of an order */
+
+/** A reservation has no records. @param {BookingJson} booking */
+function emptyText({ status, lines }) {
+  if (status === 'STATUS_RESERVED') return b.onlyReserved;
+  return status === 'STATUS_CANCELLED' && lines?.every(({ released }) => released)
+    ? reservationWords.cancelledUnpaid
+    : b.noHistory;
+}
+
+/** @param {{ booking: Subject, entries?: HistoryEntryJson[] }} props */
 export const History = ({ booking, entries = [] }) =>
   entries.length === 0
-    ? html`<${Empty} text=${booking.state === 'STATE_RESERVED' ? b.onlyReserved : b.noHistory} />`
+    ? html`<${Empty} text=${emptyText(booking)} />`
     : html`<ol class="history">${joinScans(entries.filter((entry) => !isInternal(entry, booking)))
         .toReversed()
         .map((entry) => html`<${Entry} booking=${booking} ...${entry} />`)}</ol>`;
@@ -43,8 +54,11 @@ function joinScans(entries) {
   return joined;
 }
 
-/** @param {HistoryEntryJson & { booking: BookingJson }} props */
-function Entry({ booking, record = {}, staff, holder, mailQueued }) {
+/** @param {HistoryEntryJson & { booking: Subject }} props */
+function Entry({ booking: night, record = {}, staff, holder, mailQueued }) {
+  /** @param {string} [name] */
+  const listed = (name) => night.bookings?.find((each) => each.name === name);
+  const booking = { ...(listed(record.booking) ?? night), places: night.places };
   const { type = '', lines = [], actor = '', event } = record;
   // What an order passes on to its bookings and gifts is among its items.
   const money = (record.money ?? []).filter(({ amount }) => type !== 'order' || nanos(amount) > 0);
@@ -100,7 +114,7 @@ function Entry({ booking, record = {}, staff, holder, mailQueued }) {
         <strong>${Reflect.get(types, type) ?? type.replaceAll('_', ' ')}</strong> ${mailQueued && html`<${Badge}>${b.mailQueued}<//>`}
         <p>${what.filter(Boolean).join(' · ')}</p>
         ${record.reason && html`<p>${type === 'refund_failed' ? failureText(record.reason) : html`<q><bdi>${record.reason}</bdi></q>`}</p>`}
-        ${record.exchangeBooking && html`<p><a href=${inArea(record.exchangeBooking)}>${linkText}</a></p>`}
+        ${record.exchangeBooking && !listed(record.exchangeBooking) && html`<p><a href=${inArea(record.exchangeBooking)}>${linkText}</a></p>`}
         <p class="hint">${facts.filter(Boolean).join(' · ')}</p>
       </div>
       ${amount && html`<span>${exactMoney(amount)}</span>`}

@@ -11,11 +11,12 @@ import { AmountField, useValues } from '../staff/fields.js';
 import { Card, Facts, Loaded } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
 import { exactMoney } from './amounts.js';
-import { BuyersReasonField, CreditDialog } from './booking-dialogs.js';
+import { BuyersReasonField } from './booking-dialogs.js';
 import { b } from './booking-words.js';
 import { loadHall } from './hall-places.js';
 import { ORDERS } from './order-parts.js';
 import { o } from './order-words.js';
+import { CreditDialog } from './return-dialogs.js';
 import { v } from './voucher-words.js';
 
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
@@ -35,7 +36,7 @@ export const leftOf = ({ amount, credited, voucher, returned }) =>
   returned || !voucher ? undefined : lower(difference(amount, credited), difference(voucher.balance, voucher.reserved));
 
 /** @param {Props & { gift?: Order_GiftJson }} props without a gift, it lowers the donation */
-export function LowerDialog({ order, gift, explainsRefund, onDone, onClose }) {
+export function LowerDialog({ order, buyer, gift, explainsRefund, onDone, onClose }) {
   const left = gift ? leftOf(gift) : donationOf(order);
   const { values, field } = useValues({
     amount: explainsRefund ? lower(left, order.unexplainedRefund) : left,
@@ -58,12 +59,12 @@ export function LowerDialog({ order, gift, explainsRefund, onDone, onClose }) {
     <${Confirm} isDanger label=${title} ...${{ title, text, action, onClose }} texts=${o.problems} disabled=${nanos(rest) < 0}>
       <${AmountField} label=${o.takeOff} required currency=${left?.currencyCode} ...${field('amount')} />
       <${Sums} rows=${[[o.before, exactMoney(left)], [o.after, exactMoney(rest)]]} />
-      <${BuyersReasonField} ...${field('reason')} />
+      <${BuyersReasonField} email=${buyer?.email} ...${field('reason')} />
     <//>`;
 }
 
 /** @param {Props} props */
-function ReturnedSinceDialog({ order: { name, unexplainedRefund }, onDone, onClose }) {
+function ReturnedSinceDialog({ order: { name, unexplainedRefund }, buyer, onDone, onClose }) {
   const { values, field } = useValues({ reason: '' });
   const once = useRequestId();
   const action = async () => {
@@ -73,7 +74,7 @@ function ReturnedSinceDialog({ order: { name, unexplainedRefund }, onDone, onClo
   return html`
     <${Confirm} title=${o.returnedSince} text=${o.returnedSinceText} label=${o.answer} ...${{ action, onClose }} texts=${o.problems}
       sums=${[[b.paidBack, exactMoney(unexplainedRefund)]]}>
-      <${BuyersReasonField} ...${field('reason')} />
+      <${BuyersReasonField} email=${buyer?.email} ...${field('reason')} />
     <//>`;
 }
 

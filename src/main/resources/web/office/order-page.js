@@ -6,11 +6,12 @@ import { lastOrder } from '../counter/till.js';
 import { t } from '../counter/words.js';
 import { offers } from '../shared/booking-status.js';
 import { html, useEffect } from '../shared/preact.js';
+import { seatRanges } from '../shared/seat-ranges.js';
 import { useLoaded, useStore } from '../shared/store.js';
-import { describeSeats, isFree } from '../shared/words.js';
+import { isFree } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { inArea, isAtCounter } from '../staff/area.js';
-import { Confirm, Dialog, useDialogs } from '../staff/dialog.js';
+import { Confirm, useDialogs } from '../staff/dialog.js';
 import { Badge, Card, Facts, Loaded, PageHeader } from '../staff/layout.js';
 import { houseZone, when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
@@ -21,7 +22,6 @@ import { BookingBadge } from './booking-parts.js';
 import { b } from './booking-words.js';
 import { BuyerCard } from './buyer-card.js';
 import { FailedRefund } from './failed-refunds.js';
-import { TermsDialog } from './invoice-dialogs.js';
 import { t as invoiceWords } from './invoice-words.js';
 import { LowerDialog, leftOf, RefundQuestion } from './order-credits.js';
 import { ORDERS, OrderBadge, VoucherRefunds } from './order-parts.js';
@@ -30,16 +30,18 @@ import { PurchaseMembers } from './purchase-members.js';
 import { REPORTS } from './report-parts.js';
 import { methodName } from './report-words.js';
 import { subscriptionPath } from './subscription-rows.js';
-import { Verbs } from './verbs.js';
+import { Verbs, WhichDialog } from './verbs.js';
 import { VoucherCode } from './voucher-parts.js';
 import { v } from './voucher-words.js';
 
+/** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { Order_GiftJson, OrderJson } from '@api/order/v1/order_service_pb.js' */
+/** @import { BookingHistoryJson } from '@api/report/v1/report_service_pb.js' */
 /** @import { DialogProps } from './booking-dialogs.js' */
-/** @import { Shown } from './booking-page.js' */
+/** @import { Link } from './verbs.js' */
 
-/** @typedef {Shown & { order: OrderJson, events: EventJson[] }} ShownOrder `booking` is the order's money */
+/** @typedef {BookingHistoryJson & { booking: BookingJson, order: OrderJson, events: EventJson[] }} ShownOrder `booking` is the order's money */
 /** @typedef {ShownOrder & { open: import('../staff/dialog.js').Open }} Part */
 
 /** @type {(name: string) => Promise<ShownOrder>} */
@@ -74,7 +76,6 @@ function Order({ shown, reload }) {
   const canSend = offers(order, 'ACTION_RESEND') && (buyer?.guest || buyer?.email);
   const more = [
     canSend && [b.resend, open(ResendDialog)],
-    order.balance?.invoiced && [invoiceWords.terms, open(TermsDialog, { booking: order })],
     offers(order, 'ACTION_CANCEL') && [o.cancel, open(CancelDialog)],
   ];
   /** Leads to the only tickets that allow an action, or asks which. @param {keyof typeof PATHS} action */
@@ -83,12 +84,15 @@ function Order({ shown, reload }) {
     return links.length > 1 ? open(WhichDialog, { links }) : links[0]?.href;
   };
   const { change } = useStore(lastOrder);
-  const valid = (order.parts ?? []).filter((part) => part.remainingTicketCount).map((part) => part.booking);
+  const parts = (order.parts ?? []).filter((part) => part.remainingTicketCount).map((part) => part.booking);
+  // The purchase also has the tickets that were added or exchanged since.
+  const members = (order.balance?.members ?? []).filter(({ ticketCount }) => ticketCount).map(({ name }) => name);
+  const valid = parts.length > 0 ? [...new Set([...parts, ...members])] : [];
   return html`
     <${PageHeader} title=${o.title(order.number)} badge=${html`<${OrderBadge} ...${order} />`} text=${when(order.createTime, houseZone())}
       back=${isAtCounter() && { href: '/counter', text: t.sell }}>
       <${Verbs} of=${order} ...${{ open, more }} change=${targetOf('ACTION_EXCHANGE_PAY_LATER')} giveBack=${targetOf('ACTION_TAKE_BACK')}
-        print=${valid.length > 0 && html`<${PrintButton} all=${valid} />`} />
+        print=${valid.length > 0 && html`<${PrintButton} all=${valid} hasPaper=${false} />`} />
     <//>
     <${BalanceBar} balance=${order.balance} />
     ${change && html`<${Card} title="${t.change}: ${exactMoney(change)}" />`}
@@ -98,7 +102,7 @@ function Order({ shown, reload }) {
     <div class="columns booking">
       <div class="stack">
         <${Card} title=${o.items}><${Items} ...${shown} open=${open} /><//>
-        <${PurchaseMembers} balance=${order.balance} own=${order.name} shown=${order.parts?.map((part) => part.booking)} />
+        <${PurchaseMembers} balance=${order.balance} shown=${[order.name, ...(order.parts ?? []).map((part) => part.booking)]} />
         <${Card} title=${b.history}><${History} booking=${booking} entries=${entries} /><//>
       </div>
       <div class="stack">
@@ -111,11 +115,9 @@ function Order({ shown, reload }) {
 
 /** For each verb, its page for a booking and the end of its address for a subscription. */
 const PATHS = {
-  ACTION_EXCHANGE_PAY_LATER: { ofBooking: (name = '') => `/counter/${name}/exchange`, ofSubscription: '/change' },
+  ACTION_EXCHANGE_PAY_LATER: { ofBooking: (name = '') => `/counter/${name}/exchange`, ofSubscription: '#change' },
   ACTION_TAKE_BACK: { ofBooking: (name = '') => `${inArea(name)}#return`, ofSubscription: '#decline' },
 };
-
-/** @typedef {{ href: string, text: string }} Link */
 
 /** Returns one link for each booking or subscription of the order that allows an action. @type {(action: keyof typeof PATHS, shown: ShownOrder) => Link[]} */
 function linksTo(action, { order: { parts = [] }, events }) {
@@ -135,10 +137,6 @@ function linksTo(action, { order: { parts = [] }, events }) {
   return [...links.values()];
 }
 
-/** @param {{ links: Link[], onClose: () => void }} props */
-const WhichDialog = ({ links, onClose }) =>
-  html`<${Dialog} title=${b.which} onClose=${onClose}>${links.map(({ href, text }) => html`<a href=${href}><bdi>${text}</bdi></a>`)}<//>`;
-
 /** @param {Part} props */
 function Items({ order, events, open }) {
   const { parts = [], gifts = [], donation, donationCredited } = order;
@@ -148,7 +146,7 @@ function Items({ order, events, open }) {
     <li>
       <div>
         <strong>${ticketCount} × <bdi>${events[i].displayName}</bdi></strong> ${status && status !== 'STATUS_CONFIRMED' && html`<${BookingBadge} booking=${{ status }} />`}
-        <p>${describeSeats(seats).join('; ')}</p>
+        <p>${seatRanges(seats).join('; ')}</p>
         <p>${when(events[i].startTime, events[i].timeZone)}${seriesDisplayName && ` · ${o.subscription(seriesDisplayName)}`}</p>
         ${(booking || reservation) && html`<a href=${inArea(booking || reservation)}>${t.showBooking}</a>`}
       </div>
@@ -208,7 +206,7 @@ function Money({ order }) {
         ]),
         ...taken.map(({ method, amount }) => [methodName(method, order.wayToPay), exactMoney(amount)]),
       ]} />
-      ${offers(order, 'ACTION_PRINT') && html`<${PrintLink} name=${order.name} label=${order.invoiceDueTime && invoiceWords.print} />`}
+      ${offers(order, 'ACTION_PRINT') && !order.balance?.invoiced && html`<${PrintLink} name=${order.name} />`}
     <//>`;
 }
 

@@ -1,4 +1,4 @@
-/** The bookings and orders that one balance covers, each with its show, date and state. */
+/** The further bookings and orders that a page's balance covers, each with its show, date and state. */
 
 import { ownWords } from '../shared/own-words.js';
 import { html } from '../shared/preact.js';
@@ -14,27 +14,24 @@ import { b } from './booking-words.js';
 /** @import { Column } from '../staff/table.js' */
 
 const t = ownWords({
-  en: { title: 'The whole purchase', text: 'The sums above cover all of this.', here: 'This page' },
-  de: { title: 'Der ganze Kauf', text: 'Die Beträge oben umfassen all dies.', here: 'Diese Seite' },
+  en: { title: 'Rest of the purchase', text: 'The sums above cover this too.' },
+  de: { title: 'Rest des Kaufs', text: 'Die Beträge oben umfassen auch dies.' },
 });
 
 /** @param {Member} member */
 const showOf = ({ name, eventDisplayName: displayName, startTime, timeZone = houseZone() }) =>
   !isOrder(name) && html`<${EventName} event=${{ displayName, startTime, timeZone }} />`;
 
-/**
- * Shows nothing if the page lists all members itself.
- *
- * @param {{ balance?: Balance, own?: string, shown?: (string | undefined)[] }} props `own` is the page's member, and `shown` are the others that it lists
- */
-export function PurchaseMembers({ balance: { members = [] } = {}, own, shown = [] }) {
-  if (members.every(({ name }) => name === own || shown.includes(name))) return null;
+/** @param {{ balance?: Balance, shown: (string | undefined)[] }} props `shown` are the members that the page has elsewhere */
+export function PurchaseMembers({ balance: { members = [] } = {}, shown }) {
+  const rest = members.filter(({ name }) => !shown.includes(name));
+  if (rest.length === 0) return null;
   /** @type {Column<Member>[]} */
   const columns = [
     {
       title: b.number,
       cell: (member) =>
-        html`${isOrder(member.name) ? titleOf(member) : html`<span class="booking-number">${member.number}</span>`}${member.name === own && html`<small>${t.here}</small>`}`,
+        isOrder(member.name) ? titleOf(member) : html`<span class="booking-number">${member.number}</span>`,
     },
     { title: b.event, cell: showOf },
     { title: b.tickets, kind: 'number', isMinor: true, cell: ({ ticketCount }) => ticketCount },
@@ -42,6 +39,6 @@ export function PurchaseMembers({ balance: { members = [] } = {}, own, shown = [
   ];
   return html`
     <${Card} title=${t.title} text=${t.text}>
-      <${Table} label=${t.title} rows=${members} columns=${columns} href=${(/** @type {Member} */ { name }) => (name === own ? undefined : inArea(name))} />
+      <${Table} label=${t.title} rows=${rest} columns=${columns} href=${(/** @type {Member} */ { name }) => inArea(name)} />
     <//>`;
 }

@@ -10,6 +10,7 @@ import { Icon } from '../staff/icons.js';
 import { Empty, Loaded, PageHeader } from '../staff/layout.js';
 import { Table } from '../staff/table.js';
 import { mayLeave } from '../staff/unsaved.js';
+import { exactMoney } from './amounts.js';
 import { bookingColumns, EventName, nameOf, PersonName } from './booking-parts.js';
 import { b } from './booking-words.js';
 import { useCustomerSearch } from './customer-field.js';
@@ -42,7 +43,9 @@ const isExact = ({ match }) => match !== 'MATCH_BUYER' && match !== 'MATCH_HOLDE
 
 /** @type {(readings: string[]) => Promise<SearchBookingsResponseJson & { exact?: string }>} `exact` names the only result of a number or code */
 async function find(readings) {
-  const answers = await Promise.all(readings.map((query) => api(REPORTS, 'SearchBookings', { query }, SCAN)));
+  const answers = await Promise.all(
+    readings.map((query) => api(REPORTS, 'SearchBookings', { query, wholeNight: true }, SCAN)),
+  );
   const found = answers.find(({ bookings }) => bookings?.some(isExact)) ?? answers[0] ?? {};
   const [only, ...others] = [
     ...(found.bookings ?? []).map(({ booking, match }) => ({ name: booking?.name, match })),
@@ -104,8 +107,13 @@ function Results({ query, bookings = [], orders, incomplete }) {
       title: b.event,
       cell: (row) => (row.dateCount ? subscriptionCell(row) : html`<${EventName} event=${row.event} />`),
     },
-    { title: b.tickets, kind: 'number', isMinor: true, cell: ({ booking }) => booking?.seats?.length ?? 0 },
-    total,
+    {
+      title: b.tickets,
+      kind: 'number',
+      isMinor: true,
+      cell: ({ booking, nightTicketCount }) => nightTicketCount ?? booking?.seats?.length ?? 0,
+    },
+    { ...total, cell: (row) => (row.nightTotal && !row.dateCount ? exactMoney(row.nightTotal) : total.cell(row)) },
     { ...badge, isMinor: true },
   ];
   return html`

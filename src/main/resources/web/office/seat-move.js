@@ -4,12 +4,13 @@ import { html, useEffect, useState } from '../shared/preact.js';
 import { Sale } from '../shared/sale.js';
 import { useLoaded } from '../shared/store.js';
 import { describeSeats, w } from '../shared/words.js';
-import { api, useRequestId } from '../staff/api.js';
+import { api } from '../staff/api.js';
 import { Dialog } from '../staff/dialog.js';
 import { Form } from '../staff/fields.js';
 import { Loaded } from '../staff/layout.js';
 import { TicketChoice, unusedSeats } from './booking-dialogs.js';
 import { b } from './booking-words.js';
+import { useNightAct } from './night.js';
 import { PlanView } from './plan-view.js';
 
 /** @import { HallMap } from '../shared/hall.js' */
@@ -18,16 +19,16 @@ import { PlanView } from './plan-view.js';
 /** @param {DialogProps} props */
 export function MoveDialog(props) {
   const loaded = useLoaded(() => new Sale(props.event?.name ?? '').ready, []);
+  const act = useNightAct(props);
   useEffect(() => () => loaded.value?.close(), [loaded.value]);
   return html`
-    <${Dialog} isWide title=${b.moveTitle} onClose=${props.onClose}>
-      <${Loaded} state=${loaded}>${(/** @type {Sale} */ sale) => html`<${MoveForm} sale=${sale} ...${props} />`}<//>
+    <${Dialog} isWide title=${b.moveTitle} onClose=${act.onClose}>
+      <${Loaded} state=${loaded}>${(/** @type {Sale} */ sale) => html`<${MoveForm} sale=${sale} ...${props} ...${act} />`}<//>
     <//>`;
 }
 
-/** @param {DialogProps & { sale: Sale }} props */
-function MoveForm({ sale, booking, onDone, onClose }) {
-  const once = useRequestId();
+/** @param {DialogProps & ReturnType<typeof useNightAct> & { sale: Sale }} props */
+function MoveForm({ sale, booking, run, brokenOff, onDone, onClose }) {
   const [seats, setSeats] = useState(unusedSeats(booking));
   const [picked, setPicked] = useState(/** @type {number[]} */ ([]));
   const [, setVersion] = useState(0);
@@ -52,20 +53,22 @@ function MoveForm({ sale, booking, onDone, onClose }) {
     return `→ ${place ? describeSeats([place])[0] : b.chooseSeat}`;
   };
   const action = async () => {
-    const request = { name: booking.name, seats, newSeats: chosen.map((seat) => sale.seatName(seat)) };
-    await once(request, (sent) => api('exchange.ExchangeService', 'MoveTicket', sent));
+    const request = { seats, newSeats: chosen.map((seat) => sale.seatName(seat)) };
+    await run(request, (sent) => api('exchange.ExchangeService', 'MoveTicket', sent));
     onDone(b.moved);
   };
+  const fields = html`
+    <div class="seat-move">
+      <${TicketChoice} booking=${booking} seats=${unusedSeats(booking)} value=${seats} onChange=${setSeats} hint=${target} />
+      <${PlanView} plan=${sale.plan} legend=${sale.prices.map(({ categories }) => categories.join(', '))} onChoose=${choose}
+        onUpdate=${update} stateOf=${(/** @type {number} */ seat) => (sale.isFree(seat) ? '' : w.notFree)}>
+        <li><i class="swatch booked"></i><span>${w.notFree}</span></li>
+      <//>
+    </div>
+    <p class="hint">${b.moveText}</p>`;
   return html`
     <${Form} label=${b.move} action=${action} disabled=${seats.length === 0 || chosen.length < seats.length}
       onCancel=${onClose} texts=${b.problems}>
-      <${TicketChoice} booking=${booking} seats=${unusedSeats(booking)} value=${seats} onChange=${setSeats} hint=${target} />
-      <div class="seat-move">
-        <${PlanView} plan=${sale.plan} legend=${sale.prices.map(({ categories }) => categories.join(', '))} onChoose=${choose}
-          onUpdate=${update} stateOf=${(/** @type {number} */ seat) => (sale.isFree(seat) ? '' : w.notFree)}>
-          <li><i class="swatch booked"></i><span>${w.notFree}</span></li>
-        <//>
-      </div>
-      <p class="hint">${b.moveText}</p>
+      ${brokenOff ?? fields}
     <//>`;
 }

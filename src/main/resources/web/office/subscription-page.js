@@ -27,7 +27,7 @@ import { PurchaseMembers } from './purchase-members.js';
 import { REPORTS } from './report-parts.js';
 import { eventOf, subscriptionPath } from './subscription-rows.js';
 import { t } from './subscription-words.js';
-import { Verbs } from './verbs.js';
+import { Verbs, WhichDialog } from './verbs.js';
 
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { Subscription_TicketJson, SubscriptionJson } from '@api/order/v1/series_service_pb.js' */
@@ -111,20 +111,23 @@ function Subscription({ reload, ...shown }) {
   const booking = late ||
     first || { name, state: balance?.standing === 'STANDING_RESERVED' ? 'STATE_RESERVED' : undefined };
   const { arrival, open, dialog } = useDialogs({ ...shown, booking, purchases, isSubscription: !late }, reload, {
+    '#change': mayChange && ChangeDialog,
     '#decline': mayDecline && DeclineDialog,
   });
   const print = reserved ? { booking: first } : { all: bookings.map((each) => each.name) };
   const isReplaced = arrival === '#changed' && first && mayChange && !reserved;
   const payingOrder = bookings.find(({ counter }) => counter?.payingOrder)?.counter?.payingOrder;
+  // The balance of a subscription may cover several purchases, and does not say whether they have an invoice.
+  const isInvoiced = balance?.standing === 'STANDING_TO_PAY' || bookings.some((each) => each.balance?.invoiced);
   const customer = html`<bdi>${nameOf(buyer)}</bdi>`;
   const dated = (subscription.dates ?? []).flatMap((date) => date.bookings ?? []).map((each) => each.name);
   const orders = purchases.filter(isOrder).map((order) => html`<p><a href=${inArea(order)}>${o.show}</a></p>`);
   return html`
     <${PageHeader} title=${t.title(subscription.displayName)} badge=${html`${!first && html`<${Badge}>${Reflect.get(t.states, state)}<//>`}<${StandingBadge} balance=${state === 'STATE_LAPSED' && !balance?.toSettle ? undefined : balance} />`}
       back=${isAtCounter() && { href: '/counter/bookings', text: counterWords.bookings }}>
-      <${Verbs} of=${subscription} open=${open} change=${mayChange && `${subscriptionPath(name)}/change`} giveBack=${mayDecline && open(DeclineDialog)} giveBackLabel=${t.decline}
+      <${Verbs} of=${subscription} ...${{ open, isInvoiced }} change=${mayChange && (nightsOf(shown).length > 0 ? open(ChangeDialog) : seatsPath(name))} giveBack=${mayDecline && open(DeclineDialog)} giveBackLabel=${t.decline}
         more=${[canGiveNotice && [notice ? t.withdrawNotice : t.giveNotice, open(NoticeDialog)]]}
-        print=${offers(subscription, 'ACTION_PRINT') && !isReplaced && html`<${PrintButton} ...${print} />`} />
+        print=${offers(subscription, 'ACTION_PRINT') && !isReplaced && html`<${PrintButton} ...${print} hasPaper=${false} />`} />
     <//>
     <div class="stack subscription-page">
       <${BalanceBar} balance=${balance} />
@@ -151,6 +154,27 @@ function Subscription({ reload, ...shown }) {
       <${PurchaseMembers} balance=${balance} shown=${[...purchases.filter(isOrder), ...dated]} />
     </div>
     ${dialog}`;
+}
+
+/** @param {string} name of any of the subscription's bookings */
+const seatsPath = (name) => `${subscriptionPath(name)}/change`;
+
+/** Returns a link for each night to come, and for each cancelled one that can be made up for. @param {Held} held */
+function nightsOf({ subscription: { bookings = [], dates = [] }, allEvents }) {
+  const cancelled = dates.flatMap((date) => date.bookings ?? []).filter(({ canMakeUp }) => canMakeUp);
+  return allEvents.flatMap(({ name, displayName, startTime, timeZone }) => {
+    const booking = [...bookings, ...cancelled].find((each) => eventOf(each) === name);
+    if (!booking) return [];
+    const href = `/counter/${booking.name}/${booking.status === 'STATUS_RESERVED' ? 'change' : 'exchange'}`;
+    const night = `${displayName} · ${when(startTime, timeZone)}`;
+    return { href, text: 'canMakeUp' in booking ? t.makeUpFor(night) : night };
+  });
+}
+
+/** @param {Held & { onClose: () => void }} props */
+function ChangeDialog({ onClose, ...held }) {
+  const links = [{ href: seatsPath(held.name), text: t.everyDate }, ...nightsOf(held)];
+  return html`<${WhichDialog} title=${t.whatChanges} ...${{ links, onClose }} />`;
 }
 
 /** @param {Held & { reload: () => void, onDone: (text: string) => void, onClose: () => void }} props */

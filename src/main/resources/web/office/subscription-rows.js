@@ -102,7 +102,7 @@ export function subscriptionActions(rows) {
       isMinor: true,
       cell: (row) =>
         isOpen(row) &&
-        html`<a href="${rowPath(row)}/change">${t.change}</a> <a href="${rowPath(row)}#decline">${t.decline}</a>`,
+        html`<a href="${rowPath(row)}#change">${t.change}</a> <a href="${rowPath(row)}#decline">${t.decline}</a>`,
     }
   );
 }

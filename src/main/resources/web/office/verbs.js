@@ -1,13 +1,16 @@
-/** The few verbs at the top of a booking, an order and a subscription: Change, Return, Settle, Print and one menu. */
+/** The few verbs at the top of a booking, an order and a subscription: Change, Return, Settle, Print, Invoice and one menu. */
 
 import { MethodDialog } from '../counter/corrections.js';
 import { SettleDialog } from '../counter/settle.js';
 import { t } from '../counter/words.js';
 import { offers } from '../shared/booking-status.js';
 import { html, useLayoutEffect, useRef } from '../shared/preact.js';
+import { Dialog } from '../staff/dialog.js';
 import { useFirstControl } from '../staff/first-control.js';
 import { BadDebtDialog } from './booking-dialogs.js';
 import { b } from './booking-words.js';
+import { t as invoiceWords } from './invoice-words.js';
+import { InvoiceDialog } from './purchase-invoice.js';
 
 /** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { Open } from '../staff/dialog.js' */
@@ -15,6 +18,7 @@ import { b } from './booking-words.js';
 
 /** @typedef {string | (() => void)} Target a page's address, or what opens a dialog */
 /** @typedef {[label: string, onClick: () => void, key?: string]} Item */
+/** @typedef {{ href: string, text: string }} Link */
 
 /** @param {{ label: string, to?: Target | false }} props */
 function Verb({ label, to }) {
@@ -32,31 +36,49 @@ function MainVerb({ label, ...button }) {
 
 /**
  * @param {object} props
- * @param {Pick<BookingJson, 'actions'>} props.of
+ * @param {Pick<BookingJson, 'actions' | 'balance'>} props.of
  * @param {Open} props.open
  * @param {Target | false} props.change
  * @param {Target | false} props.giveBack
  * @param {string} [props.giveBackLabel]
  * @param {Content} props.print
- * @param {(Item | false | undefined)[]} [props.more] the menu has these before the actions of the purchase
+ * @param {boolean} [props.isInvoiced]
+ * @param {(Item | false | undefined)[]} [props.more] the menu's first group
+ * @param {(Item | false | undefined)[]} [props.money] the menu's second group has these before the actions of the purchase
  */
-export function Verbs({ of, open, change, giveBack, giveBackLabel = b.giveBack, print, more = [] }) {
-  const items = [
-    ...more,
+export function Verbs({
+  of,
+  open,
+  change,
+  giveBack,
+  giveBackLabel = b.giveBack,
+  print,
+  isInvoiced = of.balance?.invoiced,
+  more = [],
+  money = [],
+}) {
+  const ofMoney = [
+    ...money,
     offers(of, 'ACTION_CORRECT_PURCHASE') && [t.correctMethod, open(MethodDialog)],
     offers(of, 'ACTION_FURTHER_TRANSFER') && [t.furtherTransfer, open(SettleDialog, { isFurther: true })],
     offers(of, 'ACTION_WRITE_OFF_INVOICE') && [b.badDebt, open(BadDebtDialog)],
-  ].filter(Boolean);
+  ];
+  const groups = [more, ofMoney].map((items) => items.filter(Boolean)).filter((items) => items.length > 0);
   return html`
     <${Verb} label=${b.change} to=${change} />
     <${Verb} label=${giveBackLabel} to=${giveBack} />
     ${offers(of, 'ACTION_SETTLE') && html`<${MainVerb} label=${t.settle} name="settle" onClick=${open(SettleDialog)} />`}
     ${print}
-    ${items.length > 0 && html`<${Menu} items=${items} />`}`;
+    <${Verb} label=${invoiceWords.invoice} to=${isInvoiced && open(InvoiceDialog)} />
+    ${groups.length > 0 && html`<${Menu} groups=${groups} />`}`;
 }
 
-/** An item's key also works while the menu is closed. @param {{ items: Item[] }} props */
-function Menu({ items }) {
+/** Asks which tickets a verb is for. @param {{ title?: string, links: Link[], onClose: () => void }} props */
+export const WhichDialog = ({ title = b.which, links, onClose }) =>
+  html`<${Dialog} ...${{ title, onClose }}>${links.map(({ href, text }) => html`<a href=${href}><bdi>${text}</bdi></a>`)}<//>`;
+
+/** An item's key also works while the menu is closed. @param {{ groups: Item[][] }} props */
+function Menu({ groups }) {
   const menu = useRef(/** @type {HTMLDetailsElement | null} */ (null));
   const close = () => {
     menu.current?.removeAttribute('open');
@@ -78,9 +100,12 @@ function Menu({ items }) {
     close();
     action();
   };
+  /** @param {Item} item */
+  const button = ([label, action, key]) =>
+    html`<button aria-keyshortcuts=${key} onClick=${choose(action)}>${label}${key && html`<kbd aria-hidden="true">${key}</kbd>`}</button>`;
   return html`
     <details class="verb-menu" ref=${menu} onKeyDown=${(/** @type {KeyboardEvent} */ { key }) => key === 'Escape' && close()}>
       <summary class="button quiet">${b.more}</summary>
-      <div>${items.map(([label, action, key]) => html`<button aria-keyshortcuts=${key} onClick=${choose(action)}>${label}${key && html`<kbd aria-hidden="true">${key}</kbd>`}</button>`)}</div>
+      <div>${groups.map((items, i) => html`${i > 0 && html`<hr />`}${items.map(button)}`)}</div>
     </details>`;
 }
