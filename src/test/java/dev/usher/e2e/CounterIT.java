@@ -130,8 +130,9 @@ class CounterIT {
     counter.page.getByText("Show booking").click();
     assertThat(counter.page.locator("tbody").first())
         .containsText(Pattern.compile("row A, seat [57]"));
-    assertThat(counter.page.getByLabel("The whole purchase").locator("tbody tr"))
-        .containsText(new String[] {"Exchanged", "Exchanged", "3 May 2042", "This page"});
+    assertThat(counter.page.getByLabel("Rest of the purchase").locator("tbody .badge"))
+        .hasText(new String[] {"Exchanged", "Exchanged"});
+    assertThat(TestPdfs.qrCodes(counter.print())).hasSize(2);
     findBarriers(counter.page);
     counter.beginExchange("events/exchange", 1);
     assertThat(counter.confirmExchange()).contains("Further tickets of this purchase");
@@ -448,7 +449,7 @@ class CounterIT {
     counter.page.locator("[name=buyerPostalAddress]").fill("Ephesus");
     counter.page.locator("dialog[open] .sums").getByText("€36.00").waitFor();
     counter.page.locator("dialog[open] .primary").click();
-    counter.button("Print the invoice").waitFor();
+    new BrowserOffice(counter.page).button("Invoice").waitFor();
 
     var layout = fixture.cluster().layout();
     var office =
@@ -645,7 +646,7 @@ class CounterIT {
     page.locator("main:has(.booking)").getByText("Orgon").first().waitFor();
 
     var day = LocalDate.now(ZoneOffset.UTC).plusDays(40);
-    clerk.more("Due date and order number");
+    clerk.button("Invoice").click();
     page.locator("[name=payByTime]").fill(day.toString());
     page.locator("[name=buyerOrderNumber]").fill("PO-17");
     clerk.confirm("Save");

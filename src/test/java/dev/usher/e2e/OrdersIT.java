@@ -555,6 +555,8 @@ class OrdersIT {
       var row = page.locator("tr", new Page.LocatorOptions().setHasText("Wilma Whole"));
       PlaywrightAssertions.assertThat(row).containsText("Subscription: Whole2 dates");
       row.getByText("Change").click();
+      PlaywrightAssertions.assertThat(page.locator("dialog a")).hasCount(3);
+      page.getByText("All dates: seats").click();
       assertThat(chooseBest(page, "circle")).contains("€60.00", "€40.00", "stay reserved");
       page.locator("dialog .primary").click();
       page.locator(".subscription-page").getByText("row b, seat 1 · Senior").waitFor();
@@ -580,7 +582,8 @@ class OrdersIT {
       page.locator("dialog .primary:enabled").click();
       page.getByText("Show booking").first().click();
       page.locator("p > a[href$='/subscription']").click();
-      page.locator(".page-header a[href$='/subscription/change']").click();
+      click(page, "Change");
+      page.getByText("All dates: seats").click();
       assertThat(chooseBest(page, "stalls")).contains("Surcharge", "€20.00", "gets new tickets");
       click(page, "Pay later");
       page.locator("dialog .primary").click();
