@@ -17,8 +17,9 @@ export function listenToGestures(element, handlers) {
   let pressed = null;
   let sweepStart = null;
   let lastTap = null;
+  let hasTapped = false;
   const on = (type, handler) =>
-    element.addEventListener(type, handler, { signal: end.signal, passive: type !== 'wheel' });
+    element.addEventListener(type, handler, { signal: end.signal, passive: type !== 'wheel' && type !== 'touchend' });
   const near = (one, other, distance) => Math.hypot(one.x - other.x, one.y - other.y) < distance;
 
   on('pointerdown', (event) => {
@@ -54,6 +55,7 @@ export function listenToGestures(element, handlers) {
     pointers.delete(event.pointerId);
     if (sweepStart && !pressed) handlers.sweep(sweepStart, { x: event.offsetX, y: event.offsetY }, true);
     sweepStart = null;
+    hasTapped = Boolean(pressed);
     if (!pressed) return;
     const isDouble =
       lastTap !== null && event.timeStamp - lastTap.time < DOUBLE_TAP_MS && near(pressed, lastTap, 3 * TAP_DISTANCE);
@@ -62,7 +64,14 @@ export function listenToGestures(element, handlers) {
     pressed = null;
   });
 
+  // A browser follows a finger's tap with a click on whatever stands there by then, such as a button that the tap has shown.
+  on('touchend', (event) => {
+    if (hasTapped && event.cancelable) event.preventDefault();
+    hasTapped = false;
+  });
+
   on('pointercancel', (event) => {
+    hasTapped = false;
     pointers.delete(event.pointerId);
     pressed = null;
   });

@@ -1,5 +1,6 @@
 /** The map with its tools, floors and the facts of the seat that is pointed at, and its legend. */
 import { html, useEffect, useLayoutEffect, useMemo, useRef, useState } from './preact.js';
+import { scrollClearOfChoice } from './clear-of-choice.js';
 import { HallMap } from './hall.js';
 import { t } from './map-words.js';
 import { announce } from './parts.js';
@@ -12,6 +13,7 @@ export function HallView({ sale, chosen, standing, own, focus, onlyAccessible, o
   const canvas = useRef(null);
   const hall = useRef(null);
   const latest = useRef(null);
+  const tapped = useRef(-1);
   latest.current = { onToggle, onAddPlace, standing, forStaff };
   const [pointed, setPointed] = useState(null);
   const [floor, setFloor] = useState(0);
@@ -26,7 +28,10 @@ export function HallView({ sale, chosen, standing, own, focus, onlyAccessible, o
         latest.current.standing[areaId] ? `✓ ${latest.current.standing[areaId]} × ${translated(displayName)}` : translated(displayName),
         `${format(sale.price(seats[0]))} · ${t.placesLeft(sale.freeCount(seats))}`,
       ],
-      onChoose: (seat) => latest.current.onToggle(seat),
+      onChoose: (seat) => {
+        tapped.current = seat;
+        latest.current.onToggle(seat);
+      },
       onChooseArea: (area) => latest.current.onAddPlace(area),
       onSweep: forStaff && ((seats) => latest.current.forStaff.onSweep(seats)),
       onDrawSeats: forStaff && ((...all) => latest.current.forStaff.drawSigns(...all)),
@@ -41,6 +46,10 @@ export function HallView({ sale, chosen, standing, own, focus, onlyAccessible, o
     };
   }, [sale]);
   useLayoutEffect(() => hall.current.select(chosen), [chosen, standing, forStaff]);
+  useLayoutEffect(() => {
+    if (chosen.includes(tapped.current)) scrollClearOfChoice(canvas.current, hall.current.place(tapped.current));
+    tapped.current = -1;
+  }, [chosen.length]);
   useLayoutEffect(() => hall.current.markOwn([...own.keys()]), [own]);
   useLayoutEffect(() => hall.current.showOnlyAccessible(onlyAccessible), [onlyAccessible]);
   useLayoutEffect(() => {

@@ -495,12 +495,12 @@ export class HallMap {
     const distance = this.plan.pitch * this.#view.scale;
     const at = { x: (x - this.#view.x) / this.#view.scale, y: (y - this.#view.y) / this.#view.scale };
     const area = seat < 0 && this.#floor === 0 && this.plan.areas.find(({ outline }) => contains(outline, at));
+    const isTooSmall = distance < (isTouch ? FINGER_FROM : LETTERS_FROM / 2);
     if (area) {
       this.#options.onChooseArea?.(area);
-    } else if (seat >= 0 && distance >= (isTouch ? FINGER_FROM : LETTERS_FROM / 2)) {
+    } else if (seat >= 0 && !isTooSmall) {
       this.#options.onChoose?.(seat);
-    } else if (seat >= 0 || isDouble) {
-      // The seats are too small to be hit: come nearer.
+    } else if (isTooSmall || isDouble) {
       this.zoom(Math.max(2, (FINGER_FROM * 1.4) / distance), x, y);
     }
   }

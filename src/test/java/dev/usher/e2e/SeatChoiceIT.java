@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.util.Timestamps;
 import com.google.type.Money;
+import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.Cookie;
+import com.microsoft.playwright.options.ReducedMotion;
 import com.microsoft.playwright.options.WaitForSelectorState;
 import dev.usher.api.catalog.v1.CatalogServiceGrpc;
 import dev.usher.api.catalog.v1.CreateEventRequest;
@@ -32,14 +34,16 @@ class SeatChoiceIT {
       Map.of(
           "Stalls", 60, "Circle", 45, "Balcony", 30, "Wheelchair", 25, "Companion", 0, "Yard", 10);
 
-  /** Collects the texts that are written on the map. */
+  /** Collects the texts that are written on the map with their last places, and all clicks. */
   private static final String RECORD_TEXTS =
       """
-      window.written = [];
+      Object.assign(window, { written: [], places: {}, clicks: [] });
+      addEventListener('click', ({ target }) => clicks.push(target.tagName), true);
       const { fillText } = CanvasRenderingContext2D.prototype;
       CanvasRenderingContext2D.prototype.fillText = function (text, x, y, ...rest) {
         const { isConnected, clientWidth, clientHeight } = this.canvas;
         if (isConnected && x >= 0 && y >= 0 && x <= clientWidth && y <= clientHeight) written.push(text);
+        if (isConnected) places[text] = { x, y };
         fillText.call(this, text, x, y, ...rest);
       };
       """;
@@ -103,9 +107,11 @@ class SeatChoiceIT {
   }
 
   @Test
-  void threeOffersFollowTheWishAndTheMapKeepsItsSigns(EndToEndFixture fixture) throws IOException {
+  void aTapChoosesOneSeatAndThreeOffersFollowTheWish(EndToEndFixture fixture) throws IOException {
     var event = publish(fixture, theatre("offers"));
-    try (var buyer = new BrowserBuyer(fixture)) {
+    var options =
+        new Browser.NewContextOptions().setHasTouch(true).setReducedMotion(ReducedMotion.REDUCE);
+    try (var buyer = new BrowserBuyer(fixture, options)) {
       buyer.window.addInitScript(RECORD_TEXTS);
       var tab = buyer.openTab(event);
       tab.locator("canvas").waitFor();
@@ -123,6 +129,7 @@ class SeatChoiceIT {
           .containsExactly("at any price", "up to €45", "up to €30");
       assertThat(tab.locator(".wish select").boundingBox().height)
           .isEqualTo(tab.locator(".stepper").boundingBox().height);
+      tapALabelAndThenASeatAtTheFootOfTheScreen(tab);
 
       click(tab, "Find the best seats");
       tab.getByText("Reserve 2 seats · €120").waitFor();
@@ -190,6 +197,39 @@ class SeatChoiceIT {
       buyer.openTab(event).getByText("1 place left").waitFor();
       assertThat(buyer.scriptErrors).isEmpty();
     }
+  }
+
+  /** Leaves the page as it was. */
+  private static void tapALabelAndThenASeatAtTheFootOfTheScreen(Page tab) {
+    var canvas = tab.locator("canvas");
+    var label = (Map<?, ?>) tab.evaluate("places.Stage");
+    canvas.tap(
+        new Locator.TapOptions()
+            .setPosition(
+                ((Number) label.get("x")).doubleValue(), ((Number) label.get("y")).doubleValue()));
+    awaitOnMap(tab, "A", "B");
+
+    double foot = tab.viewportSize().height - 35;
+    tab.evaluate("(by) => scrollBy(0, by)", canvas.boundingBox().y + 150 - foot);
+    double x = 100;
+    double y = foot;
+    for (int step = 0; !tab.locator(".seat-facts").isVisible() && step < 100; step++) {
+      x += 2;
+      y = foot - step % 20;
+      tab.mouse().move(x, y);
+    }
+    double onMap = y - canvas.boundingBox().y;
+    tab.touchscreen().tap(x, y);
+    tab.getByText("Reserve 1 seat").waitFor();
+
+    double row = canvas.boundingBox().y + onMap;
+    assertThat(row).isLessThan(tab.locator(".choice").boundingBox().y);
+    tab.locator(".choice .remove").tap();
+    awaitGone(tab.locator(".choice"));
+    assertThat(tab.evaluate("clicks"))
+        .as("only the last tap is a click")
+        .isEqualTo(List.of("BUTTON"));
+    tab.reload();
   }
 
   private static void awaitOnMap(Page tab, String... texts) {
