@@ -12,7 +12,7 @@ import { listSeries } from '../shared/series.js';
 import { askForLogin, user } from '../shared/session.js';
 import { isScriptError } from '../shared/rpc.js';
 import { useLoaded, useStore } from '../shared/store.js';
-import { isPast } from './ticket.js';
+import { costOfTickets, isPast } from './ticket.js';
 import { t } from './ticket-words.js';
 import { Lazy } from '../shared/page-loader.js';
 import { dayOfMonth, monthName, price, translated, w, weekday, zonedClock } from '../shared/words.js';
@@ -141,7 +141,7 @@ function BookingLink(row) {
       </span>
       <span class="price">
         ${endOf(row) ?? progressOf(booking)}
-        <small>${booking.received ? t.received : price(booking.total)}</small>
+        <small>${booking.received ? t.received : !endOf(row) && price(costOfTickets(booking))}</small>
       </span>
     </a>`;
 }

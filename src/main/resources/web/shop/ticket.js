@@ -7,6 +7,7 @@ import { site, siteName } from '../shared/site.js';
 import {
   clock,
   dateAndTime,
+  difference,
   isFree,
   list,
   money,
@@ -19,7 +20,7 @@ import {
 } from '../shared/words.js';
 import { t } from './ticket-words.js';
 
-/** @import { TicketJson, TicketPriceJson } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { BookingJson, TicketJson, TicketPriceJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { EventJson, ReturnTermsJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { BookingCopy } from '../shared/kept-bookings.js' */
 /** @import { Money } from '../shared/words.js' */
@@ -148,3 +149,9 @@ export function Ticket({ copy, ticket }) {
       </div>
     </article>`;
 }
+
+/** Returns what the tickets cost that a booking still has. @param {BookingJson} booking */
+export const costOfTickets = ({ lines, total }) =>
+  lines
+    ? sum(lines.flatMap(({ sold, credited, returned }) => (returned ? [] : difference(sold?.price, credited))))
+    : total;

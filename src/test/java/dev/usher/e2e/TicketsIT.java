@@ -39,6 +39,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -148,6 +149,8 @@ class TicketsIT {
     assertThat(tab.getByText("Return this ticket")).hasCount(1);
     assertThat(tab.getByText("Cancel this booking")).hasCount(0);
     assertFits(tab);
+    tab.navigate(site() + "/bookings");
+    assertThat(tab.locator(".programme .price")).hasText(Pattern.compile("2 tickets\\s*€90"));
 
     tab.navigate(site() + link.substring(0, link.length() - 5));
     tab.getByText("This link does not work").waitFor();
