@@ -60,6 +60,9 @@ export const t = ownWords({
     reset: 'Choose a new password',
     resetText: 'You are then logged in here, and logged out on all other devices.',
     resetDone: 'Your new password is set',
+    resetUnanswered: 'Your new password is probably set',
+    resetUnansweredText:
+      'Our answer did not reach you. Log in with the new password. If that fails, ask for a new link there.',
     newLink: 'Get a new link',
   },
   de: {
@@ -121,6 +124,9 @@ export const t = ownWords({
     reset: 'Neues Passwort wählen',
     resetText: 'Danach sind Sie hier angemeldet und auf allen anderen Geräten abgemeldet.',
     resetDone: 'Ihr neues Passwort gilt',
+    resetUnanswered: 'Ihr neues Passwort gilt wahrscheinlich schon',
+    resetUnansweredText:
+      'Unsere Antwort hat Sie nicht erreicht. Melden Sie sich mit dem neuen Passwort an. Gelingt das nicht, fordern Sie dort einen neuen Link an.',
     newLink: 'Neuen Link anfordern',
   },
 });

@@ -1,7 +1,8 @@
 /** The pages that ask for a mailed link, or open one. A link's token follows the `#`, so it reaches no log. */
 import { Field } from '../shared/field.js';
 import { Title } from '../shared/parts.js';
-import { html, useEffect, useState } from '../shared/preact.js';
+import { html, useEffect, useRef, useState } from '../shared/preact.js';
+import { navigate } from '../shared/router.js';
 import { CallError, call } from '../shared/rpc.js';
 import { askForLogin, setUser } from '../shared/session.js';
 import { language, w } from '../shared/words.js';
@@ -59,18 +60,31 @@ export function ResetPage() {
 /** @param {{ token: string }} props */
 function Reset({ token }) {
   const [step, setStep] = useState(token ? 'password' : 'badLink');
+  // The link works once, so an attempt whose answer was lost may have used it up.
+  const mayBeSet = useRef(false);
+  const onRetry = () => {
+    mayBeSet.current = true;
+  };
   const recover = async (/** @type {Record<string, string>} */ { newPassword, totpCode }) => {
     try {
-      setUser((await call(AUTH, 'RecoverAccount', { token, newPassword, totpCode })).user ?? null);
+      setUser((await call(AUTH, 'RecoverAccount', { token, newPassword, totpCode }, { onRetry })).user ?? null);
       setStep('done');
     } catch (error) {
-      if (isBadLink(error)) setStep('badLink');
+      if (error instanceof CallError && error.code === 'unavailable') onRetry();
+      if (isBadLink(error)) setStep(mayBeSet.current ? 'unanswered' : 'badLink');
       if (error instanceof CallError && error.reason === 'TOTP_CODE_REQUIRED') setStep('code');
       throw error;
     }
   };
   if (step === 'done') {
     return html`<${Notice} title=${t.resetDone}><a class="button primary" href="/bookings">${w.myTickets}</a><//>`;
+  }
+  if (step === 'unanswered') {
+    const logIn = async () => (await askForLogin()) && navigate('/bookings');
+    return html`
+      <${Notice} title=${t.resetUnanswered} text=${t.resetUnansweredText}>
+        <button class="primary" onClick=${logIn}>${w.logIn}</button>
+      <//>`;
   }
   if (step === 'badLink') {
     return html`

@@ -13,6 +13,7 @@ import com.google.protobuf.util.Timestamps;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import dev.usher.api.auth.v1.AuthServiceGrpc;
@@ -373,6 +374,12 @@ class GuestIT {
     tab.getByLabel("New password").fill(PASSWORD);
     click(tab, "Save");
     tab.getByText("This link does not work").waitFor();
+    // The page cannot know whether an attempt without an answer has used the link.
+    tab.reload();
+    tab.route("**/RecoverAccount", Route::abort, new Page.RouteOptions().setTimes(1));
+    tab.getByLabel("New password").fill(NEW_PASSWORD);
+    click(tab, "Save");
+    tab.getByText("Your new password is probably set").waitFor();
 
     tab.navigate(site() + "/" + fixture.event());
     reserve(tab);
