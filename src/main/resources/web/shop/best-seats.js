@@ -12,11 +12,10 @@ import { load } from '../shared/load.js';
 import { call } from '../shared/rpc.js';
 import { describeSeats, isFree, money, price, sum, w } from '../shared/words.js';
 import { priceWith } from './promo-code.js';
+import { SeatStepper } from './seat-stepper.js';
 
 const words = ownWords({
   en: {
-    fewer: 'One seat less',
-    more: 'One seat more',
     highestPrice: 'Highest price for a seat',
     anyPrice: 'at any price',
     upTo: (price) => `up to ${price}`,
@@ -29,8 +28,6 @@ const words = ownWords({
       'There is no free wheelchair space with enough seats beside it at this price. Try fewer seats, or ask the box office.',
   },
   de: {
-    fewer: 'Ein Platz weniger',
-    more: 'Ein Platz mehr',
     highestPrice: 'Höchster Preis für einen Platz',
     anyPrice: 'zu jedem Preis',
     upTo: (price) => `bis ${price}`,
@@ -164,14 +161,7 @@ export function BestSeats({ sale, limit, chosen, isQuiet, promo, follows, onFoun
 
   return html`
     <form class="wish" onSubmit=${submit}>
-      <div class="stepper" role="group" aria-label=${w.howMany}>
-        <button type="button" aria-label=${words.fewer} disabled=${count <= 1} onClick=${() => change({ count: count - 1 })}>
-          −
-        </button>
-        <output aria-live="polite">${w.seatCount(count)}</output>
-        <button type="button" aria-label=${words.more} disabled=${count >= limit}
-          onClick=${() => change({ count: count + 1 })}>+</button>
-      </div>
+      <${SeatStepper} count=${count} limit=${limit} onChange=${change} />
       ${
         prices.length > 1 &&
         html`

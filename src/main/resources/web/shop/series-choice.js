@@ -11,6 +11,7 @@ import { user } from '../shared/session.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { dateAndTime, describeSeats, price, shortDate, sum, translated, w } from '../shared/words.js';
 import { NotKept } from './not-kept.js';
+import { SeatStepper } from './seat-stepper.js';
 import { t } from './series-words.js';
 
 /** @import { FollowsJson, SeatMapJson } from '@api/booking/v1/booking_service_pb.js' */
@@ -110,7 +111,8 @@ export function SeriesChoice({
       ),
   );
   const { category } = forBest.find((each) => each.category === wish.category) ?? forBest[0] ?? {};
-  const count = wish.count ?? 1;
+  const limit = dates[0]?.seatLimitPerBooking || DEFAULT_LIMIT;
+  const count = wish.count ?? Math.min(atCounter ? 1 : 2, limit);
   const [isUnmet, setUnmet] = useState(false);
   const [focus, setFocus] = useState(/** @type {number[]} */ ([]));
   const ofDates = { name: series.name, events: changing?.seriesEvents ?? events };
@@ -185,7 +187,7 @@ export function SeriesChoice({
         ${children(kept.length > 0)}
         ${!changing?.isOver && html`<${Dates} ...${{ dates, events, atCounter }} left=${wanted - events.length} onChange=${open.length > wanted && change} />`}
         ${open.length < wanted && html`<${Note} title=${t.tooFew}><p>${t.tooFewText}</p><//>`}
-        ${(isBest || (hasMap && !isClosed && !changing?.isOver)) && html`<${BestFields} ...${{ prices: forBest, category, count }} limit=${dates[0].seatLimitPerBooking || DEFAULT_LIMIT} onChange=${change}>${hasMap && best}<//>`}
+        ${(isBest || (hasMap && !isClosed && !changing?.isOver)) && html`<${BestFields} ...${{ prices: forBest, category, count, limit }} onChange=${change}>${hasMap && best}<//>`}
         ${showsMap && html`<p class="hint">${t.chooseSeats}</p>`}
         ${seats.error && html`<${Refusal} error=${seats.error} retry=${seats.reload} />`}
         ${hold.error && !Object(hold.error).metadata?.subscription && html`<${RefusedDate} error=${hold.error} dates=${dates} />`}
@@ -222,7 +224,7 @@ const Select = ({ label, value, options, onChange }) => html`
 /** @param {{ prices: Series_PriceJson[], category: string, count: number, limit: number, onChange: (changes: Wish) => void, children?: unknown }} props */
 const BestFields = ({ prices, category, count, limit, onChange, children }) => html`
   <div class="wish">
-    <${Select} label=${t.count} value=${count} options=${Array.from({ length: limit }, (_, i) => [i + 1, w.tickets(i + 1)])} onChange=${(next = '') => onChange({ count: Number(next) })} />
+    <${SeatStepper} ...${{ count, limit, onChange }} />
     <${Select} label=${t.category} value=${category} options=${[...new Set(prices.map((each) => each.category))].map((name) => [name, translated(name)])}
       onChange=${(next = '') => onChange({ category: next })} />
     ${children}

@@ -31,7 +31,6 @@ export const t = ownWords({
     toRenew: (time = '') =>
       `Subscribers can renew until ${time}. To see your seats, use an account with the email address that we have for you, and confirm it.`,
     category: 'Category',
-    count: 'Number of seats',
     nthSeat: (n = 0) => `Seat ${n}`,
     reserve: (amount = '') => `Reserve the subscription · ${amount}`,
     renew: (amount = '') => `Renew with these seats · ${amount}`,
@@ -72,7 +71,6 @@ export const t = ownWords({
     toRenew: (time = '') =>
       `Bestehende Abos lassen sich bis ${time} verlängern. Ihre Plätze sehen Sie in einem Konto mit der bei uns hinterlegten E-Mail-Adresse, sobald sie bestätigt ist.`,
     category: 'Kategorie',
-    count: 'Zahl der Plätze',
     nthSeat: (n = 0) => `Platz ${n}`,
     reserve: (amount = '') => `Abo reservieren · ${amount}`,
     renew: (amount = '') => `Mit diesen Plätzen verlängern · ${amount}`,

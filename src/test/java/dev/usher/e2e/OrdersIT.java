@@ -329,6 +329,7 @@ class OrdersIT {
       var tab = buyer.openTab("");
       tab.getByText("Subscriptions").first().click();
       tab.getByText("Dates and seats").first().click();
+      click(tab, "One seat less");
       click(tab, "Find the best seats");
       tab.getByText("less than single tickets").waitFor();
       tab.locator(".choice .remove").click();
