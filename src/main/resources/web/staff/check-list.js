@@ -15,6 +15,14 @@ export function CheckList({ label, options, value, onChange }) {
   return html`
     <fieldset class="check-list">
       <legend>${label} <small>${value.length} / ${all.length}</small></legend>
+      ${
+        all.length > 1 &&
+        html`
+        <div class="cluster">
+          <button type="button" class="link" onClick=${() => onChange(all)}>${s.all}</button>
+          <button type="button" class="link" onClick=${() => onChange([])}>${s.none}</button>
+        </div>`
+      }
       <div class="check-options">
         ${options.map(
           ([option, text, hint]) => html`
@@ -22,13 +30,5 @@ export function CheckList({ label, options, value, onChange }) {
             onChange=${(/** @type {boolean} */ isOn) => onChange(all.filter((each) => (each === option ? isOn : value.includes(each))))} />`,
         )}
       </div>
-      ${
-        all.length > 1 &&
-        html`
-        <div class="cluster">
-          <button type="button" class="quiet" onClick=${() => onChange(all)}>${s.all}</button>
-          <button type="button" class="quiet" onClick=${() => onChange([])}>${s.none}</button>
-        </div>`
-      }
     </fieldset>`;
 }

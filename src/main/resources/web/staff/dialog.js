@@ -29,8 +29,9 @@ export function Dialog({ title, onClose, isWide, children }) {
   // The browser reports that a frame later, when another dialog may have taken this one's place.
   const onClosed = () => dialog.current && (isSending.value ? dialog.current.showModal() : onClose());
   return html`
-    <dialog ref=${dialog} class="sheet" data-wide=${isWide} aria-labelledby=${id} onClose=${onClosed} onInput=${() => setTouched(true)}>
-      <div class="stack"><h2 id=${id}>${title}</h2>${children}</div>
+    <dialog ref=${dialog} class="sheet" data-wide=${isWide || undefined} aria-labelledby=${id} onClose=${onClosed} onInput=${() => setTouched(true)}>
+      <h2 id=${id}>${title}</h2>
+      <div class="stack">${children}</div>
       <button type="button" class="icon-button close" aria-label=${w.close} onClick=${() => isSending.value || onClose()}><${Icon} name="close" /></button>
     </dialog>`;
 }
