@@ -10,7 +10,7 @@ import { newRequestId } from '../shared/ids.js';
 import { html, useLayoutEffect, useMemo, useRef, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { useLoaded, useStore } from '../shared/store.js';
-import { difference, isFree } from '../shared/words.js';
+import { difference, isFree, nanos } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { inArea } from '../staff/area.js';
 import { Dialog } from '../staff/dialog.js';
@@ -47,7 +47,7 @@ export function AddToBasket({ sale, choice, next, onClose }) {
     if (isTwice) return;
     const hold = await api(COUNTER, 'HoldSeats', { parent: sale.name, choice, requestId });
     basket.set([...(basket.value ?? []), { hold, event: sale.event }]);
-    notify(o.added);
+    if (!next.includes('#')) notify(o.added);
     navigate(next);
   }, []);
   if (!isTwice && !error) return html`<span hidden aria-busy="true"></span>`;
@@ -64,7 +64,11 @@ export const BasketPage = () =>
 /** @param {{ shift: ShiftJson }} props */
 function Basket({ shift }) {
   const items = useStore(basket) ?? [];
-  const [way, setWay] = useState('');
+  // The seats that were added last bring their way to pay along, but only once.
+  const [way, setWay] = useState(
+    /** @type {string} */ (WAYS.find(([name]) => items.length > 0 && location.hash === `#${name}`)?.[0] ?? ''),
+  );
+  useLayoutEffect(() => history.replaceState(history.state, '', location.pathname), []);
   /** @param {Item[]} next */
   const keep = (next) => basket.set(next.length > 0 ? next : null);
   /** @param {Item} item */
@@ -120,7 +124,7 @@ function Basket({ shift }) {
 
 /** @param {OrderJson} quote */
 const sumsOf = ({ total, money }) => [
-  [t.total, exactMoney(total)],
+  nanos(total) !== nanos(money) && [t.total, exactMoney(total)],
   [o.toPay, exactMoney(money)],
 ];
 

@@ -4,7 +4,8 @@ import { exactMoney } from '../office/amounts.js';
 import { o } from '../office/order-words.js';
 import { t as subscriptionWords } from '../office/subscription-words.js';
 import { html } from '../shared/preact.js';
-import { describeSeats, isFree } from '../shared/words.js';
+import { seatRanges } from '../shared/seat-ranges.js';
+import { isFree } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { houseZone, when } from '../staff/words.js';
 import { t } from './words.js';
@@ -55,7 +56,7 @@ export function LineText({ lines }) {
   return html`
     <span class="bill-line">
       <span><b>${seats.length} × <bdi>${title}</bdi></b> · ${exactMoney(totalOf(lines))}</span>
-      <small>${[time, describeSeats(seats).join('; ')].filter(Boolean).join(' · ')}</small>
+      <small>${[time, seatRanges(seats).join('; ')].filter(Boolean).join(' · ')}</small>
       <small>${payingOrderOf(lines) ? t.beingPaid : `${t.payBy} ${when(deadline, houseZone())}`}</small>
     </span>`;
 }

@@ -3,8 +3,9 @@ import { exactMoney } from '../office/amounts.js';
 import { t as mapWords } from '../shared/map-words.js';
 import { Note, Waiting } from '../shared/parts.js';
 import { html, useEffect, useState } from '../shared/preact.js';
+import { seatRanges } from '../shared/seat-ranges.js';
 import { useLoaded } from '../shared/store.js';
-import { describeSeats, sum, w } from '../shared/words.js';
+import { sum, w } from '../shared/words.js';
 import { NotKept } from '../shop/not-kept.js';
 import { api } from '../staff/api.js';
 import { NumberField, SelectField, TextField } from '../staff/fields.js';
@@ -32,14 +33,16 @@ export function ChoiceFields({ sale, choice }) {
   const areas = plan.areas.map((/** @type {Area} */ area) => html`<${AreaLine} ...${{ sale, choice, area }} />`);
   return html`
     <ul class="quoted">${plan.numbered > 0 ? [kinds, areas] : [areas, kinds]}</ul>
+    <div class="field-row choice-terms">
     ${
       choice.isBest &&
       categories.length > 1 &&
       html`<${SelectField} label=${t.category} name="category" value=${choice.category} onChange=${choice.setCategory}
-        options=${[['', choice.isFollowing ? t.sameCategory : t.anyCategory], ...categories.map((name) => [name, name])]} />`
+        options=${[['', choice.isFollowing || choice.near.length > 0 ? t.sameCategory : t.anyCategory], ...categories.map((name) => [name, name])]} />`
     }
-    ${areas.length > 0 && html`<${BlockField} sale=${sale} choice=${choice} />`}
     <${CodeField} choice=${choice} />
+    </div>
+    ${areas.length > 0 && html`<${BlockField} sale=${sale} choice=${choice} />`}
     <${NotKept} terms=${choice.quote?.notKept} />
     ${choice.isBest && choice.near.length === 0 && choice.quote && !choice.quote.adjacent && html`<p class="hint">${t.apart}</p>`}
     ${choice.places > MAX_PLACES && html`<${Note} title=${t.tooMany(MAX_PLACES)} />`}`;
@@ -62,12 +65,12 @@ function KindLine({ sale, choice, kind: { kindId = '', displayName, needsProof }
   /** @type {(item: unknown, position: number) => boolean} */
   const isOwn = (_, position) => kindIds[position] === kindId;
   const prices = (quote?.ticketPrices ?? []).filter(isOwn).map(({ price }) => price ?? {});
-  const seats = describeSeats(sale.seatsOf((quote?.seats ?? []).filter(isOwn))).join('; ');
+  const seats = seatRanges(sale.seatsOf((quote?.seats ?? []).filter(isOwn))).join('; ');
   const isFull = kindId === FULL;
   return html`
     <li>
       <${NumberField} label=${needsProof ? `${displayName} (${t.proof})` : displayName} name=${isFull ? 'count' : `count-${kindId}`} placeholder="0"
-        aria-keyshortcuts=${isFull && sale.plan.numbered > 0 ? 'N' : undefined} readonly=${isFull && !isBest} value=${isBest ? wish.counts[kindId] : kindIds.filter(isOwn).length || undefined}
+        aria-keyshortcuts=${isFull && sale.plan.numbered > 0 ? 'N' : undefined} readonly=${isFull && !choice.canCountFull} value=${isBest ? wish.counts[kindId] : kindIds.filter(isOwn).length || undefined}
         onChange=${(/** @type {number} */ count) => choice.setCount(kindId, count)} />
       <span>${prices.length > 0 && exactMoney(sum(prices))}</span>
       ${seats && html`<small>${seats}</small>`}

@@ -4,7 +4,9 @@ import { exactMoney } from '../office/amounts.js';
 import { titleOf } from '../office/balance-parts.js';
 import { TicketChoice } from '../office/booking-dialogs.js';
 import { t as invoiceWords } from '../office/invoice-words.js';
+import { useNightAct } from '../office/night.js';
 import { methodName } from '../office/report-words.js';
+import { hasSeats } from '../shared/booking-status.js';
 import { html, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
 import { nanos, w } from '../shared/words.js';
@@ -23,6 +25,7 @@ import { t } from './words.js';
 
 /** @import { BookingJson, CounterDetails_PaymentJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { DialogProps } from '../office/booking-dialogs.js' */
+/** @import { Night } from '../office/night.js' */
 
 /** @typedef {CounterDetails_PaymentJson & { number: number, payout: boolean, member: BookingJson }} Entry */
 
@@ -94,7 +97,11 @@ function MethodForm({ booking, choices, onDone, onClose }) {
   };
   return html`
     <${Confirm} title=${t.correctMethod} text=${t.methodText} label=${t.correct} action=${correct} onClose=${onClose} disabled=${isAtTill ? right.isWrong : !others.some(([each]) => each === way)} texts=${t.problems}>
-      <${SelectField} label=${t.recordedAs} options=${choices.map((each, i) => [String(i), textOf(each)])} ...${field('entry')} />
+      ${
+        choices.length > 1
+          ? html`<${SelectField} label=${t.recordedAs} options=${choices.map((each, i) => [String(i), textOf(each)])} ...${field('entry')} />`
+          : html`<p>${textOf(choices[0])}</p>`
+      }
       <b>${t.really}</b>
       ${right.choice}
       ${isAtTill && right.fields}
@@ -107,9 +114,11 @@ function MethodForm({ booking, choices, onDone, onClose }) {
     <//>`;
 }
 
-/** @param {DialogProps} props */
-export function KindDialog({ booking, event, onDone, onClose }) {
-  const { name, seats = [] } = booking;
+/** @param {DialogProps & { booking: Night }} props */
+export function KindDialog(props) {
+  const { booking, event, onDone } = props;
+  const { seats = [], scope, bookings = [] } = booking;
+  const act = useNightAct(props);
   const listed = useLoaded(() => api('catalog.CatalogService', 'GetEvent', { name: event?.name }), []);
   const kinds = (listed.value?.ticketKinds ?? []).map(({ kindId, displayName }) => [kindId, displayName]);
   const { values, field } = useValues({ seats: seats.length === 1 ? seats : [], kindId: '' });
@@ -117,37 +126,40 @@ export function KindDialog({ booking, event, onDone, onClose }) {
   const preview = useLoaded(
     async () =>
       values.kindId && values.seats.length > 0
-        ? api(COUNTER, 'CorrectKind', { name, ...values, validateOnly: true })
+        ? api(COUNTER, 'CorrectKind', { ...scope, ...values, payLater: true, validateOnly: true })
         : undefined,
     [values],
   );
   const more = preview.value?.priceDifference;
-  // A booking's own open invoice always takes the difference.
+  const concerned = bookings.filter(
+    (each) => hasSeats(each) && each.seats?.some((seat) => values.seats.includes(seat)),
+  );
+  // A booking's own open invoice always takes the difference, and a till takes money for only one booking.
+  const isOnlyLater = concerned.length > 1 || concerned.some(({ counter }) => counter?.paymentDue);
   const paying = useSurcharge(more, {
     members: [booking],
-    ways: booking.counter?.paymentDue && ['later'],
+    ways: isOnlyLater ? ['later'] : undefined,
     usual: Boolean(booking.balance?.toSettle) && 'later',
     covered: preview.value,
   });
   const correct = async () => {
     await paying.savePayer();
-    await send('CorrectKind', {
-      name,
-      ...values,
-      reason,
-      ...paying.request,
-      expectedTotal: paying.request.tender && more,
-    });
+    const request = { ...values, reason, ...paying.request, expectedTotal: paying.request.tender && more };
+    await act.run(request, (whole) => send('CorrectKind', whole));
     onDone(withChange(t.corrected, paying.change));
   };
-  return html`
-    <${Confirm} isWide title=${t.correctKind} text=${t.kindText} label=${t.correct} action=${correct} onClose=${onClose} disabled=${!more || paying.isWrong} texts=${t.problems}>
-      <${TicketChoice} booking=${booking} seats=${seats} ...${field('seats')} />
+  const fields = html`
+    <${TicketChoice} booking=${booking} seats=${seats} ...${field('seats')} />
+    <div class="field-row">
       <${SelectField} label=${t.really} options=${[['', ''], [FULL, w.fullPrice], ...kinds]} ...${field('kindId')} />
-      <${Problem} error=${listed.error ?? preview.error} texts=${{ ...t.problems, KIND_NOT_SOLD: t.noOtherPrice }} />
-      <${Sums} rows=${more && [[t.difference, exactMoney(more)], ...(refundRows(preview.value ?? {}) ?? [])]} />
-      ${paying.fields}
       <${ReasonField} name="reason" value=${reason} onChange=${setReason} />
+    </div>
+    <${Problem} error=${listed.error ?? preview.error} texts=${{ ...t.problems, KIND_NOT_SOLD: t.noOtherPrice }} />
+    <${Sums} rows=${more && [[t.difference, exactMoney(more)], ...(refundRows(preview.value ?? {}) ?? [])]} />
+    ${paying.fields}`;
+  return html`
+    <${Confirm} isWide title=${t.correctKind} text=${t.kindText} label=${t.correct} action=${correct} onClose=${act.onClose} disabled=${!more || paying.isWrong} texts=${t.problems}>
+      ${act.brokenOff ?? fields}
     <//>
     ${paying.opening}`;
 }

@@ -12,8 +12,9 @@ import { bookingName, lastPart, newRequestId } from '../shared/ids.js';
 import { ownWords } from '../shared/own-words.js';
 import { Note, Title } from '../shared/parts.js';
 import { html, useLayoutEffect, useMemo, useState } from '../shared/preact.js';
+import { seatRanges } from '../shared/seat-ranges.js';
 import { useLoaded } from '../shared/store.js';
-import { dateAndTime, describeSeats, isFree, w } from '../shared/words.js';
+import { dateAndTime, isFree, nanos, w } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { CheckList } from '../staff/check-list.js';
 import { Confirm } from '../staff/dialog.js';
@@ -72,7 +73,7 @@ const x = ownWords({
     freeChange: 'Subscriber’s free change',
     keep: (code = '') => `Keep the discount of ${code}`,
     confirm: 'Exchange',
-    held: 'The new seats are held for 15 minutes. The old tickets stop working.',
+    held: 'The old tickets stop working.',
     done: (number = '') => `Exchanged: ${number}`,
     doneText: 'The old tickets no longer admit.',
     problems: {
@@ -112,7 +113,7 @@ const x = ownWords({
     freeChange: 'Kostenloser Abo-Tausch',
     keep: (code = '') => `Rabatt von ${code} behalten`,
     confirm: 'Umtauschen',
-    held: 'Die neuen Plätze sind 15 Minuten vorgemerkt. Die alten Karten werden ungültig.',
+    held: 'Die alten Karten werden ungültig.',
     done: (number = '') => `Umgetauscht: ${number}`,
     doneText: 'Die alten Karten gelten nicht mehr.',
     problems: {
@@ -144,7 +145,12 @@ export function ExchangePage({ id, booking }) {
   const loaded = useLoaded(async () => {
     const beside = new URLSearchParams(location.search).get('beside');
     const [old, events, moved] = await Promise.all([
-      api('booking.BookingService', 'GetBooking', { name: bookingName(id, booking), includeSeats: true }),
+      api('booking.BookingService', 'GetBooking', {
+        name: bookingName(id, booking),
+        includeSeats: true,
+        includeEmail: true,
+        includeNight: true,
+      }),
       listEvents({}),
       beside ? api('booking.BookingService', 'GetBooking', { name: beside }) : undefined,
     ]);
@@ -152,7 +158,7 @@ export function ExchangePage({ id, booking }) {
       old: offers(old, 'ACTION_MAKE_UP') ? { ...old, tickets: await ticketsToMakeUp(old, `events/${id}`) } : old,
       events,
       moved,
-      others: await restOfParty(old, `events/${id}`),
+      others: restOfParty(old),
     };
   }, [id, booking]);
   return html`
@@ -168,6 +174,9 @@ async function ticketsToMakeUp({ name, lines = [] }, event) {
   const ids = lines.filter(({ toMakeUp }) => toMakeUp).map(({ sold }) => lastPart(sold?.seat));
   return ids.map((id) => ({ name: `${name}/tickets/${id}`, seat: places.get(id) }));
 }
+
+/** @param {TicketJson[]} tickets */
+const rangesOf = (tickets) => seatRanges(tickets.map(({ seat = {} }) => seat)).join('; ');
 
 /** @param {{ others: BookingJson[], moved?: BookingJson }} props */
 const LeftBehind = ({ others, moved }) =>
@@ -198,13 +207,13 @@ function Exchange({ old, others, moved, events, parent }) {
     newEvent,
     ...(add ? { add, seats: [] } : { seats, keepTerms, freeChange: true, makeUp, payLater: true }),
   };
-  const choice = html`<${CheckList} label=${x.oldValue} options=${tickets.map((ticket) => [seatOf(ticket), nameOfSeat(ticket.seat ?? {}), kindOf(ticket)])} value=${seats} onChange=${setSeats} />`;
+  const choice = html`<${CheckList} label=${x.oldValue} options=${tickets.map((ticket) => [seatOf(ticket), [nameOfSeat(ticket.seat ?? {}), kindOf(ticket)].filter(Boolean).join(' · ')])} value=${seats} onChange=${setSeats} />`;
   const oldTickets = html`
     <${Card} title=${x.title(old.number)} text=${event && `${event.displayName} · ${dateAndTime(event.startTime ?? 0, event.timeZone)}`}
       actions=${html`<a href=${counterPath(old)}>${t.showBooking}</a>`}>
       ${makeUp ? html`<p class="hint">${x.makeUp}</p>` : html`<${CheckField} label=${x.only} name="add" value=${add} onChange=${setAdd} />`}
-      ${add && html`<p>${describeSeats(tickets.map(({ seat = {} }) => seat)).join('; ')}</p>`}
-      ${!add && (newEvent ? html`<details><summary>${x.oldValue}: ${seats.length} / ${tickets.length}</summary>${choice}</details>` : choice)}
+      ${add && html`<p class="hint">${rangesOf([old, ...others].flatMap((each) => each.tickets ?? []))}</p>`}
+      ${!add && (newEvent ? html`<details><summary>${x.oldValue}: ${seats.length} / ${tickets.length} <small>${rangesOf(tickets.filter((each) => seats.includes(seatOf(each))))}</small></summary>${choice}</details>` : choice)}
       ${!add && html`<${LeftBehind} others=${others} />`}
       ${!add && old.returnTerms?.freeChange && html`<p class="hint">${x.freeTerms}</p>`}
       ${old.promoCode && html`<${CheckField} label=${x.keep(old.promoCode)} name="keepTerms" value=${keepTerms} onChange=${setKeepTerms} />`}
@@ -253,15 +262,15 @@ function NewSeats({ sale, ...props }) {
   return html`
     <div class="till-panel">
       <div class="stack">
-        <div><${Performance} event=${sale.event} />${!add && html`<button class="link" onClick=${props.onBack}>${nightWords.other}</button>`}</div>
+        ${!add && html`<div><${Performance} event=${sale.event} /><div class="other-choices"><button class="link" onClick=${props.onBack}>${nightWords.other}</button></div></div>`}
         <${ChoiceFields} sale=${sale} choice=${choice} />
         ${sums && props.isExchangeOnly && html`<${RefundWarning} sums=${sums} />`}
       </div>
       <div class="sale-end">
         ${(add || !sums) && html`<${ChoiceTotal} choice=${choice} />`}
         <${Problem} error=${preview.error} retry=${preview.reload} texts=${problems()} />
-        <div role="status">${sums && !add && html`<${Facts} kind="sums" rows=${rowsOf(sums, Boolean(sums.freeChange))} />`}</div>
-        <button class="primary" name="exchange" disabled=${!sums} onClick=${() => setConfirming({ sums, payable: preview.value?.payable, choice: choice.request })}>${add ? `${x.add}…` : x.begin}</button>
+        <div role="status">${sums && !add && html`<${Facts} kind="sums" rows=${outcomeOf(sums, Boolean(sums.freeChange))} />`}</div>
+        <button class="primary" name="exchange" disabled=${!sums} onClick=${() => setConfirming({ sums, payable: preview.value?.payable, choice: choice.request, seats: seatRanges(sale.seatsOf(choice.quote?.seats ?? [])) })}>${add ? `${x.add}…` : x.begin}</button>
       </div>
     </div>
     ${sale.plan.numbered > 0 && html`<div class="stack new-seats"><${ChoiceMap} sale=${sale} choice=${choice} /></div>`}
@@ -275,12 +284,21 @@ const RefundWarning = ({ sums }) =>
 
 /** @type {(sums: ExchangeSumsJson, waives: boolean, add?: boolean) => FactRows} */
 function rowsOf(sums, waives, add) {
-  const { oldValue, newTotal, payment, refund, offInvoice, freeChange } = sums;
-  const covered = waives ? undefined : refundRows(sums);
-  if (add) return [[x.price, exactMoney(newTotal)], ...(covered ?? [])];
+  const { oldValue, newTotal } = sums;
+  if (add) return [[x.price, exactMoney(newTotal)], ...(refundRows(sums) ?? [])];
+  const differ = nanos(oldValue) !== nanos(newTotal);
   return [
-    [x.oldValue, exactMoney(oldValue)],
-    [x.newTotal, exactMoney(newTotal)],
+    differ && [x.oldValue, exactMoney(oldValue)],
+    differ && [x.newTotal, exactMoney(newTotal)],
+    ...outcomeOf(sums, waives),
+  ];
+}
+
+/** Returns the money that an exchange moves. @type {(sums: ExchangeSumsJson, waives: boolean) => FactRows} */
+function outcomeOf(sums, waives) {
+  const { payment, refund, offInvoice, freeChange } = sums;
+  const covered = waives ? undefined : refundRows(sums);
+  return [
     ...(covered ?? []),
     !covered && !isFree(payment) && [waives ? (freeChange ? x.freeChange : x.waived) : x.toPay, exactMoney(payment)],
     !isFree(refund) && [x.refund, exactMoney(refund)],
@@ -292,9 +310,9 @@ function rowsOf(sums, waives, add) {
 /**
  * Holds the seats while it is open, since a card may be charged at the terminal meanwhile.
  *
- * @param {Props & { event: EventJson, sums: ExchangeSumsJson, payable?: Money, choice: SeatChoiceJson, onClose: () => void }} props
+ * @param {Props & { event: EventJson, sums: ExchangeSumsJson, payable?: Money, choice: SeatChoiceJson, seats: string[], onClose: () => void }} props
  */
-function ExchangeDialog({ order, old, event, isExchangeOnly, isOpen, sums, payable, choice, onDone, onClose }) {
+function ExchangeDialog({ order, old, event, isExchangeOnly, isOpen, sums, payable, choice, seats, onDone, onClose }) {
   const holding = useMemo(
     () => api(COUNTER, 'HoldSeats', { parent: order.newEvent, choice, requestId: newRequestId() }),
     [],
@@ -310,6 +328,7 @@ function ExchangeDialog({ order, old, event, isExchangeOnly, isOpen, sums, payab
   const payingOut = usePayout(
     sums.freeChange ? undefined : payable,
     old.counter?.payments?.map(({ method }) => method) ?? [],
+    sums.refund,
   );
   const box = useWayFocus(paying.entry);
   const waives = paying.entry.way === 'waive';
@@ -336,17 +355,17 @@ function ExchangeDialog({ order, old, event, isExchangeOnly, isOpen, sums, payab
     if (!hasUnanswered()) holding.then(({ name }) => api(COUNTER, 'ReleaseSeats', { name })).catch(() => {});
     onClose();
   };
-  const [verb, text] = order.add ? [x.add, x.addedText] : [x.confirm, x.held];
+  const [verb, text] = order.add ? [x.add] : [x.confirm, x.held];
   return html`
-    <${Confirm} title=${verb} label=${payingOut.label(verb)} text=${held.value && text} sums=${rowsOf(sums, waives, order.add)} action=${exchange} onClose=${close}
-      head=${html`<${Performance} event=${event} isSale />`} texts=${problems()} disabled=${!held.value || paying.isWrong || payingOut.isWrong}>
+    <${Confirm} title=${verb} label=${payingOut.label(verb)} text=${text} sums=${rowsOf(sums, waives, order.add)} action=${exchange} onClose=${close}
+      head=${html`<${Performance} event=${event} isSale /><p>${seats.join('; ')}</p>`} texts=${problems()} disabled=${!held.value || paying.isWrong || payingOut.isWrong}>
       ${isExchangeOnly && html`<${RefundWarning} sums=${sums} />`}
       <${Problem} error=${held.error} texts=${problems()} />
       <div class="stack way-fields" ref=${box}>
         ${paying.fields}
         ${payingOut.choice}
         ${payingOut.fields}
-        ${waives && html`<${BuyersReasonField} name="reason" value=${reason} onChange=${setReason} />`}
+        ${waives && html`<${BuyersReasonField} email=${old.email} name="reason" value=${reason} onChange=${setReason} />`}
       </div>
     <//>
     ${paying.opening}

@@ -8,6 +8,7 @@ import { hasRole } from '../staff/api.js';
 import { inArea } from '../staff/area.js';
 import { Dialog } from '../staff/dialog.js';
 import { AmountField, CheckField, Switch, TextField, useValues } from '../staff/fields.js';
+import { Folded } from '../staff/folded.js';
 import { Loaded } from '../staff/layout.js';
 import { ReasonField, useTender } from './parts.js';
 import { usePayer } from './payer.js';
@@ -18,6 +19,7 @@ import { t } from './words.js';
 /** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { SettleResponseJson } from '@api/order/v1/counter_order_service_pb.js' */
 /** @import { Money } from '../shared/words.js' */
+/** @import { Part } from '../staff/folded.js' */
 /** @import { FactRows } from '../staff/layout.js' */
 
 /** @typedef {keyof typeof t.ways} Way */
@@ -53,6 +55,7 @@ export function useEntry(offered, usual) {
 
 /**
  * Returns the fields for a sum, and what they add to a request. Put `opening` beside the dialog, since it has a form of its own.
+ * `fields` are `usual` and the link to `rare`, for a dialog that has nothing else behind that link.
  *
  * @param {ReturnType<typeof useEntry>} entry
  * @param {Money | undefined} total
@@ -72,17 +75,15 @@ export function useMoney(
   const lacksShift = isAtTill && !isLate && !shift;
   const paying = useTender(amount ?? total, {
     shift: isLate ? { name: values.shift } : shift,
-    chosen: way === 'terminal' && (amount || hasAmount) ? way : 'cash',
+    chosen: way === 'terminal' && (amount || hasAmount || !total) ? way : 'cash',
     givesChange: !isPayout && !isLate,
   });
   const givesChange = way === 'cash' && !isPayout && !isLate;
   const rest = difference(total, amount);
   const outcome =
-    nanos(rest) > 0 && !forgives
-      ? t.remains(exactMoney(rest))
-      : nanos(rest) >= 0
-        ? t.clears
-        : t.surplus(exactMoney(difference(amount, total)));
+    nanos(rest) < 0
+      ? t.surplus(exactMoney(difference(amount, total)))
+      : nanos(rest) > 0 && !forgives && t.remains(exactMoney(rest));
   const askForShift = () => {
     change({ way });
     setOpening(true);
@@ -94,6 +95,23 @@ export function useMoney(
   const noShift = shifts.value
     ? html`<p>${t.needsShift} <button type="button" class="link" onClick=${askForShift}>${t.openTitle}</button></p>`
     : html`<${Loaded} state=${shifts} />`;
+  const amountField =
+    hasAmount &&
+    html`<${AmountField} label=${t.received} name="received" required hint=${amount && total && outcome} currency=${total?.currencyCode ?? ''} value=${amount} onChange=${(/** @type {Money=} */ next) => change({ typed: { amount: next } })} />`;
+  const asksAmount = Boolean(total) && !preset;
+  const usual = html`
+    ${asksAmount && amountField}
+    ${isAtTill && (lacksShift ? noShift : paying.usual)}
+    ${way === 'transfer' && html`<${TextField} label=${invoiceWords.reference} hint=${invoiceWords.referenceHint} maxlength="60" ...${field('reference')} />`}`;
+  const lateFields = html`
+    <${CheckField} label=${t.late} ...${field('isLate')} />
+    ${isLate && html`<${ShiftField} onlyClosed ...${field('shift')} /><${ReasonField} ...${field('reason')} />`}`;
+  /** @type {Part[]} */
+  const rare = [
+    hasAmount && !asksAmount && [t.folded.amount, amountField],
+    isAtTill && !lacksShift && paying.split,
+    mayBeLate && isAtTill && [t.folded.late, lateFields],
+  ];
   return {
     request: {
       tender: isAtTill ? paying.tender : undefined,
@@ -106,27 +124,19 @@ export function useMoney(
     isWrong: lacksShift || ((givesChange || way === 'terminal') && paying.isWrong),
     change: givesChange ? paying.change : undefined,
     choice: html`<${Switch} label=${t.method} options=${ways.map((each) => [each, t.ways[each]])} ...${field('way')} value=${way} />`,
-    fields: html`
-      ${hasAmount && html`<${AmountField} label=${t.received} name="received" required hint=${amount && total && outcome} currency=${total?.currencyCode ?? ''} value=${amount} onChange=${(/** @type {Money=} */ next) => change({ typed: { amount: next } })} />`}
-      ${isAtTill && (lacksShift ? noShift : paying.fields)}
-      ${way === 'transfer' && html`<${TextField} label=${invoiceWords.reference} hint=${invoiceWords.referenceHint} maxlength="60" ...${field('reference')} />`}
-      ${mayBeLate && isAtTill && html`<${CheckField} label=${t.late} ...${field('isLate')} />`}
-      ${isLate && html`<${ShiftField} onlyClosed ...${field('shift')} /><${ReasonField} ...${field('reason')} />`}`,
+    usual,
+    rare,
+    fields: html`${usual}<${Folded} parts=${rare} />`,
     opening:
       isOpening &&
       html`<${Dialog} title=${t.shift} onClose=${() => setOpening(false)}><${OpenShift} shifts=${shifts.value} onOpen=${onOpen} /><//>`,
   };
 }
 
-/** Returns a box whose first field gets the keyboard whenever the way changes. A till rarely takes another amount, so it skips that field. @param {ReturnType<typeof useEntry>} entry */
+/** Returns a box whose first field gets the keyboard whenever the way changes. @param {ReturnType<typeof useEntry>} entry */
 export function useWayFocus({ way, shift, isReady }, isShown = true) {
   const box = useRef(/** @type {HTMLElement | null} */ (null));
-  const focus = () => {
-    const inputs = [...(box.current?.querySelectorAll('input') ?? [])];
-    const first = inputs.find(({ name }) => way === 'transfer' || name !== 'received');
-    first?.focus();
-    if (first?.name === 'received') first.select();
-  };
+  const focus = () => box.current?.querySelector('input')?.focus();
   useLayoutEffect(() => queueMicrotask(focus), [way, shift?.name, isReady, isShown]);
   return box;
 }
@@ -149,7 +159,6 @@ export function useSurcharge(payment, { members, ways = ['cash', 'terminal', 'la
         ? t.refundPaysAll
         : t.refundPaysPart
       : entry.way === 'later' && t.laterText;
-  const hasChoice = !covered.paidByRefund || offered.length > 1;
   const money = useMoney(entry, payment);
   const leavesDebt = entry.way === 'later' || (entry.way === 'refund' && !isFree(covered.leftToPay));
   const payer = usePayer(members, isDue && leavesDebt);
@@ -160,7 +169,7 @@ export function useSurcharge(payment, { members, ways = ['cash', 'terminal', 'la
     request: { payLater: true, tender: money.request.tender },
     fields:
       isDue &&
-      html`${hasChoice && money.choice}${money.fields}${payer.field}${hint && html`<p class="hint">${hint}</p>`}`,
+      html`${offered.length > 1 && money.choice}${money.fields}${payer.field}${hint && html`<p class="hint">${hint}</p>`}`,
   };
 }
 

@@ -1,4 +1,4 @@
-/** Offers the credit of a customer as a way to pay. Gifts that the customer has bought belong to somebody else. */
+/** Offers a customer's refund vouchers as a way to pay. Gifts that the customer has bought belong to somebody else. */
 
 import { exactMoney } from '../office/amounts.js';
 import { CUSTOMERS } from '../office/customer-field.js';

@@ -3,11 +3,13 @@ import { exactMoney } from '../office/amounts.js';
 import { html } from '../shared/preact.js';
 import { describeSeats, difference, nanos } from '../shared/words.js';
 import { AmountField, Switch, TextField, useValues } from '../staff/fields.js';
+import { Folded } from '../staff/folded.js';
 import { Facts } from '../staff/layout.js';
 import { t } from './words.js';
 
 /** @import { ShiftJson, TenderJson } from '@api/counter/v1/counter_service_pb.js' */
 /** @import { Money } from '../shared/words.js' */
+/** @import { Part } from '../staff/folded.js' */
 
 /** @param {{ section?: string, row?: string, number?: string, standingArea?: string }} seat */
 export const nameOfSeat = (seat) => (seat.standingArea ? `${seat.section}, ${t.standing}` : describeSeats([seat])[0]);
@@ -15,7 +17,8 @@ export const nameOfSeat = (seat) => (seat.standingArea ? `${seat.section}, ${t.s
 /** @typedef {{ method: string, slip: string, given?: Money, cashPart?: Money }} Paying */
 
 /**
- * How an amount is paid: in cash, or by terminal with or without a part in cash.
+ * How an amount is paid: in cash, or by terminal with or without a part in cash. `fields` are `usual` and the link to
+ * `split`, for a dialog that has nothing else behind that link.
  *
  * @param {Money | undefined} total
  * @param {{ shift?: ShiftJson, method?: string, givesChange?: boolean, others?: string[][], chosen?: string }} options `others` are more choices of `choice`; `chosen` is the method if the caller has its own
@@ -28,20 +31,27 @@ export function useTender(total, { shift, method = 'cash', givesChange = true, o
   const isTooMuch = Boolean(rest) && nanos(rest) <= 0;
   /** @type {TenderJson} */
   const tender = isCash ? { method: 'METHOD_CASH' } : { method: 'METHOD_TERMINAL', slipNumber: slip, cashPart };
+  const usual = isCash
+    ? givesChange && html`<${CashGiven} total=${total} ...${field('given')} />`
+    : html`<${TextField} label=${t.slip} required maxlength="60" ...${field('slip')} />`;
+  /** @type {Part} */
+  const split = !isCash && [
+    t.folded.cashPart,
+    html`
+      <${AmountField} label=${t.cashPart} currency=${total?.currencyCode} ...${field('cashPart')} />
+      <div class="change" role="status">
+        ${isTooMuch ? t.tooMuchCash : rest && html`<${Facts} kind="sums" rows=${[[t.byTerminal, exactMoney(rest)]]} />`}
+      </div>`,
+  ];
   return {
+    usual,
+    split,
     method: values.method,
     tender: { ...tender, shift: shift?.name },
     isWrong: isCash ? isShort(given, total) : isTooMuch,
     change: isCash && given ? difference(given, total) : undefined,
     choice: html`<${Switch} label=${t.method} options=${[['cash', t.cash], ['terminal', t.terminal], ...others]} ...${field('method')} />`,
-    fields: isCash
-      ? givesChange && html`<${CashGiven} total=${total} ...${field('given')} />`
-      : html`
-        <${TextField} label=${t.slip} required maxlength="60" ...${field('slip')} />
-        <${AmountField} label=${t.cashPart} currency=${total?.currencyCode} ...${field('cashPart')} />
-        <div class="change" role="status">
-          ${isTooMuch ? t.tooMuchCash : rest && html`<${Facts} kind="sums" rows=${[[t.byTerminal, exactMoney(rest)]]} />`}
-        </div>`,
+    fields: html`${usual}<${Folded} parts=${[split]} />`,
   };
 }
 
@@ -59,5 +69,4 @@ const CashGiven = ({ total, ...field }) => html`
   </div>`;
 
 /** @param {object} field */
-export const ReasonField = (field) =>
-  html`<${TextField} label=${t.reason} hint=${t.reasonHint} required maxlength="500" ...${field} />`;
+export const ReasonField = (field) => html`<${TextField} label=${t.reason} required maxlength="500" ...${field} />`;

@@ -3,7 +3,9 @@
 import { exactMoney } from '../office/amounts.js';
 import { ownWords } from '../shared/own-words.js';
 import { html } from '../shared/preact.js';
+import { nanos } from '../shared/words.js';
 import { Switch } from '../staff/fields.js';
+import { Folded } from '../staff/folded.js';
 import { useEntry, useMoney, waysOfRoles } from './money-form.js';
 import { t } from './words.js';
 
@@ -34,8 +36,9 @@ const p = ownWords({
  *
  * @param {Money | undefined} payable as the preview has it
  * @param {(string | undefined)[]} paidBy the methods of the payments; an open till begins with the one that it took
+ * @param {Money} [shown] a sum that the dialog has said already
  */
-export function usePayout(payable, paidBy) {
+export function usePayout(payable, paidBy, shown) {
   const entry = useEntry([...waysOfRoles(), 'later'], 'later');
   const atTill = entry.ways.find((way) => (way === 'cash' || way === 'terminal') && paidBy.includes(way));
   const way = (payable && (entry.values.way ?? (entry.shift && atTill))) || 'later';
@@ -52,10 +55,12 @@ export function usePayout(payable, paidBy) {
           reference: tender?.slipNumber ?? bankTransfer?.reference,
           cashPart: tender?.cashPart,
         };
-  const title = p.title(exactMoney(payable));
+  const title = shown && nanos(shown) === nanos(payable) ? t.payOut : p.title(exactMoney(payable));
   const hint = way === 'later' ? p.laterText : way === 'transfer' && t.sentBack;
   const options = entry.ways.map((each) => [each, each === 'later' ? p.later : t.ways[each]]);
   const isShown = payable && entry.isReady;
+  const usual = isShown && html`${money.usual}${hint && html`<p class="hint">${hint}</p>`}`;
+  const rare = isShown ? money.rare : [];
   return {
     payout,
     opening: money.opening,
@@ -69,7 +74,9 @@ export function usePayout(payable, paidBy) {
           <b aria-hidden="true">${title}</b>
           <${Switch} label=${title} options=${options} ...${entry.field('way')} value=${way} />
         </div>`,
-    fields: isShown && html`${money.fields}${hint && html`<p class="hint">${hint}</p>`}`,
+    usual,
+    rare,
+    fields: html`${usual}<${Folded} parts=${rare} />`,
   };
 }
 

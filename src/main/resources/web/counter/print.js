@@ -21,12 +21,12 @@ const chosenPaper = new Store(/** @type {Paper | ''} */ (deviceStorage.getItem(P
 /** @type {HTMLIFrameElement | undefined} stays until the next print, since a page cannot tell when one has ended */
 let lastFrame;
 
-/** @type {(name?: string, paper?: Paper, content?: Content) => Promise<BookingPdfJson>} */
-export const loadPdf = (name, paper, content) =>
+/** @type {(name?: string, paper?: Paper, content?: Content, wholeNight?: boolean) => Promise<BookingPdfJson>} */
+export const loadPdf = (name, paper, content, wholeNight) =>
   api(
     'booking.BookingService',
     'GetBookingPdf',
-    { name, paper, content, language: language.value },
+    { name, paper, content, wholeNight, language: language.value },
     { attemptMs: 25_000 },
   );
 
@@ -69,29 +69,39 @@ export async function printInvoice(name = '') {
   );
 }
 
-/** @param {{ booking?: BookingJson, all?: string[], hasKey?: boolean }} props of a reservation it prints the bill; `all` are bookings whose tickets it prints instead */
-export function PrintButton({ booking: { name, state } = {}, all, hasKey = true }) {
+/** @param {{ booking?: BookingJson & { scope?: { wholeNight?: boolean } }, all?: string[], hasKey?: boolean, hasPaper?: boolean }} props of a reservation it prints the bill; `all` are bookings whose tickets it prints instead */
+export function PrintButton({ booking: { name, state, scope } = {}, all, hasKey = true, hasPaper = true }) {
   const paper = useStore(chosenPaper);
   const { run, isBusy, error } = useAction(async () => {
     const isReserved = state === 'STATE_RESERVED';
     const content = isReserved ? 'CONTENT_RESERVATION' : 'CONTENT_WITHOUT_INVOICE';
     const on = paper || undefined;
-    await printPdf(await (all || isReserved ? loadPdfOfAll(all ?? [name], content, on) : loadPdf(name, on, content)));
+    await printPdf(
+      await (all || isReserved
+        ? loadPdfOfAll(all ?? [name], content, on)
+        : loadPdf(name, on, content, scope?.wholeNight)),
+    );
   });
-  /** @param {typeof paper} next */
-  const choose = (next) => {
-    deviceStorage.setItem(PAPER_KEY, next);
-    chosenPaper.set(next);
-  };
   return html`
     <div class="cluster print">
       <button type="button" class="quiet" name="print" aria-keyshortcuts=${hasKey ? 'P' : undefined} aria-busy=${isBusy} onClick=${() => run()}>
         ${t.print}${hasKey && html`<kbd aria-hidden="true">P</kbd>`}
       </button>
-      <${SelectField} label=${t.paper} isLabelHidden name="paper" value=${paper} onChange=${choose}
-        options=${[['', 'A4'], ['PAPER_TICKET', t.ticketPaper], ['PAPER_ROLL', t.rollPaper]]} />
+      ${hasPaper && html`<${PaperField} isLabelHidden />`}
     </div>
     <${Problem} error=${error} />`;
+}
+
+/** @param {{ isLabelHidden?: boolean }} props */
+export function PaperField({ isLabelHidden }) {
+  /** @param {Paper | ''} next */
+  const choose = (next) => {
+    deviceStorage.setItem(PAPER_KEY, next);
+    chosenPaper.set(next);
+  };
+  return html`
+    <${SelectField} label=${t.paper} isLabelHidden=${isLabelHidden} name="paper" value=${useStore(chosenPaper)} onChange=${choose}
+      options=${[['', 'A4'], ['PAPER_TICKET', t.ticketPaper], ['PAPER_ROLL', t.rollPaper]]} />`;
 }
 
 /** @param {{ name: string, label?: string }} props of a voucher, or of an order for its confirmation */

@@ -12,6 +12,7 @@ import { navigate } from '../shared/router.js';
 import { useLoaded } from '../shared/store.js';
 import { api } from '../staff/api.js';
 import { Form, TimeField, useValues } from '../staff/fields.js';
+import { Folded } from '../staff/folded.js';
 import { Card, Loaded } from '../staff/layout.js';
 import { notify } from '../staff/notice.js';
 import { Performance } from '../staff/performance.js';
@@ -52,7 +53,7 @@ function Change({ old, events, parent }) {
   const nights = own && !offered.includes(own) ? [own, ...offered] : offered;
   return html`
     <div class="unseen"><${Title}>${r.title(old.number)}<//></div>
-    <div class="selling exchanging">
+    <div class="selling exchanging" data-step=${event ? 'seats' : 'night'}>
       <${Card} title=${r.title(old.number)} text=${r.before(old.seats?.length, exactMoney(old.counter?.paymentDue ?? old.total))}
         actions=${html`<a href=${counterPath(old)}>${t.showBooking}</a>`} />
       ${event ? html`<${Night} key=${event} ...${{ old, event }} moves=${event !== parent} onBack=${() => setEvent('')} />` : html`<${NightList} events=${nights} own=${own} onChoose=${setEvent} />`}
@@ -81,9 +82,14 @@ function Seats({ old, sale, moves, onBack }) {
   return html`
     <div class="till-panel">
       <div class="stack">
-        <div><${Performance} event=${sale.event} /><button class="link" onClick=${onBack}>${nightWords.other}</button></div>
+        <div>
+          <${Performance} event=${sale.event} />
+          <div class="other-choices">
+            <button class="link" onClick=${onBack}>${nightWords.other}</button>
+            <button class="link" onClick=${choice.clear}>${r.chooseAnew}</button>
+          </div>
+        </div>
         <${ChoiceFields} sale=${sale} choice=${choice} />
-        <button class="link" onClick=${choice.clear}>${r.chooseAnew}</button>
         ${moves && html`<p class="hint">${old.subscription ? subscriptionWords.moveHint : r.moveHint}</p>`}
       </div>
       <div class="sale-end">
@@ -92,7 +98,7 @@ function Seats({ old, sale, moves, onBack }) {
             ? html`<${Note} title=${subscriptionWords.oneDate}><a href="${subscriptionPath(old.name)}/change">${subscriptionWords.changeAll}</a><//>`
             : html`<${ChoiceTotal} choice=${choice} />`
         }
-        <${Form} action=${save} label=${moves ? r.move : r.save} disabled=${!choice.quote} texts=${{ ...t.problems, ETAG_MISMATCH: r.stale }}>${moves && deadline}<//>
+        <${Form} action=${save} label=${moves ? r.move : r.save} disabled=${!choice.quote} texts=${{ ...t.problems, ETAG_MISMATCH: r.stale }}><${Folded} parts=${[moves && [t.folded.deadline, deadline]]} /><//>
       </div>
     </div>
     ${sale.plan.numbered > 0 && html`<div class="stack new-seats"><${ChoiceMap} sale=${sale} choice=${choice} /></div>`}`;

@@ -4,12 +4,13 @@ import { CustomerField } from '../office/customer-field.js';
 import { useInvoiceTerms } from '../office/invoice-dialogs.js';
 import { t as invoiceWords } from '../office/invoice-words.js';
 import { t as reservationWords } from '../office/reservation-words.js';
-import { html, useRef } from '../shared/preact.js';
+import { html, useRef, useState } from '../shared/preact.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { language } from '../shared/words.js';
 import { api, useRequestId } from '../staff/api.js';
 import { Confirm, Dialog } from '../staff/dialog.js';
 import { TextField, TimeField, useValues } from '../staff/fields.js';
+import { Folded } from '../staff/folded.js';
 import { Loaded } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
 import { Performance } from '../staff/performance.js';
@@ -22,6 +23,7 @@ import { t } from './words.js';
 /** @import { SeatChoiceJson, ShiftJson } from '@api/counter/v1/counter_service_pb.js' */
 /** @import { Sale } from '../shared/sale.js' */
 /** @import { Money } from '../shared/words.js' */
+/** @import { Part } from '../staff/folded.js' */
 /** @import { Content } from '../staff/layout.js' */
 
 /**
@@ -50,10 +52,12 @@ function useNextBest(nextBest) {
 
 /**
  * @param {Props & { title: string, label?: string, text?: string, total?: Money, disabled?: boolean, needsName?: boolean,
- *   payer?: string, method?: 'ReserveTickets', request: object, change?: Money, children?: Content }} props
+ *   payer?: string, method?: 'ReserveTickets', request: object, change?: Money, rare?: Part[], isWide?: boolean, children?: Content }} props
  */
 function SaleDialog({ sale, quote, onClose, onDone, total, needsName, method, request, change, children, ...dialog }) {
   const chosen = useStore(caller);
+  // The field keeps its place, and so the keyboard, when a customer is chosen in it.
+  const [hadCustomer] = useState(Boolean(chosen));
   const field = html`<${CustomerField} value=${chosen ?? undefined} onChange=${caller.set} required=${needsName} />`;
   const { texts, attempt } = useNextBest(dialog.nextBest);
   const action = async () => {
@@ -65,12 +69,13 @@ function SaleDialog({ sale, quote, onClose, onDone, total, needsName, method, re
     onDone(booking, change);
   };
   return html`
-    <${Confirm} title=${dialog.title} text=${dialog.text} label=${dialog.label ?? t.confirm} action=${action} onClose=${onClose} disabled=${dialog.disabled}
+    <${Confirm} title=${dialog.title} text=${dialog.text} label=${dialog.label ?? t.confirm} action=${action} onClose=${onClose} disabled=${dialog.disabled} isWide=${dialog.isWide}
       head=${html`<${Performance} event=${sale.event} isSale />`}
       sums=${[[t.tickets, quote.seats?.length], total && [t.total, exactMoney(total)]]} texts=${texts}>
       ${needsName && field}
       ${children}
-      ${!needsName && html`<details open=${Boolean(chosen)}><summary>${t.customer}</summary>${field}</details>`}
+      ${!needsName && hadCustomer && field}
+      <${Folded} parts=${[...(dialog.rare ?? []), !needsName && !hadCustomer && [t.folded.customer, field]]} />
     <//>`;
 }
 
@@ -108,7 +113,7 @@ export function TerminalDialog(props) {
     return hold;
   }, []);
   const hold = held.value;
-  const { tender, fields, isWrong } = useTender(hold?.total, { shift: props.shift, method: 'terminal' });
+  const { tender, usual, split, isWrong } = useTender(hold?.total, { shift: props.shift, method: 'terminal' });
   const close = () => {
     if (terminalHold.get() && !hasUnanswered()) {
       api(COUNTER, 'ReleaseSeats', { name: terminalHold.get()?.name }).catch(() => {}); // It also ends by itself.
@@ -124,8 +129,8 @@ export function TerminalDialog(props) {
   }
   return html`
     <${SaleDialog} ...${props} quote=${hold} nextBest=${undefined} title=${t.terminalTitle} text=${t.terminalText} total=${hold.total} onClose=${close}
-      request=${{ hold: hold.name, tender }} disabled=${isWrong}>
-      ${fields}
+      request=${{ hold: hold.name, tender }} disabled=${isWrong} rare=${[split]}>
+      ${usual}
     <//>`;
 }
 
@@ -144,11 +149,11 @@ export function ReserveDialog(props) {
     note: '',
     payByTime: /** @type {string | undefined} */ (undefined),
   });
+  const note = html`<${TextField} label=${reservationWords.note} hint=${reservationWords.noteHint} maxlength="500" ...${field('note')} />`;
+  const deadline = html`<${TimeField} label=${t.payBy} hint=${t.payByHint} zone=${props.sale.event.timeZone ?? houseZone()} ...${field('payByTime')} />`;
   return html`
-    <${SaleDialog} ...${props} title=${t.reserveTitle} label=${t.reserve} total=${props.quote.total} needsName method="ReserveTickets" request=${{ choice: props.choice, ...values }}>
-      <${TextField} label=${reservationWords.note} hint=${reservationWords.noteHint} maxlength="500" ...${field('note')} />
-      <${TimeField} label=${t.payBy} hint=${t.payByHint} zone=${props.sale.event.timeZone ?? houseZone()} ...${field('payByTime')} />
-    <//>`;
+    <${SaleDialog} ...${props} title=${t.reserveTitle} label=${t.reserve} total=${props.quote.total} needsName method="ReserveTickets" request=${{ choice: props.choice, ...values }}
+      rare=${[[t.folded.note, note], [t.folded.deadline, deadline]]} />`;
 }
 
 /** @param {Props} props */
@@ -156,8 +161,8 @@ export function InvoiceDialog(props) {
   const { invoice, fields } = useInvoiceTerms(useStore(caller));
   const { total } = props.quote;
   return html`
-    <${SaleDialog} ...${props} title=${invoiceWords.sell} text=${invoiceWords.sellText} total=${total} payer=${invoice.buyerDisplayName}
+    <${SaleDialog} ...${props} isWide title=${invoiceWords.sell} text=${invoiceWords.sellText} total=${total} payer=${invoice.buyerDisplayName}
       request=${{ choice: props.choice, invoice, expectedTotal: total }}>
-      ${fields}
+      <div class="invoice-terms">${fields}</div>
     <//>`;
 }

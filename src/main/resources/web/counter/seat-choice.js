@@ -5,7 +5,7 @@ import { useLoaded } from '../shared/store.js';
 import { difference, nanos } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { assignKinds, FULL } from './kind-counts.js';
-import { freeSeatsNear } from './party.js';
+import { seatsBeside } from './seats-beside.js';
 import { COUNTER } from './till.js';
 
 /** @import { FollowsJson, HoldJson } from '@api/booking/v1/booking_service_pb.js' */
@@ -14,8 +14,9 @@ import { COUNTER } from './till.js';
 /**
  * `counts` are by the id of the kind, and `standing` places by that of their area. Without places, the counts ask for the
  * best seats. `kinds` are those that the server has proposed for seats. Standing places come from `block` if it is set.
+ * `recounted` are the seats before their number was typed, so that the 1 of a 12 gives none of them up.
  *
- * @typedef {{ counts: Record<string, number | undefined>, seats: number[], standing: Record<string, number>, kinds?: Map<number, string>, block?: string }} Wish
+ * @typedef {{ counts: Record<string, number | undefined>, seats: number[], standing: Record<string, number>, kinds?: Map<number, string>, block?: string, recounted?: number[] }} Wish
  * @typedef {ReturnType<typeof useSeatChoice>} Choice
  * @typedef {{ areaId: string, displayName: string, seats: number[] }} Area
  */
@@ -115,10 +116,10 @@ export function useSeatChoice(sale, { first = NOTHING, follows, reservation, bes
   const near = useMemo(() => sale.indexesOf(beside).filter((seat) => seat < plan.numbered), []);
   const needsAccess = [...(proposed?.kinds?.keys() ?? [])].some((seat) => plan.seats[seat].access);
   const nearest = useMemo(
-    () => (near.length > 0 && !needsAccess ? freeSeatsNear(sale, near, category) : []),
-    [category, needsAccess],
+    () => (isBest && isValid && near.length > 0 && !needsAccess ? seatsBeside(sale, near, places, category) : []),
+    [isBest, places, category, needsAccess],
   );
-  const wanted = isBest ? nearest.slice(0, places) : wish.seats;
+  const wanted = isBest ? nearest : wish.seats;
   /** @type {SeatChoiceJson} */
   const asked =
     isBest && wanted.length < places
@@ -141,7 +142,20 @@ export function useSeatChoice(sale, { first = NOTHING, follows, reservation, bes
     [wish, quote],
   );
   /** @type {(seats: number[]) => void} */
-  const choose = (seats) => setWish(seats.length > 0 || standing.length > 0 ? { ...wish, seats } : NOTHING);
+  const choose = (seats) =>
+    setWish(seats.length > 0 || standing.length > 0 ? { ...wish, seats, recounted: undefined } : NOTHING);
+  const party = wish.recounted ?? wish.seats;
+  const canRecount = Boolean(follows) && party.length > 0 && standing.length === 0;
+  /** Gives up the party's last seats at the full price, or adds some beside it. @param {number} count */
+  const recount = (count) => {
+    const kinds = new Map(wish.seats.map((seat, i) => [seat, askedKinds[i]]));
+    const spare = party.filter((seat) => (kinds.get(seat) ?? FULL) === FULL).slice(count);
+    const reduced = askedKinds.filter((kindId) => kindId !== FULL).length;
+    const more = Math.min(count + reduced, MAX_PLACES) - party.length;
+    const seats =
+      more > 0 ? [...party, ...seatsBeside(sale, party, more)] : party.filter((seat) => !spare.includes(seat));
+    setWish({ ...wish, seats, kinds, recounted: party, counts: { ...wish.counts, [FULL]: count || undefined } });
+  };
   return {
     ...{
       wish,
@@ -159,6 +173,7 @@ export function useSeatChoice(sale, { first = NOTHING, follows, reservation, bes
     own: (staysHere && proposed?.seats) || [],
     near,
     isFollowing: Boolean(follows),
+    canCountFull: isBest || canRecount,
     /** An edit before the proposal has arrived would lose the rest of the party. */
     awaitsProposal: Boolean(follows) && !proposal.value && !proposal.error,
     canSell: isValid && !loaded.error,
@@ -180,7 +195,10 @@ export function useSeatChoice(sale, { first = NOTHING, follows, reservation, bes
     typeCode: (text) => setCode({ typedCode: text, promoCode }),
     applyCode: () => setCode((code) => ({ ...code, promoCode: code.typedCode.trim() })),
     /** @type {(kindId: string, count?: number) => void} */
-    setCount: (kindId, count) => setWish({ ...wish, counts: { ...wish.counts, [kindId]: count && whole(count) } }),
+    setCount: (kindId, count) =>
+      kindId === FULL && canRecount
+        ? recount(whole(count))
+        : setWish({ ...wish, recounted: undefined, counts: { ...wish.counts, [kindId]: count && whole(count) } }),
     /** @param {number} seat a free or a chosen one */
     toggle: (seat) => choose(seats.includes(seat) ? seats.filter((each) => each !== seat) : [...seats, seat]),
     /** Adds seats, in place of the best ones; takes them away if all are chosen already. @param {number[]} swept */

@@ -22,15 +22,17 @@ import { t } from './words.js';
 /** @import { Money } from '../shared/words.js' */
 
 const WAYS = /** @type {const} */ ([
-  { key: 'C', label: 'cash', Dialog: CashDialog },
-  { key: 'T', label: 'terminal', Dialog: TerminalDialog },
-  { key: 'I', label: 'invoice', Dialog: InvoiceDialog },
+  { key: 'C', label: 'cash', Dialog: CashDialog, ofOrder: 'cash' },
+  { key: 'T', label: 'terminal', Dialog: TerminalDialog, ofOrder: 'terminal' },
+  { key: 'I', label: 'invoice', Dialog: InvoiceDialog, ofOrder: 'invoice' },
   { key: 'F', label: 'giveAway', Dialog: FreeDialog },
-  { key: 'R', label: 'reserve', Dialog: ReserveDialog },
+  { key: 'R', label: 'reserve', Dialog: ReserveDialog, ofOrder: 'later' },
   { key: 'V', label: 'voucher', Dialog: AddToBasket, next: '/counter/order' },
   { key: 'O', label: 'toOrder', Dialog: AddToBasket, next: '/counter' },
 ]);
-const [CASH, TERMINAL, , FREE, , TO_ORDER] = WAYS;
+const [CASH, TERMINAL] = WAYS;
+
+/** @typedef {{ Dialog: Function, next?: string, ofOrder?: string }} Way */
 
 /** @param {{ id: string }} props */
 export const SellPage = ({ id }) => html`
@@ -46,9 +48,7 @@ function Selling({ sale, shift }) {
   const { event, plan } = sale;
   const choice = useSeatChoice(sale);
   const [way, setWay] = useState(
-    /** @type {(typeof WAYS)[number] | undefined} */ (
-      terminalHold.get()?.name?.startsWith(`${sale.name}/`) ? TERMINAL : undefined
-    ),
+    /** @type {Way | undefined} */ (terminalHold.get()?.name?.startsWith(`${sale.name}/`) ? TERMINAL : undefined),
   );
   const [last, setLast] = useState(/** @type {{ booking: BookingJson, change?: Money } | undefined} */ (undefined));
   const panel = useFirstControl();
@@ -60,8 +60,10 @@ function Selling({ sale, shift }) {
     if (choice.error) setWay(undefined);
   }, [choice.error]);
   const hasOrder = Boolean(useStore(basket));
-  /** While an order waits, these seats join it, and are settled with it. @param {(typeof WAYS)[number]} next */
-  const begin = (next) => choice.canSell && setWay(hasOrder && next !== FREE && !('next' in next) ? TO_ORDER : next);
+  /** While an order waits, these seats join it, and are settled with it. @param {Way} next */
+  const begin = (next) =>
+    choice.canSell &&
+    setWay(hasOrder && next.ofOrder ? { Dialog: AddToBasket, next: `/counter/order#${next.ofOrder}` } : next);
 
   /** @param {KeyboardEvent & { target: HTMLElement }} press */
   const onKeyDown = (press) => {
@@ -108,7 +110,7 @@ function Selling({ sale, shift }) {
         </div>
       </div>
       ${plan.numbered > 0 && html`<div class="stack"><${ChoiceMap} sale=${sale} choice=${choice} /></div>`}
-      ${isAsking && html`<${way.Dialog} ...${{ sale, shift, onDone, onClose }} quote=${choice.quote} choice=${choice.request} nextBest=${choice.nextBest} next=${'next' in way && way.next} />`}
+      ${isAsking && html`<${way.Dialog} ...${{ sale, shift, onDone, onClose }} quote=${choice.quote} choice=${choice.request} nextBest=${choice.nextBest} next=${way.next} />`}
     </div>`;
 }
 

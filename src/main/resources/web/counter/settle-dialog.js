@@ -18,6 +18,7 @@ import { api, hasRole } from '../staff/api.js';
 import { inArea } from '../staff/area.js';
 import { Confirm, Dialog, Sums } from '../staff/dialog.js';
 import { CheckField, TextField, TimeField, useValues } from '../staff/fields.js';
+import { Folded } from '../staff/folded.js';
 import { Loaded } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
 import { Performance } from '../staff/performance.js';
@@ -186,7 +187,10 @@ function Settling({ bill: name, about, way: firstWay, loaded: bill, state, onDon
       throw error;
     });
 
-  const box = useWayFocus(entry, way !== 'transfer' || Boolean(due.current));
+  const box = useWayFocus(entry);
+  const [isUnfolded, setUnfolded] = useState(false);
+  // The field keeps its place, and so the keyboard, when a customer is chosen in it.
+  const [hadCustomer] = useState(Boolean(customer));
   if (!entry.isReady) return html`<span hidden aria-busy="true"></span>`;
   const asksFirst = !isNow || items.some(({ subscription }) => subscription);
   const needsCustomer = asksFirst || money.isShort;
@@ -196,7 +200,7 @@ function Settling({ bill: name, about, way: firstWay, loaded: bill, state, onDon
     later: html`
       <${TimeField} label=${t.payBy} hint=${items.length > 0 ? o.payByHint : t.deadlinesStay} required=${items.length > 0} zone=${houseZone()} ...${field('payByTime')} />
       <p class="hint">${payer?.email ? t.getsLink(payer.email) : t.getsNoMail}</p>`,
-    invoice: html`${terms.fields}<p class="hint">${invoiceWords.sellText}</p>`,
+    invoice: html`<div class="invoice-terms">${terms.fields}</div>`,
   };
   const sums = quote && [
     [t.total, isNow && (setOff || quote.spentVouchers?.length) ? exactMoney(quote.total) : ''],
@@ -208,30 +212,39 @@ function Settling({ bill: name, about, way: firstWay, loaded: bill, state, onDon
     [leavesGifts ? t.withoutGifts : o.toPay, exactMoney(toPay)],
   ];
   const label = { later: items.length > 0 ? t.reserve : t.saveAndSend, invoice: invoiceWords.sell };
+  // A basket's own buttons have chosen the way.
+  const titles = { cash: t.cashTitle, terminal: t.terminalTitle, later: t.reserve, invoice: invoiceWords.sell };
+  const title = (!name && Reflect.get(titles, way)) || t.settle;
+  const voucherFields = html`<${Vouchers} vouchers=${vouchers} onChange=${setVouchers} />`;
+  const rare = [
+    ...money.rare,
+    isNow && hasSeats && [t.folded.voucher, voucherFields],
+    !name && !asksFirst && !hadCustomer && [t.folded.customer, customerField],
+  ];
   const texts = { ...t.problems, ...o.problems, PRICE_CHANGED: t.stale };
   return html`
-    <${Confirm} title=${t.settle} label=${Reflect.get(label, way) ?? t.takePayment} ...${{ action, onClose, texts }} labels=${{ items: o.items, reservations: t.reservations }}
+    <${Confirm} title=${title} isWide=${way === 'invoice'} label=${Reflect.get(label, way) ?? t.takePayment} ...${{ action, onClose, texts }} labels=${{ items: o.items, reservations: t.reservations }}
       head=${name && bill.displayName && html`<p><b><bdi>${bill.displayName}</bdi></b></p>`} disabled=${isEmpty || !quote || money.isWrong}>
-      ${eventsOf(items.filter(({ hold }) => hold)).map((event) => html`<${Performance} event=${event} isSale />`)}
+      <div class="performances">${eventsOf(items.filter(({ hold }) => hold)).map((event) => html`<${Performance} event=${event} isSale />`)}</div>
       ${items.map(({ subscription }) => subscription && html`<p><strong>${o.subscription(subscription.quote.parts?.[0].seriesDisplayName)}</strong></p>`)}
       <${Lines} lines=${bill.lines} picked=${picked} onChange=${setPicked} isSole=${Boolean(name) && bill.lines.length === 1} />
       ${extras.length > 0 && html`<${CheckField} label=${extras.map(extraText).join(', ')} ...${field('withExtras')} />`}
       ${name && inBasket.length > 0 && html`<p class="hint">${t.basketStays}</p>`}
       ${maySetOff && html`<${CheckField} label=${t.setOff(exactMoney(owedElsewhere))} ...${field('setsOff')} />`}
       <${Sums} rows=${sums} />
-      ${money.choice}
+      ${(name || isUnfolded) && money.choice}
       <${Problem} error=${state.error ?? quoted.error} texts=${texts} labels=${{ items: o.items }} />
       <div class="stack" ref=${box}>
         ${asksFirst && customerField}
-        ${way === 'terminal' && !isFree(toPay) && html`<p>${o.terminalText}</p>`}
-        ${Reflect.get(fields, way) ?? money.fields}
+        ${Reflect.get(fields, way) ?? money.usual}
       </div>
+      ${!asksFirst && hadCustomer && customerField}
+      ${isNow && hasSeats && html`<${OwnVouchers} user=${name ? bill.user : customer?.name} currency=${due.current?.currencyCode} chosen=${vouchers} onChoose=${(/** @type {VoucherJson} */ own) => setVouchers([...vouchers, own])} />`}
+      <${Folded} parts=${rare} onUnfold=${() => setUnfolded(true)} />
       ${money.isShort && html`<p><b>${t.issues}</b></p>`}
       ${leavesGifts && html`<p><b>${isNow ? t.giftsNeed(exactMoney(whole.value?.money)) : t.giftsNotInvoiced} ${hasRole('BOX_OFFICE') ? t.giftsWait : t.giftsEnd}</b></p>`}
       ${unnamed.field}
       ${!maySetOff && html`<${OwedElsewhere} ...${preview.value} />`}
-      ${isNow && hasSeats && html`<${Vouchers} user=${name ? bill.user : customer?.name} currency=${due.current?.currencyCode} vouchers=${vouchers} onChange=${setVouchers} />`}
-      ${!asksFirst && customerField && html`<details open=${Boolean(customer) || needsCustomer}><summary>${t.customer}</summary>${customerField}</details>`}
     <//>
     ${money.opening}`;
 }
@@ -255,8 +268,8 @@ function Lines({ lines, picked, isSole, onChange }) {
   );
 }
 
-/** @param {{ user?: string, currency?: string, vouchers: VoucherJson[], onChange: (vouchers: VoucherJson[]) => void }} props */
-function Vouchers({ user, currency, vouchers, onChange }) {
+/** @param {{ vouchers: VoucherJson[], onChange: (vouchers: VoucherJson[]) => void }} props */
+function Vouchers({ vouchers, onChange }) {
   const [code, setCode] = useState('');
   const add = useAction(async () => {
     if (!code.trim()) return;
@@ -271,7 +284,6 @@ function Vouchers({ user, currency, vouchers, onChange }) {
     add.run();
   };
   return html`
-    <${OwnVouchers} ...${{ user, currency }} chosen=${vouchers} onChoose=${(/** @type {VoucherJson} */ own) => onChange([...vouchers, own])} />
     <div class="adding">
       <${TextField} label=${o.code} name="voucherCode" maxlength="100" spellcheck=${false} pattern="(?!)" title=${t.addVoucherFirst} value=${code} onChange=${setCode} onKeyDown=${onKeyDown} />
       <button type="button" class="quiet" aria-busy=${add.isBusy} onClick=${add.run}>${o.add}</button>

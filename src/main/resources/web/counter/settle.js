@@ -43,6 +43,8 @@ import { t } from './words.js';
  */
 
 const MAX_PURCHASES = 32;
+/** The purchase's page has the rest of its balance. */
+const OPEN_LINES = ['writtenOff', 'toPay', 'owed'];
 
 /** @param {Props} props */
 export function SettleDialog(props) {
@@ -163,16 +165,15 @@ function SettleBalance(props) {
   const lacksGifts = isReserved && money.isShort && Boolean(order?.gifts);
   const isIdle = !balance.toSettle && !isFurther;
   const methods = new Set(counter.payments?.filter(isOwnMethod).map(({ method }) => methodName(method)));
+  const open = linesOf(balance).filter(({ key, amount }) => OPEN_LINES.includes(key) && !isFree(amount));
+  const isSaid = isFree(total) || (open.length === 1 && nanos(open[0].amount) === nanos(total));
   const sums = [
     isPayout && [t.firstPaid, [...methods].join(', ')],
-    ...linesOf(balance)
-      .filter(({ key, amount }) => !isFree(amount) && !(key === 'owed' && isPayout && nanos(amount) === nanos(total)))
-      .map(({ label, amount }) => [label, exactMoney(amount)]),
-    (isPayout || (balance.toPay && balance.owed)) && [isPayout ? t.payOut : t.takePayment, exactMoney(total)],
-  ];
-  const hint = isPayout
-    ? Reflect.get({ transfer: t.sentBack, voucher: o.asCreditHint, elsewhere: t.elsewhereText }, way)
-    : way === 'later' && t.remains(exactMoney(total));
+    ...open.map(({ label, amount }) => [label, exactMoney(amount)]),
+    !isSaid && [isPayout ? t.payOut : open.length > 0 ? t.takePayment : o.toPay, exactMoney(total)],
+  ].filter(Boolean);
+  const hint =
+    isPayout && Reflect.get({ transfer: t.sentBack, voucher: o.asCreditHint, elsewhere: t.elsewhereText }, way);
   return html`
     <${Confirm} title=${t.settle} label=${isPayout ? t.payOut : takes && way !== 'waive' && way !== 'later' ? t.takePayment : t.settle} ...${{ action, onClose, sums }} texts=${{ ...t.problems, PRICE_CHANGED: t.stale, CREDIT_EXCEEDS_PRICE: t.forgiveProblem }}
       head=${html`<p><b><bdi>${nameOf(buyer)}</bdi></b></p>`} disabled=${!state.value || isIdle || lacksGifts || (needsWay && money.isWrong)}>
@@ -181,7 +182,7 @@ function SettleBalance(props) {
       ${owed && html`<${CheckField} label=${t.setOff(exactMoney(owed.owedElsewhere))} name="setOff" value=${Boolean(setOff)} onChange=${(isOn = false) => chooseSetOff(isOn ? owed : undefined)} />`}
       ${needsWay ? html`${money.choice}<div class="stack way-fields" ref=${box}>${money.fields}</div>` : html`<p>${isIdle ? t.nothingOpen : t.covered}</p>`}
       ${mayForgive && money.isShort && html`<${CheckField} label=${t.forgive(exactMoney(money.rest))} ...${field('forgives')} />`}
-      ${forgives && html`<${ReasonField} hint=${t.forgiveHint} ...${field('forgiveReason')} />`}
+      ${forgives && html`<${ReasonField} hint=${buyer?.email && t.forgiveHint} ...${field('forgiveReason')} />`}
       ${payer.field}
       ${hint && html`<p class="hint">${hint}</p>`}
       ${isReserved && money.isShort && html`<p><b>${lacksGifts ? t.giftsNeedAll : t.issues}</b></p>`}

@@ -118,6 +118,6 @@ function EntryDialog({ shift: { name, openingFloat }, kind, reload, onClose }) {
   return html`
     <${Confirm} title=${t[kind]} label=${t.record} action=${add} onClose=${onClose} texts=${t.problems}>
       ${kind !== 'note' && html`<${AmountField} label=${t.amount} currency=${openingFloat?.currencyCode} required ...${field('cashToSafe')} />`}
-      <${TextField} label=${t.note} hint=${t.noteHint} required=${kind === 'note'} maxlength="500" ...${field('note')} />
+      <${TextField} label=${t.note} required=${kind === 'note'} maxlength="500" ...${field('note')} />
     <//>`;
 }

@@ -7,6 +7,7 @@ import { Card, Facts, PageHeader } from '../staff/layout.js';
 import { Table, usePaged } from '../staff/table.js';
 import { houseZone, when } from '../staff/words.js';
 import { CounterFrame } from './frame.js';
+import { PaperField } from './print.js';
 import { CloseShift, sumsOf } from './shift.js';
 import { ShiftEntries, ShiftSales, WithDetails } from './shift-details.js';
 import { COUNTER, counterPath, nameOfTill, numberOf, ownTill } from './till.js';
@@ -19,7 +20,7 @@ import { t } from './words.js';
 export const ShiftPage = () => html`
   <${CounterFrame} title=${t.shift}>${(/** @type {ShiftJson} */ shift, /** @type {() => void} */ reload) => html`
     <${WithDetails} name=${shift.name}>${(/** @type {Details} */ details) => html`
-      <${CloseShift} shift=${shift} onClosed=${reload}><${ShiftEntries} ...${details} /><//>
+      <${CloseShift} shift=${shift} onClosed=${reload}><div class="stack"><${ShiftEntries} ...${details} /><${Card}><${PaperField} /><//></div><//>
       <${ShiftSales} ...${details} />`}
     <//>
     ${numberOf(shift) > 1 && html`<${EarlierShifts} />`}`}

@@ -161,7 +161,7 @@ export const isUnansweredPayment = () =>
  * @type {(method: MoneyCall['method'], request: object) => Promise<Sent>}
  */
 export function send(method, request) {
-  if (!hasUnanswered()) unanswered.set({ method, request: { ...request, requestId: newRequestId() } });
+  if (!hasUnanswered()) unanswered.set({ method, request: { requestId: newRequestId(), ...request } });
   return repeatUnanswered();
 }
 
@@ -209,7 +209,8 @@ export async function repeatUnanswered() {
     return booking;
   } catch (caught) {
     const { code, reason, metadata } = /** @type {CallError} */ (caught);
-    if (REFUSALS.includes(code) || REFUSED_AS_FULL.includes(reason) || metadata?.olderNodes) unanswered.set(null);
+    if (REFUSALS.includes(code) || REFUSED_AS_FULL.includes(reason) || metadata?.olderNodes || metadata?.doneSeats)
+      unanswered.set(null);
     throw caught;
   } finally {
     isSending.set(false);

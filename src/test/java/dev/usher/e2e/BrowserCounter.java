@@ -21,38 +21,67 @@ final class BrowserCounter {
   static final int HEIGHT = 768;
 
   /**
-   * Runs whenever a dialog is confirmed, or the main button of a change is pressed. It raises a
-   * script error unless that button and the sums are in sight, however far the fields are scrolled,
-   * and if an id repeats.
+   * Watches every dialog and every change, and raises a script error:
+   *
+   * <ul>
+   *   <li>unless title, sums and main button are in sight, however far the fields are scrolled;
+   *   <li>if a pinned part covers the field that has the focus, or one that cannot be scrolled
+   *       clear;
+   *   <li>if the common case needs scrolling: nothing is unfolded, and no note is shown;
+   *   <li>if an id repeats.
+   * </ul>
    */
   private static final String CHECK_SIGHT =
       """
-      const checkSight = (button, sums, scroller) => {
+      const report = (fault, part) => {
         if (innerWidth !== %d || innerHeight !== %d) return;
-        const isInSight = (part) => {
-          const { left, right, top, bottom } = part.getBoundingClientRect();
-          return [top + 2, bottom - 2].every((y) => document.elementsFromPoint((left + right) / 2, y)
-            .find((each) => !each.closest('.notices'))?.closest('.primary, .sums, .payout, .choice-total') === part);
-        };
-        const before = scroller.scrollTop;
-        for (const end of [0, scroller.scrollHeight]) {
-          scroller.scrollTop = end;
-          for (const part of [button, ...sums].filter((each) => !isInSight(each)))
-            reportError(new Error(`Out of sight at ${location.pathname}: ${part.innerText}`));
-        }
-        scroller.scrollTop = before;
+        reportError(new Error(`${fault} at ${location.pathname}: ${part.name || part.innerText}`));
       };
+      const isInSight = (part) => {
+        const { left, right, top, bottom } = part.getBoundingClientRect();
+        return [top + 2, bottom - 2].every((y) => part.contains(
+          document.elementsFromPoint((left + right) / 2, y).find((each) => !each.closest('.notices'))));
+      };
+      const checkSight = (pinned, scrollers) => {
+        const before = scrollers.map(({ scrollTop }) => scrollTop);
+        for (const end of [0, 1e6]) {
+          for (const each of scrollers) each.scrollTop = end;
+          for (const part of pinned) if (!isInSight(part)) report('Out of sight', part);
+        }
+        scrollers.forEach((each, i) => { each.scrollTop = before[i]; });
+      };
+      const checkFields = (box, scrollers) => {
+        const isCommon = !box.querySelector('.unfolded, details[open], .note');
+        if (isCommon && scrollers.some((each) => each.scrollHeight > each.clientHeight + 1))
+          report('The common case needs scrolling', box);
+        for (const field of box.querySelectorAll('input, select, textarea')) {
+          if (!field.checkVisibility() || isInSight(field)) continue;
+          field.scrollIntoView({ block: 'nearest' });
+          if (!isInSight(field)) report('A field cannot be scrolled clear', field);
+        }
+      };
+      addEventListener('focusin', ({ target }) => requestAnimationFrame(() => {
+        if (target.matches('dialog.sheet :is(input, select, textarea):focus-visible') && !isInSight(target))
+          report('The field with the focus is covered', target);
+      }));
       addEventListener('submit', ({ target }) => {
         const dialog = target.closest('dialog.sheet');
-        if (dialog) checkSight(target.querySelector(':scope > .form-buttons .primary'),
-          target.querySelectorAll('.sums:not(.change *), .payout'), dialog);
+        if (dialog) {
+          const scrollers = [dialog, target.parentElement];
+          checkSight([dialog.querySelector('h2'), target.querySelector(':scope > .form-buttons .primary'),
+            ...target.querySelectorAll('.sums:not(.change *), .payout')], scrollers);
+          checkFields(dialog, scrollers);
+        }
         const ids = [...document.querySelectorAll('[id]')].map(({ id }) => id);
         if (new Set(ids).size < ids.length) reportError(new Error(`An id repeats at ${location.pathname}`));
       }, true);
       addEventListener('click', ({ target }) => {
         const button = target.closest(':is(.exchanging, .subscribing .choice) .primary:not(dialog *)');
-        if (button) checkSight(button, document.querySelectorAll('.sale-end :is(.sums, .choice-total)'),
-          document.scrollingElement);
+        if (!button) return;
+        checkSight([button, ...document.querySelectorAll('.sale-end :is(.sums, .choice-total)')],
+          [document.scrollingElement]);
+        const change = button.closest('.exchanging');
+        if (change) checkFields(change, [...change.querySelectorAll(':scope > .card, .till-panel > .stack')]);
       }, true);
       """
           .formatted(WIDTH, HEIGHT);
@@ -130,7 +159,7 @@ final class BrowserCounter {
   String reserve(String name, String telephone) {
     press("r");
     addCustomer(name, telephone);
-    keys.type("\t\t");
+    keys.type("\t\t\t");
     return confirm();
   }
 
@@ -230,6 +259,11 @@ final class BrowserCounter {
     page.locator("dialog[open] .primary").click();
     page.locator("[name=till]").waitFor();
     return page.locator(".sums").innerText();
+  }
+
+  /** Shows the rare fields of the open dialog. */
+  static void unfold(Page page) {
+    page.locator("dialog[open] .unfold").click();
   }
 
   void more(String item) {

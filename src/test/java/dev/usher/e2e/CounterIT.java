@@ -182,7 +182,11 @@ class CounterIT {
     counter.keys.type("1o");
     page.getByText("Show the order (1)").waitFor();
     counter.chooseEvent("eumenides");
-    counter.keys.type("1v");
+    counter.keys.type("1t");
+    page.locator("dialog[open] [name=slip]:focus").waitFor();
+    assertThat(page.locator("dialog[open] input")).hasCount(1);
+    assertThat(page.locator("dialog[open] .sums")).hasText("To pay€36.00");
+    counter.press("Escape");
     page.locator(".basket .sums").waitFor();
     counter.keys.scan(code, TimedKeys.US);
     page.locator(".ways .primary:focus").waitFor();
@@ -194,6 +198,7 @@ class CounterIT {
     findBarriers(page);
     page.locator("dialog[open] .primary").click();
     page.locator("[name=settle]").click();
+    BrowserCounter.unfold(page);
     page.locator("dialog[open] [name=voucherCode]").fill(code);
     counter.press("Enter");
     page.locator("dialog[open] .sums").getByText("€11.00").waitFor();
@@ -349,6 +354,12 @@ class CounterIT {
     new BrowserOffice(page).link("Change").click();
     page.locator(".choice-total").getByText("€36.00").waitFor();
     findBarriers(page);
+    var seats = page.locator(".quoted small").innerText();
+    page.locator("[name=count]").fill("1");
+    page.locator("[name=count]").fill("3");
+    assertThat(page.locator(".quoted small")).hasText(Pattern.compile("seats \\d+–\\d+$"));
+    page.locator("[name=count]").fill("2");
+    assertThat(page.locator(".quoted small")).hasText(seats);
     counter.button("Other night").click();
     findBarriers(page);
     counter.chooseNight("events/second-call");
@@ -393,7 +404,8 @@ class CounterIT {
     counter.openShift("Till test", "100");
     counter.chooseEvent("nora");
     counter.keys.type("1dhalf\n");
-    counter.begin("t", "17\t4");
+    counter.begin("t", "17\t\n");
+    page.locator("[name=cashPart]:focus").fill("4");
     assertThat(counter.confirm()).contains("€9.00");
 
     page.getByText("Show booking").click();
@@ -556,10 +568,11 @@ class CounterIT {
     page.locator("[name=given]:focus").waitFor();
 
     finance.button("Settle").click();
-    finance.field("Amount to record").fill("20");
+    record(finance, "20");
     finance.confirm("Take payment");
     clerk.button("Take payment").click();
     page.getByText("The balance has changed").waitFor();
+    BrowserCounter.unfold(page);
     assertThat(clerk.field("Amount to record")).hasValue(Pattern.compile("^16"));
     clerk.field("Amount to record").fill("10");
     page.getByText("€6.00 will remain to pay.").waitFor();
@@ -568,6 +581,7 @@ class CounterIT {
 
     page.navigate(order);
     clerk.button("Settle").click();
+    BrowserCounter.unfold(page);
     page.locator("[name=isLate]").check();
     page.locator("[name=shift]").selectOption("tills/errors-test/shifts/1");
     page.locator("[name=reason]").fill("forgotten");
@@ -610,7 +624,7 @@ class CounterIT {
     assertThat(page.locator("tbody .badge")).hasText(new String[] {"Released", "Released"});
     assertThat(page.locator("main")).not().containsText("credited");
     finance.button("Settle").click();
-    finance.field("Amount to record").fill("35");
+    record(finance, "35");
     page.getByText("The tickets will be issued now").waitFor();
     findBarriers(page);
     finance.confirm("Take payment");
@@ -672,7 +686,7 @@ class CounterIT {
         };
     var first = clerk.make("SellTickets", invoice, user);
     settle.accept(first);
-    finance.field("Amount to record").fill("17");
+    record(finance, "17");
     page.getByLabel("Waive the remaining €1.00").check();
     finance.confirm("Take payment");
     assertThat(page.locator(".balance")).hasText("Value€17.00Paid€17.00");
@@ -681,7 +695,7 @@ class CounterIT {
     var second = clerk.make("SellTickets", invoice, user);
     settle.accept(second);
     page.getByLabel("Set off the €17.00").check();
-    assertThat(finance.field("Amount to record")).hasValue(Pattern.compile("^1\\b"));
+    assertThat(page.locator("dialog .sums")).containsText("Take payment€1.00");
     finance.button("Pay later").click();
     finance.confirm("Settle");
     assertThat(page.locator(".balance")).containsText("To pay€1.00");
@@ -702,8 +716,7 @@ class CounterIT {
     clerk.call(
         "Settle", "name: '%s' expected_balance %s as_voucher: true", third, TextClient.euros(-18));
     settle.accept(clerk.make("ReserveTickets", one, user));
-    page.getByText("Pay with the customer’s credit").waitFor();
-    page.getByText("Pay with the customer’s credit").click();
+    page.getByText("Pay with the customer’s refund voucher").click();
     assertThat(page.locator("dialog .sums")).containsText("To pay€0.00");
     finance.confirm("Take payment");
     page.locator("h1").getByText("Order").waitFor();
@@ -788,6 +801,12 @@ class CounterIT {
     page.waitForResponse("**/GetBooking", () -> page.navigate(fixture.site() + "/bookings"));
     assertThat(page.locator(".bookings .programme")).containsText("Momo");
     assertThat(page.locator(".bookings")).not().containsText("Please transfer");
+  }
+
+  /** Types another amount than the one that is to pay. */
+  private static void record(BrowserOffice staff, String amount) {
+    BrowserCounter.unfold(staff.page());
+    staff.field("Amount to record").fill(amount);
   }
 
   /** At 9.00. */

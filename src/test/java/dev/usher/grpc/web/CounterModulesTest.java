@@ -93,6 +93,43 @@ class CounterModulesTest {
   }
 
   @Test
+  void addedSeatsAreNextToEachOtherWhereARowHasRoom() throws Exception {
+    assertResults(
+        "counter/seats-beside.js",
+        """
+        // P is the party, x is taken, a dot is free, and a blank is an aisle. Seats count from 0.
+        const beside = (count, ...rows) => {
+          const all = rows.flatMap((row, y) => [...row].flatMap((sign, x) => (sign === ' ' ? [] : { sign, x, y })));
+          const where = (test) => [...all.keys()].filter((seat) => test(all[seat]));
+          const plan = {
+            seats: all, pitch: 1, x: all.map(({ x }) => x), y: all.map(({ y }) => y), price: all.map(() => 0),
+            rows: rows.map((_, row) => ({ walk: where(({ y }) => y === row) })),
+          };
+          return seatsBeside({ plan, isFree: (seat) => all[seat].sign === '.' }, where(({ sign }) => sign === 'P'), count);
+        };
+        """,
+        """
+        beside(2, 'x.PPP...') -> 5,6
+        beside(2, '. .PP.', 'xxx..x') -> 8,9
+        beside(2, '.PP.') -> 0,3
+        beside(3, 'PP.x') -> 2
+        """);
+  }
+
+  @Test
+  void aRangeHasOnlySeatsThatAreMeant() throws Exception {
+    assertResults(
+        "shared/number-ranges.js",
+        "const of = (numbers) => inRanges(numbers.split(' '));",
+        """
+        of('11 9 10 8') -> 8–11
+        of('1 2 4 5 6 8') -> 1,2,4–6,8
+        of('1 3 5 7') -> 1,3,5,7
+        of('1 2a 3 4') -> 1,2a,3,4
+        """);
+  }
+
+  @Test
   void aListIsFilteredHoweverANameIsTyped() throws Exception {
     assertResults(
         "staff/matches.js",
