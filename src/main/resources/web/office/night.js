@@ -71,8 +71,10 @@ export function useNightAct({ booking, reload, onClose }) {
     once({ name: booking.name, ...booking.scope, ...request }, function attempt(sent) {
       return send(sent).catch((error) => {
         const done = error.metadata?.doneSeats?.split(/,\s*/);
-        if (done) setBroken({ done, repeat: () => /** @type {Promise<never>} */ (attempt(sent)) });
-        throw error;
+        if (!done) throw error;
+        setBroken({ done, repeat: () => /** @type {Promise<never>} */ (attempt(sent)) });
+        // The page's own texts for a refusal say that nothing was changed.
+        throw new Error(error.message);
       });
     });
   const close = () => {

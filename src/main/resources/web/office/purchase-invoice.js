@@ -152,7 +152,7 @@ function InvoiceForm({ invoice, choice, isShared, onDone, onClose }) {
     </div>
     <p class="hint">${email ? t.sendsTo(email) : t.onlyPrinted}</p>`;
   return html`
-    <${Dialog} title=${invoiced ? t.invoice : buyerWords.title} onClose=${close}>
+    <${Dialog} isWide=${invoiced} title=${invoiced ? t.invoice : buyerWords.title} onClose=${close}>
       <${Form} label=${s.save} action=${action} labels=${labels} onCancel=${close}
         buttons=${invoiced && html`${email && button(t.send, send)}${button(t.printLetter, print)}`}>
         ${choice}

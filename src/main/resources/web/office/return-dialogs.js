@@ -107,7 +107,7 @@ function MoneyDialog({ title, text, request, send, children, amountField, rare, 
     if (!payout) return onDone(b.done((await run({ ...request, reason }, send)).credit?.creditNote ?? ''));
     const done = await run({ ...request, reason, payout }, (sent) => sendMoney('ReturnTickets', sent)).catch(
       (error) => {
-        if (error.reason === 'PRICE_CHANGED' && !error.metadata?.doneSeats) preview.reload();
+        if (error.reason === 'PRICE_CHANGED') preview.reload();
         throw error;
       },
     );
