@@ -2,8 +2,12 @@ package dev.usher.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.gson.JsonParser;
+import com.google.rpc.ErrorInfo;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
+import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.WaitForSelectorState;
 import dev.usher.api.auth.v1.AuthServiceGrpc;
@@ -29,6 +33,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -78,6 +83,9 @@ class ReportsIT {
     office.button("Reconcile").click();
     page.getByText("Everything agrees").waitFor();
     office.assertAccessible();
+    var clerk = new TextClient(fixture.sale().anonymous().withToken(sessionOf(page)));
+    sendTheInvoiceOfANightAndReturnIt(office, fixture, clerk);
+    cancelAReservation(office, fixture, clerk);
     replaceTheCodeOfAVoucher(office);
     payOutCredit(office, fixture, booking);
     office.link("Outbox").click();
@@ -215,7 +223,7 @@ class ReportsIT {
     ticket(office, 6).uncheck();
     ticket(office, 7).uncheck();
     office.field("Reason").fill("ill");
-    page.locator(".sums dd").getByText("€20.00").last().waitFor();
+    PlaywrightAssertions.assertThat(page.locator("dialog .sums")).hasText("Back to the card€20.00");
     office.confirm("Return tickets");
     page.locator(".history").getByText("by Clara").waitFor();
 
@@ -236,7 +244,7 @@ class ReportsIT {
     row.getByText("Your balance at the payment provider was too low").waitFor();
     office.button("Send failed refunds again").waitFor();
     row.getByText("Settle").click();
-    page.locator("dialog .sums div").getByText("Pay out€22.50").waitFor();
+    page.locator("dialog .sums div").getByText("Owed to the buyer€22.50").waitFor();
     office.assertAccessible();
     office.button("Cancel").click();
     office.link(booking.getNumber()).click();
@@ -282,6 +290,98 @@ class ReportsIT {
     var pdf = page.waitForDownload(() -> office.more("Tickets and receipts (PDF)"));
     assertThat(pdf.path()).content(StandardCharsets.ISO_8859_1).startsWith("%PDF");
     office.assertAccessible();
+  }
+
+  private static String sessionOf(Page page) {
+    return page.context().cookies().stream()
+        .filter(cookie -> cookie.name.equals("usher_session"))
+        .findAny()
+        .orElseThrow()
+        .value;
+  }
+
+  /** A school has two tickets of 20.00 on invoice, and one more is added. */
+  private static void sendTheInvoiceOfANightAndReturnIt(
+      BrowserOffice office, EndToEndFixture fixture, TextClient clerk) {
+    var page = office.page();
+    new TextClient(fixture.sale().operator())
+        .call("UpdateHouse", "house { bank_account: 'IBAN 1' }");
+    var first =
+        clerk.make(
+            "SellTickets",
+            "parent: 'events/reports' choice { seats: %s } customer { email: 'po@reports.example' }"
+                + " invoice { buyer_display_name: 'School' buyer_postal_address: 'Old Road' }",
+            "['events/reports/seats/stalls-f-1', 'events/reports/seats/stalls-f-2']");
+    clerk.call(
+        "ExchangeTickets",
+        "name: '%s' new_event: 'events/reports' add: true pay_later: true"
+            + " choice { seats: 'events/reports/seats/stalls-f-3' }",
+        first);
+    page.navigate(fixture.site() + "/office/" + first);
+    office.button("Invoice").click();
+    office.field("Postal address").fill("New Road");
+    office.field("Buyer’s order number").fill("PO-2042");
+    office.confirm("Send");
+    page.getByText("The invoice is queued for po@reports.example").waitFor();
+    assertThat(clerk.call("ListReceipts", "parent: '%s'", first).toString()).contains("New Road");
+
+    office.field("Find a booking").fill("PO-2042");
+    page.keyboard().press("Enter");
+    page.waitForURL("**/office/" + first);
+    office.button("Return").click();
+    PlaywrightAssertions.assertThat(page.locator("dialog .sums"))
+        .hasText("Taken off what is to pay€60.00");
+    office.field("Reason").fill("flu");
+    var requestIds = breakOffOnce(page, "ReturnTickets", "events/reports/seats/stalls-f-1");
+    office.button("Return tickets").click();
+    page.getByText("Done: Stalls, row F, seat 1.").waitFor();
+    office.confirm("Return tickets");
+    assertThat(requestIds).hasSize(2).containsOnly(requestIds.getFirst());
+    PlaywrightAssertions.assertThat(page.locator(".booking tbody .badge"))
+        .hasText(new String[] {"Returned", "Returned", "Cancelled"});
+  }
+
+  /** Answers the next call as if only this seat were done. Returns the request ids of all calls. */
+  private static List<String> breakOffOnce(Page page, String method, String seat) {
+    var info = ErrorInfo.newBuilder().setReason("TICKET_LOCKED").putMetadata("doneSeats", seat);
+    var refusal =
+        """
+        {"code": "aborted", "details": [{"type": "google.rpc.ErrorInfo", "value": "%s"}]}
+        """
+            .formatted(Base64.getEncoder().encodeToString(info.build().toByteArray()));
+    var requestIds = new ArrayList<String>();
+    page.route(
+        "**/" + method,
+        route -> {
+          var request = JsonParser.parseString(route.request().postData()).getAsJsonObject();
+          requestIds.add(request.get("requestId").getAsString());
+          if (requestIds.size() == 1) {
+            route.fulfill(
+                new Route.FulfillOptions()
+                    .setStatus(409)
+                    .setContentType("application/json")
+                    .setBody(refusal));
+          } else {
+            route.resume();
+          }
+        },
+        new Page.RouteOptions().setTimes(2));
+    return requestIds;
+  }
+
+  private static void cancelAReservation(
+      BrowserOffice office, EndToEndFixture fixture, TextClient clerk) {
+    var page = office.page();
+    var reservation =
+        clerk.make(
+            "ReserveTickets",
+            "parent: 'events/reports' choice { best_available { count: 2 } }"
+                + " customer { display_name: 'Rita Ring' }");
+    page.navigate(fixture.site() + "/office/" + reservation);
+    office.button("Cancel the reservation").click();
+    PlaywrightAssertions.assertThat(page.locator("dialog .sums")).hasText("No longer to pay€40.00");
+    office.confirm("Cancel the reservation");
+    page.getByText("The reservation was cancelled. Nothing was paid.").waitFor();
   }
 
   private static Locator ticket(BrowserOffice office, int seat) {
