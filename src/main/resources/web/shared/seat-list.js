@@ -94,7 +94,7 @@ function Opener({ name, sale, own, seats, isOpen, onOpen }) {
       <span>${name}</span>
       <span>
         ${ownCount > 0 && `${w.ownCount(ownCount)} · `}
-        ${hasWheelchairSpace && `${w.access[WHEELCHAIR]} · `}${w.freeCount(sale.freeCount(seats))}
+        ${hasWheelchairSpace && `${w.access[WHEELCHAIR]} · `}${t.freeCount(sale.freeCount(seats))}
         ${lowest >= 0 && sale.prices.length > 1 && ` · ${w.from(price(sale.prices[lowest].amount))}`}
       </span>
     </button>`;
@@ -102,7 +102,7 @@ function Opener({ name, sale, own, seats, isOpen, onOpen }) {
 
 function Seats({ sale, seats, chosen, own, onToggle }) {
   const shown = seats.filter((seat) => sale.isFree(seat) || own.has(seat));
-  if (shown.length === 0) return html`<p class="hint">${w.rowFull}</p>`;
+  if (shown.length === 0) return html`<p class="hint">${t.rowFull}</p>`;
   return html`
     <ul class="seats">
       ${shown.map(

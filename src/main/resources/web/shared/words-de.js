@@ -22,7 +22,6 @@ export const de = {
   connectionMoved: 'Ein anderer Server hat übernommen.',
 
   onSale: 'Spielplan',
-  nothingOnSale: 'Zurzeit ist nichts im Verkauf. Neue Termine stehen hier.',
   seeWhatIsOn: 'Zum Spielplan',
   soldOut: 'Ausverkauft',
   free: 'Kostenlos',
@@ -70,12 +69,12 @@ export const de = {
   rowName: 'Reihe',
   seat: 'Platz',
   row: (name) => `Reihe ${name}`,
-  freeCount: (n) => (n === 0 ? 'keiner frei' : `${n} frei`),
-  rowFull: 'In dieser Reihe ist kein Platz frei.',
   inRow: (name) => `Reihe ${name}`,
   seatsOfRow: (numbers, list) => `${numbers.length === 1 ? 'Platz' : 'Plätze'} ${list(numbers)}`,
   standingPlaces: (area, n) => `${area}, ${n} ${n === 1 ? 'Stehplatz' : 'Stehplätze'}`,
 
+  oneSeatLess: 'Ein Platz weniger',
+  oneSeatMore: 'Ein Platz mehr',
   howMany: 'Wie viele Plätze',
   seatCount: (n) => count(n, 'Platz', 'Plätze'),
   sideBySide: 'Nebeneinander',

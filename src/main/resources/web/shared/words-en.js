@@ -22,7 +22,6 @@ export const en = {
   connectionMoved: 'Another server has taken over.',
 
   onSale: 'What’s on',
-  nothingOnSale: 'Nothing is on sale at the moment. New dates appear here.',
   seeWhatIsOn: 'See what’s on',
   soldOut: 'Sold out',
   free: 'Free',
@@ -70,12 +69,12 @@ export const en = {
   rowName: 'Row',
   seat: 'Seat',
   row: (name) => `Row ${name}`,
-  freeCount: (n) => (n === 0 ? 'none available' : `${n} available`),
-  rowFull: 'No free seat in this row.',
   inRow: (name) => `row ${name}`,
   seatsOfRow: (numbers, list) => `${numbers.length === 1 ? 'seat' : 'seats'} ${list(numbers)}`,
   standingPlaces: (area, n) => `${area}, ${count(n, 'standing place', 'standing places')}`,
 
+  oneSeatLess: 'One seat less',
+  oneSeatMore: 'One seat more',
   howMany: 'How many seats',
   seatCount: (n) => count(n, 'seat', 'seats'),
   sideBySide: 'Side by side',

@@ -42,7 +42,7 @@ export function EventsPage() {
       ${code && html`<${Lazy} module="code-events.js" component="WhereCodeWorks" />`}
       ${error && html`<${Refusal} error=${error} retry=${reload} />`}
       ${!error && !productions && html`<${Loading} />`}
-      ${productions?.length === 0 && html`<${Nothing} title=${listWords.comingSoon} text=${w.nothingOnSale} />`}
+      ${productions?.length === 0 && html`<${Nothing} title=${listWords.comingSoon} text=${listWords.nothingOnSale} />`}
       ${productions?.length > 0 && html`<${Programme} productions=${productions} />`}
     </div>`;
 }

@@ -3,6 +3,7 @@ import { ownWords } from '../shared/own-words.js';
 
 export const listWords = ownWords({
   en: {
+    nothingOnSale: 'Nothing is on sale at the moment. New dates appear here.',
     search: 'Search the programme',
     month: 'Month',
     allMonths: 'All',
@@ -17,6 +18,7 @@ export const listWords = ownWords({
     dateCount: (/** @type {number} */ n) => `${n} dates`,
   },
   de: {
+    nothingOnSale: 'Zurzeit ist nichts im Verkauf. Neue Termine stehen hier.',
     search: 'Im Spielplan suchen',
     month: 'Monat',
     allMonths: 'Alle',
