@@ -108,9 +108,9 @@ export function useMoney(
     ${isLate && html`<${ShiftField} onlyClosed ...${field('shift')} /><${ReasonField} ...${field('reason')} />`}`;
   /** @type {Part[]} */
   const rare = [
-    hasAmount && !asksAmount && [t.folded.amount, amountField],
+    hasAmount && !asksAmount && [t.folded.amount, amountField, Boolean(values.typed)],
     isAtTill && !lacksShift && paying.split,
-    mayBeLate && isAtTill && [t.folded.late, lateFields],
+    mayBeLate && isAtTill && [t.folded.late, lateFields, isLate],
   ];
   return {
     request: {

@@ -42,6 +42,7 @@ export function useTender(total, { shift, method = 'cash', givesChange = true, o
       <div class="change" role="status">
         ${isTooMuch ? t.tooMuchCash : rest && html`<${Facts} kind="sums" rows=${[[t.byTerminal, exactMoney(rest)]]} />`}
       </div>`,
+    Boolean(cashPart),
   ];
   return {
     usual,
