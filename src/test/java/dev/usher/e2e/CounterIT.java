@@ -187,6 +187,9 @@ class CounterIT {
     assertThat(page.locator("dialog[open] input")).hasCount(1);
     assertThat(page.locator("dialog[open] .sums")).hasText("To pay€36.00");
     counter.press("Escape");
+    counter.button("Remove").last().click();
+    counter.chooseEvent("eumenides");
+    counter.keys.type("1v");
     page.locator(".basket .sums").waitFor();
     counter.keys.scan(code, TimedKeys.US);
     page.locator(".ways .primary:focus").waitFor();
@@ -252,13 +255,14 @@ class CounterIT {
     counter.choose(1);
     counter.keys.scan(code, TimedKeys.GERMAN);
     counter.awaitBooking(numberOf(sale));
-    assertThat(page.locator("[name=paper]").inputValue()).isEqualTo("PAPER_TICKET");
     page.goBack();
     counter.choose(1);
     counter.begin("Enter", "");
     assertShows(page.locator("dialog.sheet"), "Elektra", "2042", "Not today");
     counter.keys.scan("96385074", TimedKeys.US);
     page.getByText("Results for “96385074”").waitFor();
+    page.navigate(fixture.site() + "/counter/shift");
+    assertThat(page.locator("[name=paper]")).hasValue("PAPER_TICKET");
     assertThat(counter.closeShift("36")).containsPattern("Difference\\s+€0.00");
 
     page.navigate(fixture.site() + "/office/events/scans/gate");

@@ -202,7 +202,7 @@ class SeatChoiceIT {
   /** Leaves the page as it was. */
   private static void tapALabelAndThenASeatAtTheFootOfTheScreen(Page tab) {
     var canvas = tab.locator("canvas");
-    var label = (Map<?, ?>) tab.evaluate("places.Stage");
+    var label = (Map<?, ?>) tab.evaluate("places.Circle");
     canvas.tap(
         new Locator.TapOptions()
             .setPosition(
@@ -210,7 +210,7 @@ class SeatChoiceIT {
     awaitOnMap(tab, "A", "B");
 
     double foot = tab.viewportSize().height - 35;
-    tab.evaluate("(by) => scrollBy(0, by)", canvas.boundingBox().y + 150 - foot);
+    tab.evaluate("(by) => scrollBy(0, by)", canvas.boundingBox().y + 200 - foot);
     double x = 100;
     double y = foot;
     for (int step = 0; !tab.locator(".seat-facts").isVisible() && step < 100; step++) {
