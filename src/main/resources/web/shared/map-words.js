@@ -6,7 +6,7 @@ const count = (n, one, other) => `${n} ${n === 1 ? one : other}`;
 
 export const t = ownWords({
   en: {
-    freeCount: (n = 0) => (n === 0 ? 'none available' : `${n} available`),
+    freeCount: (/** @type {number} */ n) => (n === 0 ? 'none available' : `${n} available`),
     rowFull: 'No free seat in this row.',
     mapLabel:
       'Map of the hall. Arrow keys move from seat to seat, Enter chooses, plus and minus zoom. ' +
@@ -42,7 +42,7 @@ export const t = ownWords({
     reserveTickets: (/** @type {number} */ n) => `Reserve ${count(n, 'ticket', 'tickets')}`,
   },
   de: {
-    freeCount: (n = 0) => (n === 0 ? 'keiner frei' : `${n} frei`),
+    freeCount: (n) => (n === 0 ? 'keiner frei' : `${n} frei`),
     rowFull: 'In dieser Reihe ist kein Platz frei.',
     mapLabel:
       'Saalplan. Pfeiltasten gehen von Platz zu Platz, Eingabe wählt aus, Plus und Minus vergrößern und ' +
