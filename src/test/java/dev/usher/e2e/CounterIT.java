@@ -130,8 +130,9 @@ class CounterIT {
     counter.page.getByText("Show booking").click();
     assertThat(counter.page.locator("tbody").first())
         .containsText(Pattern.compile("row A, seat [57]"));
-    assertThat(counter.page.getByLabel("The whole purchase").locator("tbody tr"))
-        .containsText(new String[] {"Exchanged", "Exchanged", "3 May 2042", "This page"});
+    assertThat(counter.page.getByLabel("Rest of the purchase").locator("tbody .badge"))
+        .hasText(new String[] {"Exchanged", "Exchanged"});
+    assertThat(TestPdfs.qrCodes(counter.print())).hasSize(2);
     findBarriers(counter.page);
     counter.beginExchange("events/exchange", 1);
     assertThat(counter.confirmExchange()).contains("Further tickets of this purchase");
@@ -181,6 +182,13 @@ class CounterIT {
     counter.keys.type("1o");
     page.getByText("Show the order (1)").waitFor();
     counter.chooseEvent("eumenides");
+    counter.keys.type("1t");
+    page.locator("dialog[open] [name=slip]:focus").waitFor();
+    assertThat(page.locator("dialog[open] input")).hasCount(1);
+    assertThat(page.locator("dialog[open] .sums")).hasText("To pay€36.00");
+    counter.press("Escape");
+    counter.button("Remove").last().click();
+    counter.chooseEvent("eumenides");
     counter.keys.type("1v");
     page.locator(".basket .sums").waitFor();
     counter.keys.scan(code, TimedKeys.US);
@@ -193,6 +201,7 @@ class CounterIT {
     findBarriers(page);
     page.locator("dialog[open] .primary").click();
     page.locator("[name=settle]").click();
+    BrowserCounter.unfold(page);
     page.locator("dialog[open] [name=voucherCode]").fill(code);
     counter.press("Enter");
     page.locator("dialog[open] .sums").getByText("€11.00").waitFor();
@@ -246,13 +255,14 @@ class CounterIT {
     counter.choose(1);
     counter.keys.scan(code, TimedKeys.GERMAN);
     counter.awaitBooking(numberOf(sale));
-    assertThat(page.locator("[name=paper]").inputValue()).isEqualTo("PAPER_TICKET");
     page.goBack();
     counter.choose(1);
     counter.begin("Enter", "");
     assertShows(page.locator("dialog.sheet"), "Elektra", "2042", "Not today");
     counter.keys.scan("96385074", TimedKeys.US);
     page.getByText("Results for “96385074”").waitFor();
+    page.navigate(fixture.site() + "/counter/shift");
+    assertThat(page.locator("[name=paper]")).hasValue("PAPER_TICKET");
     assertThat(counter.closeShift("36")).containsPattern("Difference\\s+€0.00");
 
     page.navigate(fixture.site() + "/office/events/scans/gate");
@@ -348,6 +358,12 @@ class CounterIT {
     new BrowserOffice(page).link("Change").click();
     page.locator(".choice-total").getByText("€36.00").waitFor();
     findBarriers(page);
+    var seats = page.locator(".quoted small").innerText();
+    page.locator("[name=count]").fill("1");
+    page.locator("[name=count]").fill("3");
+    assertThat(page.locator(".quoted small")).hasText(Pattern.compile("seats \\d+–\\d+$"));
+    page.locator("[name=count]").fill("2");
+    assertThat(page.locator(".quoted small")).hasText(seats);
     counter.button("Other night").click();
     findBarriers(page);
     counter.chooseNight("events/second-call");
@@ -392,7 +408,8 @@ class CounterIT {
     counter.openShift("Till test", "100");
     counter.chooseEvent("nora");
     counter.keys.type("1dhalf\n");
-    counter.begin("t", "17\t4");
+    counter.begin("t", "17\t\n");
+    page.locator("[name=cashPart]:focus").fill("4");
     assertThat(counter.confirm()).contains("€9.00");
 
     page.getByText("Show booking").click();
@@ -448,7 +465,7 @@ class CounterIT {
     counter.page.locator("[name=buyerPostalAddress]").fill("Ephesus");
     counter.page.locator("dialog[open] .sums").getByText("€36.00").waitFor();
     counter.page.locator("dialog[open] .primary").click();
-    counter.button("Print the invoice").waitFor();
+    new BrowserOffice(counter.page).button("Invoice").waitFor();
 
     var layout = fixture.cluster().layout();
     var office =
@@ -555,10 +572,11 @@ class CounterIT {
     page.locator("[name=given]:focus").waitFor();
 
     finance.button("Settle").click();
-    finance.field("Amount to record").fill("20");
+    record(finance, "20");
     finance.confirm("Take payment");
     clerk.button("Take payment").click();
     page.getByText("The balance has changed").waitFor();
+    BrowserCounter.unfold(page);
     assertThat(clerk.field("Amount to record")).hasValue(Pattern.compile("^16"));
     clerk.field("Amount to record").fill("10");
     page.getByText("€6.00 will remain to pay.").waitFor();
@@ -567,6 +585,7 @@ class CounterIT {
 
     page.navigate(order);
     clerk.button("Settle").click();
+    BrowserCounter.unfold(page);
     page.locator("[name=isLate]").check();
     page.locator("[name=shift]").selectOption("tills/errors-test/shifts/1");
     page.locator("[name=reason]").fill("forgotten");
@@ -609,7 +628,7 @@ class CounterIT {
     assertThat(page.locator("tbody .badge")).hasText(new String[] {"Released", "Released"});
     assertThat(page.locator("main")).not().containsText("credited");
     finance.button("Settle").click();
-    finance.field("Amount to record").fill("35");
+    record(finance, "35");
     page.getByText("The tickets will be issued now").waitFor();
     findBarriers(page);
     finance.confirm("Take payment");
@@ -645,7 +664,7 @@ class CounterIT {
     page.locator("main:has(.booking)").getByText("Orgon").first().waitFor();
 
     var day = LocalDate.now(ZoneOffset.UTC).plusDays(40);
-    clerk.more("Due date and order number");
+    clerk.button("Invoice").click();
     page.locator("[name=payByTime]").fill(day.toString());
     page.locator("[name=buyerOrderNumber]").fill("PO-17");
     clerk.confirm("Save");
@@ -671,7 +690,7 @@ class CounterIT {
         };
     var first = clerk.make("SellTickets", invoice, user);
     settle.accept(first);
-    finance.field("Amount to record").fill("17");
+    record(finance, "17");
     page.getByLabel("Waive the remaining €1.00").check();
     finance.confirm("Take payment");
     assertThat(page.locator(".balance")).hasText("Value€17.00Paid€17.00");
@@ -680,7 +699,7 @@ class CounterIT {
     var second = clerk.make("SellTickets", invoice, user);
     settle.accept(second);
     page.getByLabel("Set off the €17.00").check();
-    assertThat(finance.field("Amount to record")).hasValue(Pattern.compile("^1\\b"));
+    assertThat(page.locator("dialog .sums")).containsText("Take payment€1.00");
     finance.button("Pay later").click();
     finance.confirm("Settle");
     assertThat(page.locator(".balance")).containsText("To pay€1.00");
@@ -701,8 +720,7 @@ class CounterIT {
     clerk.call(
         "Settle", "name: '%s' expected_balance %s as_voucher: true", third, TextClient.euros(-18));
     settle.accept(clerk.make("ReserveTickets", one, user));
-    page.getByText("Pay with the customer’s credit").waitFor();
-    page.getByText("Pay with the customer’s credit").click();
+    page.getByText("Pay with the customer’s refund voucher").click();
     assertThat(page.locator("dialog .sums")).containsText("To pay€0.00");
     finance.confirm("Take payment");
     page.locator("h1").getByText("Order").waitFor();
@@ -787,6 +805,12 @@ class CounterIT {
     page.waitForResponse("**/GetBooking", () -> page.navigate(fixture.site() + "/bookings"));
     assertThat(page.locator(".bookings .programme")).containsText("Momo");
     assertThat(page.locator(".bookings")).not().containsText("Please transfer");
+  }
+
+  /** Types another amount than the one that is to pay. */
+  private static void record(BrowserOffice staff, String amount) {
+    BrowserCounter.unfold(staff.page());
+    staff.field("Amount to record").fill(amount);
   }
 
   /** At 9.00. */
