@@ -17,6 +17,8 @@ import { SCAN } from './report-parts.js';
 /** @import { ListRefusalsRequestJson, ListRefusalsResponseJson, RefusedPurchase_ShowJson, RefusedPurchaseJson } from '@api/customer/v1/customer_service_pb.js' */
 /** @import { Column } from '../staff/table.js' */
 
+const NUMBER = /^#?[0-9a-tv-z]{4}[ -]?[0-9a-tv-z]{4}$/i;
+
 const t = ownWords({
   en: {
     title: 'Refused purchases',
@@ -154,7 +156,10 @@ function Rows({ refusals = [], incomplete, providerUnavailable, halls }) {
       cell: ({ refuseTime, number, shows = [] }) =>
         html`${shows.map(tickets)}<small>${[when(refuseTime, houseZone()), number].filter(Boolean).join(' · ')}</small>`,
     },
-    { title: t.outcome, cell: (row) => html`${why(row)}${moneyLines(row).map((line) => html`<small>${line}</small>`)}` },
+    {
+      title: t.outcome,
+      cell: (row) => html`${why(row)}${moneyLines(row).map((line) => html`<small>${line}</small>`)}`,
+    },
   ];
   return html`
     ${providerUnavailable && html`<${Note} title=${t.noProvider} />`}
@@ -179,6 +184,6 @@ export function Refusals({ name }) {
  * @param {{ query: string, otherwise: import('../staff/layout.js').Content }} props
  */
 export function RefusalsByNumber({ query, otherwise }) {
-  const { value } = useLoaded(() => load({ number: query }).catch(() => undefined), [query]);
+  const { value } = useLoaded(async () => (NUMBER.test(query) ? load({ number: query }) : undefined), [query]);
   return value?.refusals ? html`<${Card} title=${t.title} text=${t.text}><${Rows} ...${value} /><//>` : otherwise;
 }

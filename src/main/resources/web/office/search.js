@@ -14,6 +14,7 @@ import { exactMoney } from './amounts.js';
 import { bookingColumns, EventName, nameOf, PersonName } from './booking-parts.js';
 import { b } from './booking-words.js';
 import { useCustomerSearch } from './customer-field.js';
+import { RefusalsByNumber } from './customer-refusals.js';
 import { c } from './customer-words.js';
 import { FoundCustomers } from './customers-page.js';
 import { FoundOrders } from './order-parts.js';
@@ -116,13 +117,14 @@ function Results({ query, bookings = [], orders, incomplete }) {
     { ...total, cell: (row) => (row.nightTotal && !row.dateCount ? exactMoney(row.nightTotal) : total.cell(row)) },
     { ...badge, isMinor: true },
   ];
+  const nothing = html`<${Empty} title=${b.nothingFound} text=${b.nothingFoundText} />`;
   return html`
     ${incomplete && html`<p class="hint">${b.incomplete}</p>`}
     <div class="stack" ref=${ref}>
       ${
         (bookings.length > 0 || (!orders && !customers && status !== '…')) &&
         html`<${Table} label=${b.bookings} rows=${rows} columns=${[...columns, subscriptionActions(rows)]} href=${rowPath}
-        empty=${html`<${Empty} title=${b.nothingFound} text=${b.nothingFoundText} />`} />`
+        empty=${html`<${RefusalsByNumber} query=${query} otherwise=${nothing} />`} />`
       }
       ${orders && html`<${FoundOrders} orders=${orders} />`}
       <${FoundCustomers} customers=${customers} />
