@@ -3,11 +3,11 @@ import { exactMoney } from '../office/amounts.js';
 import { nameOf } from '../office/booking-parts.js';
 import { REPORTS, SCAN } from '../office/report-parts.js';
 import { HallView, Legend } from '../shared/hall-view.js';
+import { t as mapWords } from '../shared/map-words.js';
 import { BOOKED, FREE, HELD, seatStates } from '../shared/plan.js';
 import { html, useEffect, useMemo, useState } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
 import { useLoaded } from '../shared/store.js';
-import { w } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { CheckField } from '../staff/fields.js';
 import { Problem } from '../staff/notice.js';
@@ -100,7 +100,7 @@ export function ChoiceMap({ sale, choice }) {
   };
   const focus = useMemo(() => (choice.isBest ? seats : undefined), [seats]);
   return html`
-    <section class="hall" aria-label=${w.hall}>
+    <section class="hall" aria-label=${mapWords.hall}>
       <${Legend} sale=${sale} format=${exactMoney} taken=${t.seatStates.sold}>
         ${Object.entries(SIGNS).map(([state, path]) => html`<li><svg viewBox="0 0 24 24" aria-hidden="true"><path d=${path} /></svg><span>${Reflect.get(t.seatStates, state)}</span></li>`)}
       <//>

@@ -5,6 +5,7 @@ import { t } from '../office/series-words.js';
 import { listSubscribers, matching, nameOf, useSeatNames } from '../office/subscribers.js';
 import { AgreedElsewhere } from '../office/subscription-page.js';
 import { HallView, Legend } from '../shared/hall-view.js';
+import { t as mapWords } from '../shared/map-words.js';
 import { html, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { CallError, serverNow } from '../shared/rpc.js';
@@ -30,7 +31,7 @@ export function SellSeriesPage({ id }) {
 
 /** @param {{ sale: object }} props */
 export const Hall = (props) => html`
-  <section class="hall" aria-label=${w.hall}><${Legend} sale=${props.sale} format=${exactMoney} /><${HallView} ...${props} format=${exactMoney} /></section>`;
+  <section class="hall" aria-label=${mapWords.hall}><${Legend} sale=${props.sale} format=${exactMoney} /><${HallView} ...${props} format=${exactMoney} /></section>`;
 
 /** @param {Shown} props */
 function Selling({ all, series, dates: allDates }) {

@@ -1,13 +1,13 @@
 /** Takes seats off the sale and puts them back: chosen on the map, or by row, section or count. */
 
 import { lastPart } from '../shared/ids.js';
+import { t as mapWords } from '../shared/map-words.js';
 import { Note } from '../shared/parts.js';
 import { BOOKED } from '../shared/plan.js';
 import { html, useEffect, useMemo, useRef, useState } from '../shared/preact.js';
 import { Sale } from '../shared/sale.js';
 import { seatRanges } from '../shared/seat-ranges.js';
 import { useLoaded } from '../shared/store.js';
-import { w } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { Card, Empty, Loaded } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
@@ -142,7 +142,7 @@ function Blocks({ sale, event }) {
           html`
           <${PlanView} plan=${plan} legend=${sale.prices.map(({ categories }) => categories.join(', '))} onChoose=${choose} stateOf=${stateOf}
             onDraw=${drawBlocks} onUpdate=${update}>
-            <li><i class="swatch booked"></i><span>${w.notFree}</span></li>
+            <li><i class="swatch booked"></i><span>${mapWords.notFree}</span></li>
             <li><i class="swatch blocked"></i><span>${t.blockedSeats}</span></li>
           <//>`
         }

@@ -1,5 +1,6 @@
 /** A hall on the map, coloured by category. */
 import { HallMap } from '../shared/hall.js';
+import { t as mapWords } from '../shared/map-words.js';
 import { ownWords } from '../shared/own-words.js';
 import { announce } from '../shared/parts.js';
 import { KINDS, Plan } from '../shared/plan.js';
@@ -38,7 +39,7 @@ export function PlanView(props) {
   useLayoutEffect(() => {
     const hall = new HallMap(canvas.current, plan, {
       label: t.label,
-      stage: w.stage,
+      stage: mapWords.stage,
       describeArea: (/** @type {{ displayName: string, seats: number[] }} */ area) => [
         area.displayName,
         number(area.seats.length),
@@ -52,7 +53,7 @@ export function PlanView(props) {
     setPointed(-1);
     setFloor(0);
     return () => hall.destroy();
-  }, [plan, w.stage]);
+  }, [plan, mapWords.stage]);
   useLayoutEffect(() => {
     if (map.current) onUpdate?.(map.current);
   });
@@ -76,11 +77,11 @@ export function PlanView(props) {
         <p aria-hidden="true">${facts}</p>
         ${
           plan.floors.length > 1 &&
-          html`<${SelectField} label=${w.floor} isLabelHidden value=${String(floor)} onChange=${showFloor}
+          html`<${SelectField} label=${mapWords.floor} isLabelHidden value=${String(floor)} onChange=${showFloor}
             options=${plan.floors.map((/** @type {string[]} */ names, /** @type {number} */ i) => [String(i), names.join(', ')])} />`
         }
-        <button type="button" class="icon-button" aria-label=${w.zoomIn} onClick=${() => map.current?.zoom(1.8)}>+</button>
-        <button type="button" class="icon-button" aria-label=${w.zoomOut} onClick=${() => map.current?.zoom(1 / 1.8)}>−</button>
+        <button type="button" class="icon-button" aria-label=${mapWords.zoomIn} onClick=${() => map.current?.zoom(1.8)}>+</button>
+        <button type="button" class="icon-button" aria-label=${mapWords.zoomOut} onClick=${() => map.current?.zoom(1 / 1.8)}>−</button>
       </div>
       <div class="map"><canvas ref=${canvas}></canvas></div>
       <ul class="legend" aria-label=${t.legend}>

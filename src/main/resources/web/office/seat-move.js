@@ -1,9 +1,10 @@
 /** Gives tickets other seats, which are chosen on the map. */
+import { t as mapWords } from '../shared/map-words.js';
 import { BOOKED } from '../shared/plan.js';
 import { html, useEffect, useState } from '../shared/preact.js';
 import { Sale } from '../shared/sale.js';
 import { useLoaded } from '../shared/store.js';
-import { describeSeats, w } from '../shared/words.js';
+import { describeSeats } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { Dialog } from '../staff/dialog.js';
 import { Form } from '../staff/fields.js';
@@ -61,8 +62,8 @@ function MoveForm({ sale, booking, run, brokenOff, onDone, onClose }) {
     <div class="seat-move">
       <${TicketChoice} booking=${booking} seats=${unusedSeats(booking)} value=${seats} onChange=${setSeats} hint=${target} />
       <${PlanView} plan=${sale.plan} legend=${sale.prices.map(({ categories }) => categories.join(', '))} onChoose=${choose}
-        onUpdate=${update} stateOf=${(/** @type {number} */ seat) => (sale.isFree(seat) ? '' : w.notFree)}>
-        <li><i class="swatch booked"></i><span>${w.notFree}</span></li>
+        onUpdate=${update} stateOf=${(/** @type {number} */ seat) => (sale.isFree(seat) ? '' : mapWords.notFree)}>
+        <li><i class="swatch booked"></i><span>${mapWords.notFree}</span></li>
       <//>
     </div>
     <p class="hint">${b.moveText}</p>`;

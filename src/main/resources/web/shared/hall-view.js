@@ -23,7 +23,7 @@ export function HallView({ sale, chosen, standing, own, focus, onlyAccessible, o
   useLayoutEffect(() => {
     const map = new HallMap(canvas.current, plan, {
       label: t.mapLabel,
-      stage: w.stage,
+      stage: t.stage,
       describeArea: ({ areaId, displayName, seats }) => [
         latest.current.standing[areaId] ? `✓ ${latest.current.standing[areaId]} × ${translated(displayName)}` : translated(displayName),
         `${format(sale.price(seats[0]))} · ${t.placesLeft(sale.freeCount(seats))}`,
@@ -55,7 +55,7 @@ export function HallView({ sale, chosen, standing, own, focus, onlyAccessible, o
   useLayoutEffect(() => {
     const differ = sale.prices.filter(({ isForAll }) => isForAll).length > 1;
     const prices = differ && !forStaff ? sale.prices.map(({ amount }) => format(amount)) : undefined;
-    hall.current.setTexts({ label: t.mapLabel, stage: w.stage, prices });
+    hall.current.setTexts({ label: t.mapLabel, stage: t.stage, prices });
   }, [sale, t.mapLabel]);
   useEffect(() => {
     if (forStaff && focus) showFloor(plan.floor[focus[0]] ?? floor);
@@ -74,15 +74,15 @@ export function HallView({ sale, chosen, standing, own, focus, onlyAccessible, o
       plan.floors.length > 1 &&
       html`
       <label class="select floors">
-        <span class="unseen">${w.floor}</span>
+        <span class="unseen">${t.floor}</span>
         <select value=${floor} onChange=${(event) => showFloor(Number(event.target.value))}>
           ${plan.floors.map((names, i) => html`<option value=${i}>${nameOfFloor(names)}</option>`)}
         </select>
       </label>`
     }
     <div class="tools">
-      <button aria-label=${w.zoomIn} onClick=${() => hall.current.zoom(1.8)}>+</button>
-      <button aria-label=${w.zoomOut} onClick=${() => hall.current.zoom(1 / 1.8)}>−</button>
+      <button aria-label=${t.zoomIn} onClick=${() => hall.current.zoom(1.8)}>+</button>
+      <button aria-label=${t.zoomOut} onClick=${() => hall.current.zoom(1 / 1.8)}>−</button>
       <button aria-label=${t.wholeHall} onClick=${() => hall.current.show()}>
         <svg viewBox="0 0 16 16" aria-hidden="true"><path d="M2 6V2h4M10 2h4v4M14 10v4h-4M6 14H2v-4" /></svg>
       </button>
@@ -92,7 +92,7 @@ export function HallView({ sale, chosen, standing, own, focus, onlyAccessible, o
       ${
         pointed &&
         html`<${SeatFacts} sale=${sale} format=${format} pointed=${pointed} isChosen=${chosen.includes(pointed.seat)}
-          taken=${forStaff?.describe(pointed.seat) ?? w.own[own.get(pointed.seat)]} />`
+          taken=${forStaff?.describe(pointed.seat) ?? t.own[own.get(pointed.seat)]} />`
       }
     </div>`;
 }
@@ -106,7 +106,7 @@ function shapeOf(plan) {
   return (right - left) / (bottom - top);
 }
 
-function SeatFacts({ sale, format, pointed: { seat, place }, isChosen, taken = w.notFree }) {
+function SeatFacts({ sale, format, pointed: { seat, place }, isChosen, taken = t.notFree }) {
   const text = describeSeats([sale.plan.seats[seat]])[0];
   const access = sale.plan.access[seat];
   const free = [format(sale.price(seat)), w.access[access]].filter(Boolean).join(', ');
@@ -143,7 +143,7 @@ function viewFrom({ x, y, stage, bounds: { left, right, top, bottom }, pitch }, 
 }
 
 /** Two lists: the colours of ordinary seats with their prices, and the signs. */
-export function Legend({ sale, hasOwn, taken = w.notFree, format = price, children }) {
+export function Legend({ sale, hasOwn, taken = t.notFree, format = price, children }) {
   const { access, price: prices, seats } = sale.plan;
   const { ordinary, pricesOf } = useMemo(() => {
     const pricesOf = w.access.map(() => new Set());

@@ -6,6 +6,15 @@ const count = (n, one, other) => `${n} ${n === 1 ? one : other}`;
 
 export const t = ownWords({
   en: {
+    notFree: 'taken',
+    own: { held: 'reserved for you', booked: 'your ticket' },
+    hall: 'The hall',
+    stage: 'Stage',
+    floor: 'Floor',
+    zoomIn: 'Zoom in',
+    zoomOut: 'Zoom out',
+    ownCount: (/** @type {number} */ n) => `${n} yours`,
+    row: (/** @type {string} */ name) => `Row ${name}`,
     freeCount: (/** @type {number} */ n) => (n === 0 ? 'none available' : `${n} available`),
     rowFull: 'No free seat in this row.',
     mapLabel:
@@ -42,6 +51,15 @@ export const t = ownWords({
     reserveTickets: (/** @type {number} */ n) => `Reserve ${count(n, 'ticket', 'tickets')}`,
   },
   de: {
+    notFree: 'vergeben',
+    own: { held: 'für Sie reserviert', booked: 'Ihre Karte' },
+    hall: 'Der Saal',
+    stage: 'Bühne',
+    floor: 'Ebene',
+    zoomIn: 'Vergrößern',
+    zoomOut: 'Verkleinern',
+    ownCount: (n) => `${n} für Sie`,
+    row: (name) => `Reihe ${name}`,
     freeCount: (n) => (n === 0 ? 'keiner frei' : `${n} frei`),
     rowFull: 'In dieser Reihe ist kein Platz frei.',
     mapLabel:

@@ -9,7 +9,7 @@ import { price, translated, w } from './words.js';
 /** With more sections, or more rows in one, the list gets a search field. */
 const SEARCH_FROM = 20;
 
-const nameOf = ({ name, label }) => label || (name ? w.row(name) : w.seat);
+const nameOf = ({ name, label }) => label || (name ? t.row(name) : w.seat);
 
 export function SeatList({ sale, chosen, own, onlyAccessible, onToggle }) {
   const [section, setSection] = useState(sale.plan.sections.length === 1 ? sale.plan.sections[0].name : null);
@@ -93,7 +93,7 @@ function Opener({ name, sale, own, seats, isOpen, onOpen }) {
     <button class="opener" aria-expanded=${isOpen} onClick=${onOpen}>
       <span>${name}</span>
       <span>
-        ${ownCount > 0 && `${w.ownCount(ownCount)} · `}
+        ${ownCount > 0 && `${t.ownCount(ownCount)} · `}
         ${hasWheelchairSpace && `${w.access[WHEELCHAIR]} · `}${t.freeCount(sale.freeCount(seats))}
         ${lowest >= 0 && sale.prices.length > 1 && ` · ${w.from(price(sale.prices[lowest].amount))}`}
       </span>
@@ -109,7 +109,7 @@ function Seats({ sale, seats, chosen, own, onToggle }) {
         (seat) => html`
         <li key=${seat}>
           <button class=${own.has(seat) ? 'own' : ''} aria-pressed=${chosen.includes(seat)} onClick=${() => onToggle(seat)}>
-            <b>${sale.plan.seats[seat].seatLabel || `${w.seat} ${sale.plan.seats[seat].number}`}</b> ${w.own[own.get(seat)] ?? price(sale.price(seat))}
+            <b>${sale.plan.seats[seat].seatLabel || `${w.seat} ${sale.plan.seats[seat].number}`}</b> ${t.own[own.get(seat)] ?? price(sale.price(seat))}
             ${sale.plan.access[seat] > 0 && ` · ${w.access[sale.plan.access[seat]]}`}
           </button>
         </li>`,

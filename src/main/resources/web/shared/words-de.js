@@ -57,33 +57,23 @@ export const de = {
     done: 'Die Karte wurde zurückgegeben.',
   },
 
-  hall: 'Der Saal',
-  stage: 'Bühne',
-  floor: 'Ebene',
-  zoomIn: 'Vergrößern',
-  zoomOut: 'Verkleinern',
-  notFree: 'vergeben',
-  own: { held: 'für Sie reserviert', booked: 'Ihre Karte' },
-  ownCount: (n) => `${n} für Sie`,
   section: 'Bereich',
   rowName: 'Reihe',
   seat: 'Platz',
-  row: (name) => `Reihe ${name}`,
   inRow: (name) => `Reihe ${name}`,
   seatsOfRow: (numbers, list) => `${numbers.length === 1 ? 'Platz' : 'Plätze'} ${list(numbers)}`,
   standingPlaces: (area, n) => `${area}, ${n} ${n === 1 ? 'Stehplatz' : 'Stehplätze'}`,
 
   oneSeatLess: 'Ein Platz weniger',
   oneSeatMore: 'Ein Platz mehr',
-  howMany: 'Wie viele Plätze',
-  seatCount: (n) => count(n, 'Platz', 'Plätze'),
   sideBySide: 'Nebeneinander',
   withWheelchair: 'Mit Rollstuhlplatz',
-  access: ['', 'Rollstuhlplatz', 'Begleitplatz'],
   findBest: 'Beste Plätze finden',
-
-
   yourSeats: 'Ihre Plätze',
+  howMany: 'Wie viele Plätze',
+  seatCount: (n) => count(n, 'Platz', 'Plätze'),
+  access: ['', 'Rollstuhlplatz', 'Begleitplatz'],
+
   remove: (seat) => `${seat} entfernen`,
   whyNotMe: 'Warum nicht ich?',
   receipt: (winner, own, later) =>

@@ -57,33 +57,23 @@ export const en = {
     done: 'The ticket was returned.',
   },
 
-  hall: 'The hall',
-  stage: 'Stage',
-  floor: 'Floor',
-  zoomIn: 'Zoom in',
-  zoomOut: 'Zoom out',
-  notFree: 'taken',
-  own: { held: 'reserved for you', booked: 'your ticket' },
-  ownCount: (n) => `${n} yours`,
   section: 'Section',
   rowName: 'Row',
   seat: 'Seat',
-  row: (name) => `Row ${name}`,
   inRow: (name) => `row ${name}`,
   seatsOfRow: (numbers, list) => `${numbers.length === 1 ? 'seat' : 'seats'} ${list(numbers)}`,
   standingPlaces: (area, n) => `${area}, ${count(n, 'standing place', 'standing places')}`,
 
   oneSeatLess: 'One seat less',
   oneSeatMore: 'One seat more',
-  howMany: 'How many seats',
-  seatCount: (n) => count(n, 'seat', 'seats'),
   sideBySide: 'Side by side',
   withWheelchair: 'With a wheelchair space',
-  access: ['', 'wheelchair space', 'companion seat'],
   findBest: 'Find the best seats',
-
-
   yourSeats: 'Your seats',
+  howMany: 'How many seats',
+  seatCount: (n) => count(n, 'seat', 'seats'),
+  access: ['', 'wheelchair space', 'companion seat'],
+
   remove: (seat) => `Remove ${seat}`,
   whyNotMe: 'Why not me?',
   receipt: (winner, own, later) =>

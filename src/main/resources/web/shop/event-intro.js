@@ -2,8 +2,9 @@
 import { Title } from '../shared/parts.js';
 import { html, useEffect, useState } from '../shared/preact.js';
 import { clock, dateAndTime, money, shortDate, translated, w, zonedClock } from '../shared/words.js';
-import { Description, Prices, Returns, Visit } from './event-details.js';
+import { Description, Visit } from './event-details.js';
 import { isCancelled, isOnSale } from './event-status.js';
+import { Prices, Returns } from './event-terms.js';
 import { addressOf, availabilityOf, byStart, canBook, offerOf, paidPrices, useProgramme } from './programme.js';
 import { Poster, placeOf, splitDescription, traitsOf } from './programme-parts.js';
 import { t } from './programme-words.js';

@@ -156,7 +156,7 @@ function Choosing({ sale, promo, held }) {
     const space = plan.spaceOf(seat);
     const seats = space < 0 || chosen.includes(space) || (own.has(space) && !isAvailable(space)) ? [seat] : [space, seat];
     if (chosen.includes(seat)) choose(without([seat]));
-    else if (!isAvailable(seat) && own.has(seat)) setProblem({ title: `${nameOf(seat)}: ${w.own[own.get(seat)]}` });
+    else if (!isAvailable(seat) && own.has(seat)) setProblem({ title: `${nameOf(seat)}: ${t.own[own.get(seat)]}` });
     else if (!isAvailable(seat)) setProblem({ title: words.taken(nameOf(seat)), text: words.chooseAnother });
     else if (!seats.every(isAvailable)) setProblem({ title: t.companionAlone, text: t.spaceTaken });
     else if (count + seats.length > limit) tooMany();
@@ -247,7 +247,7 @@ export function Hall(props) {
   // The map places the names once.
   const names = props.sale.plan.sections.map(({ name }) => translated(name)).join();
   return html`
-    <section class="hall" aria-label=${w.hall}>
+    <section class="hall" aria-label=${t.hall}>
       <${Legend} sale=${props.sale} hasOwn=${props.own.size > 0} />
       <div class="switch" role="group" aria-label=${words.showAs}>
         <button aria-pressed=${!isList} onClick=${() => setIsList(false)}>${words.map}</button>
