@@ -152,7 +152,7 @@ class RefusedPurchasesTest {
     assertThat(byNumber(typed)).isEqualTo(listed);
     assertThat(byNumber("0000-0000").getRefusalsList()).isEmpty();
     assertThat(scene.reason("clerk", "ListRefusals", "number: 'Anna'"))
-        .isEqualTo("INVALID_ARGUMENT");
+        .isEqualTo("FIELD_INVALID");
   }
 
   @Test

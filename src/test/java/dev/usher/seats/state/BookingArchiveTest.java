@@ -370,11 +370,11 @@ class BookingArchiveTest {
     assertThat(restored.model.digest()).isEqualTo(group.model.digest());
   }
 
-  /** The piece after the clock, the plan and the event, and before the ledger. */
+  /** The piece after the clock, the plan and the event, and before the counts and the ledger. */
   private static Bytes archivedBlock(SeatGroupStateFixture group) {
     var pieces = new ArrayList<Bytes>();
     group.model.snapshot().forEachRemaining(pieces::add);
-    assertThat(pieces).hasSize(5);
+    assertThat(pieces).hasSize(6);
     return pieces.get(3);
   }
 
