@@ -151,8 +151,7 @@ class RefusedPurchasesTest {
 
     assertThat(byNumber(typed)).isEqualTo(listed);
     assertThat(byNumber("0000-0000").getRefusalsList()).isEmpty();
-    assertThat(scene.reason("clerk", "ListRefusals", "number: 'Anna'"))
-        .isEqualTo("FIELD_INVALID");
+    assertThat(scene.reason("clerk", "ListRefusals", "number: 'Anna'")).isEqualTo("FIELD_INVALID");
   }
 
   @Test
