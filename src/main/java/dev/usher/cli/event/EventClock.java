@@ -5,6 +5,7 @@ import dev.usher.api.catalog.v1.Event;
 import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.CliException;
+import dev.usher.cli.command.NameKind;
 import dev.usher.cli.term.Times;
 import dev.usher.text.TimeReader;
 import java.time.DateTimeException;
@@ -69,8 +70,13 @@ public final class EventClock {
   }
 
   private Optional<Event> event(String resource) {
+    var event = resource.replaceFirst("^(events/[^/]+)/.*", "$1");
+    // An order belongs to no event.
+    if (!NameKind.EVENT.matches(event)) {
+      return Optional.empty();
+    }
     return events.computeIfAbsent(
-        resource.replaceFirst("^(events/[^/]+)/.*", "$1"),
+        event,
         name -> {
           try {
             return Optional.of(catalog.event(name));
