@@ -75,7 +75,7 @@ function Order({ shown, reload }) {
   const { open, onDone, dialog } = useDialogs({ ...shown, booking: { ...booking, name: order.name } }, reload);
   const canSend = offers(order, 'ACTION_RESEND') && (buyer?.guest || buyer?.email);
   const more = [
-    canSend && [b.resend, open(ResendDialog)],
+    canSend && [b.resend, open(ResendDialog, { booking: { name: order.name, scope: { wholeNight: true } } })],
     offers(order, 'ACTION_CANCEL') && [o.cancel, open(CancelDialog)],
   ];
   /** Leads to the only tickets that allow an action, or asks which. @param {keyof typeof PATHS} action */

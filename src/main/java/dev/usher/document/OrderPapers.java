@@ -36,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * What the mail and the confirmation of an order both say.
@@ -99,6 +100,20 @@ public record OrderPapers(
   public OrderPapers with(Purchase purchase, Predicate<BookingRecord> maySee) {
     var seen = new BalanceWording(words, zone, balance.bankAccount(), List.of(purchase), maySee);
     return new OrderPapers(house, words, zone, seen, order, parts);
+  }
+
+  /** Lists further bookings of the purchase among the parts. */
+  public OrderPapers and(List<BookingPapers> further) {
+    var all =
+        Stream.concat(parts.stream(), further.stream())
+            .sorted(Comparator.comparing(BookingPapers::start))
+            .toList();
+    return new OrderPapers(house, words, zone, balance, order, all);
+  }
+
+  /** Whether a part has a booking. */
+  public static boolean isBooked(BookingPapers part) {
+    return Orders.isPart(part.booking()) || BookingStatus.hasTickets(part.booking());
   }
 
   /** See {@link BalanceWording#asOf}. */
@@ -167,7 +182,7 @@ public record OrderPapers(
                 ? ""
                 : words.count("reservation.seats", booking.getLinesCount()),
             money(orderedMinor(booking)),
-            Orders.isPart(booking) ? words.say("booking") + " " + part.number() : ""),
+            isBooked(part) ? words.say("booking") + " " + part.number() : ""),
         seats.collect(Collectors.joining("\n")));
   }
 
@@ -189,14 +204,21 @@ public record OrderPapers(
         line.getNeedsProof() ? words.say("ticket.proof") : "");
   }
 
-  /** Why the buyer has fewer tickets than were ordered; otherwise empty. */
+  /** Why the buyer has other tickets than were ordered; otherwise empty. */
   public String loss(BookingPapers part) {
     if (!order.terms().getDelivered()) {
       return "";
     }
-    if (!Orders.isPart(part.booking())) {
+    if (!isBooked(part)) {
       return words.say("order.part.missing");
     }
+    return join(
+        " ",
+        Orders.isPartOf(part.booking(), order.id()) ? "" : words.say("order.part.further"),
+        lossOfBooked(part));
+  }
+
+  private String lossOfBooked(BookingPapers part) {
     return switch (new BookingStatus(part.booking(), part.stored().event()).status()) {
       case STATUS_CONFIRMED -> "";
       case STATUS_PARTLY_RETURNED -> words.say("order.part.returned");

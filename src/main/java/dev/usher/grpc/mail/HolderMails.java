@@ -84,11 +84,13 @@ final class HolderMails {
             .orElse(named);
     requireTickets(booking, in.getName());
     var email = addressOf(booking, "tickets", call);
+    boolean isWholeOrder =
+        in.getWholeNight() && named.hasOrder() && ClusterFeature.NIGHTS.isOn(call.seats().all());
     var tickets =
         QueueTickets.newBuilder()
             .setEventId(name.eventId())
             .setBookingId(booking.getBookingId())
-            .setWholeNight(!others.isEmpty());
+            .setWholeNight(isWholeOrder || !others.isEmpty());
     propose(group, MailCommand.newBuilder().setQueueTickets(tickets).build(), call);
     return ResendTicketsResponse.newBuilder().setEmail(email).build();
   }

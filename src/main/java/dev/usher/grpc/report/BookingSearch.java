@@ -176,7 +176,7 @@ public final class BookingSearch {
     if (ORDER_ID.matcher(query).matches()) {
       orders.addById(query);
     }
-    hits.addAll(byBuyerOrderNumber(query, orders, call));
+    hits.addAll(byBuyerOrderNumber(query, in.getWholeNight(), orders, call));
     for (var person : buyers.stream().limit(MAX_PEOPLE).toList()) {
       hits.addAll(of(person, names, hits, call));
       orders.addOf(person.user(), person.names(), names);
@@ -342,7 +342,8 @@ public final class BookingSearch {
   }
 
   /** Adds the orders with this buyer's order number to {@code orders}, and returns the bookings. */
-  private List<Hit> byBuyerOrderNumber(String query, OrderSearch orders, CallContext call) {
+  private List<Hit> byBuyerOrderNumber(
+      String query, boolean byNight, OrderSearch orders, CallContext call) {
     var hits = new ArrayList<Hit>();
     var match = Match.MATCH_BUYER_ORDER_NUMBER;
     for (var group : sources.seats().all()) {
@@ -351,11 +352,22 @@ public final class BookingSearch {
         if (found.hasOrder()) {
           orders.add(found, match);
         } else {
-          hits.addAll(byId(found.getEventId(), found.getBookingId(), match, call));
+          for (var each : byNight ? standingFor(found, call) : List.of(found)) {
+            hits.addAll(byId(each.getEventId(), each.getBookingId(), match, call));
+          }
         }
       }
     }
     return hits;
+  }
+
+  /** Returns the bookings of a purchase that have seats, or else the one that was given. */
+  private List<BookingRecord> standingFor(BookingRecord booking, CallContext call) {
+    var standing =
+        await(PurchaseReader.read(booking, sources.seats(), call.timeout())).members().stream()
+            .filter(each -> !each.hasOrder() && BookingStatus.hasSeats(each))
+            .toList();
+    return standing.isEmpty() ? List.of(booking) : standing;
   }
 
   /** Adds the orders with this number to {@code orders}, and returns the bookings. */

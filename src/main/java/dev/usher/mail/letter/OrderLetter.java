@@ -71,7 +71,7 @@ public final class OrderLetter {
     letter.paragraph(words.say("order.text")).paragraph(papers.balance().outcome());
     for (var part : papers.parts()) {
       describe(part);
-      if (Orders.isPart(part.booking())) {
+      if (OrderPapers.isBooked(part)) {
         addTickets(part, goods);
       }
     }

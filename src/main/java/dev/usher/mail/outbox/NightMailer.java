@@ -1,14 +1,18 @@
 package dev.usher.mail.outbox;
 
+import dev.usher.document.BookingPapers;
 import dev.usher.document.PapersReader;
 import dev.usher.mail.letter.BookingLetters.NightBooking;
 import dev.usher.mail.outbox.ActReader.Step;
 import dev.usher.mail.outbox.JobMailer.Addressee;
+import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.Orders;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MailJob.Kind;
 import dev.usher.seats.purchase.Night;
 import dev.usher.seats.purchase.Purchase;
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,23 +78,51 @@ record NightMailer(OrderMailer orders) {
         records.entrySet().stream()
             .map(each -> read(each.getKey(), each.getValue(), purchase, to))
             .toList();
-    // Codes that were renewed since the recipient was read must not go to the address of that time.
+    requireStillOpen(records.keySet(), to);
+    return found;
+  }
+
+  /**
+   * Returns the bookings that were added to an order's purchase or exchanged into it, and have
+   * tickets; none unless the job asks for them.
+   */
+  List<BookingPapers> besides(BookingRecord order, Purchase purchase, Addressee to) {
+    if (!orders.job().getWholeNight()) {
+      return List.of();
+    }
+    var further =
+        purchase.members().stream()
+            .filter(each -> !each.hasOrder() && !Orders.isPartOf(each, order.getBookingId()))
+            .filter(each -> BookingStatus.hasTickets(each) && each.getUserId().equals(to.userId()))
+            .filter(orders.membersOpenTo(to))
+            .toList();
+    var found = further.stream().map(each -> papersOf(each, to)).toList();
+    requireStillOpen(further, to);
+    return found;
+  }
+
+  /**
+   * Codes that were renewed since the recipient was read must not go to the address of that time.
+   */
+  private void requireStillOpen(Collection<BookingRecord> bookings, Addressee to) {
     var now = orders.mailer().readAgain(to, orders.job());
-    if (now.filter(again -> records.keySet().stream().allMatch(orders.membersOpenTo(again)))
-        .isEmpty()) {
+    if (now.filter(again -> bookings.stream().allMatch(orders.membersOpenTo(again))).isEmpty()) {
       throw new IllegalStateException("an address has just changed");
     }
     orders.requireSameAddress(to);
-    return found;
+  }
+
+  private BookingPapers papersOf(BookingRecord booking, Addressee to) {
+    var eventId = booking.getEventId();
+    var stored =
+        orders.read(eventId, view -> PapersReader.find(view, eventId, booking.getBookingId()));
+    return orders.mailer().complete(stored.orElseThrow(), to);
   }
 
   private NightBooking read(
       BookingRecord booking, Optional<LedgerRecord> step, Purchase purchase, Addressee to) {
-    var eventId = booking.getEventId();
-    var stored =
-        orders.read(eventId, view -> PapersReader.find(view, eventId, booking.getBookingId()));
     return new NightBooking(
-        orders.mailer().complete(stored.orElseThrow(), to),
+        papersOf(booking, to),
         orders.links(to).apply(booking).orElseThrow(),
         purchase.expectedRefundsOf(booking),
         step);

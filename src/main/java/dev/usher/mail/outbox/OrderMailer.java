@@ -227,12 +227,17 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     }
     var purchase = purchaseOf(order.record());
     var refunds = refunds(purchase, order.record(), current.get());
+    var further = new NightMailer(this).besides(order.record(), purchase, current.get());
     var papers =
-        items.with(purchase, membersOpenTo(current.get())).asOf(mailer.environment().instant());
+        items
+            .with(purchase, membersOpenTo(current.get()))
+            .and(further)
+            .asOf(mailer.environment().instant());
     var goods = goods(papers, current.get());
     requireSameAddress(to);
     var sole =
         Orders.solePart(order.terms())
+            .filter(part -> further.isEmpty())
             .map(part -> goods.printable().get(part.getBookingId()))
             .filter(part -> refunds.links().apply(part.booking()).isPresent())
             .orElse(null);
@@ -279,7 +284,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     int room = MAX_PRINTED_TICKETS;
     for (var part : papers.parts()) {
       var booking = part.booking();
-      if (Orders.isPart(booking) && booking.getLinesCount() <= room) {
+      if (OrderPapers.isBooked(part) && booking.getLinesCount() <= room) {
         room -= booking.getLinesCount();
         printable.put(booking.getBookingId(), mailer.complete(part.stored(), to));
       }

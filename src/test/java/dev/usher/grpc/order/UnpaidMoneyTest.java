@@ -18,6 +18,7 @@ import dev.usher.mail.outbox.TestOutbox;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -208,5 +209,50 @@ class UnpaidMoneyTest {
     scene.act("FINANCE", "UpdatePurchase", "name: '$it' buyer_order_number: 'PO 4712'");
     assertThat(found(scene, "PO 4711/b")).isEmpty();
     assertThat(found(scene, "PO 4712")).containsExactly(first);
+  }
+
+  @Test
+  void theOrderNumberLeadsToTheNightThatStands() {
+    var scene = bought("invoice moved");
+    scene.act("FINANCE", "UpdatePurchase", "name: '$it' buyer_order_number: 'PO 1'");
+
+    var byNight =
+        scene.things.call(
+            SearchBookingsResponse.class,
+            "clerk",
+            "SearchBookings",
+            "query: 'PO 1' whole_night: true");
+
+    assertThat(byNight.getBookingsList())
+        .map(each -> each.getBooking().getName())
+        .containsExactly(scene.things.get("$it"));
+    assertThat(found(scene, "PO 1")).containsExactly(scene.things.get("$first"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "invoiced order, true, 4",
+    "invoiced order, false, 3",
+    "order, true, 3",
+    "order, false, 2"
+  })
+  void anOrderIsSentAgainWithItsAddedTickets(String shape, boolean isWhole, int tickets) {
+    var scene = bought(shape);
+    scene.undergo("added");
+    scene.mails();
+
+    scene.act("clerk", "ResendTickets", "name: '$first' whole_night: " + isWhole);
+
+    var mail = Iterables.getOnlyElement(scene.mails());
+    assertThat(mail.text().contains("belong to the same purchase")).isEqualTo(isWhole);
+    assertThat(
+            mail.attachments().stream()
+                .filter(file -> file.fileName().startsWith("ticket"))
+                .flatMap(
+                    file ->
+                        Pattern.compile("Ticket \\d+ of")
+                            .matcher(TestPdfs.text(file.content()))
+                            .results()))
+        .hasSize(tickets);
   }
 }
