@@ -52,13 +52,14 @@ function useNextBest(nextBest) {
 
 /**
  * @param {Props & { title: string, label?: string, text?: string, total?: Money, disabled?: boolean, needsName?: boolean,
- *   payer?: string, method?: 'ReserveTickets', request: object, change?: Money, rare?: Part[], isWide?: boolean, children?: Content }} props
+ *   asksFirst?: boolean, payer?: string, method?: 'ReserveTickets', request: object, change?: Money, rare?: Part[], isWide?: boolean, children?: Content }} props
  */
 function SaleDialog({ sale, quote, onClose, onDone, total, needsName, method, request, change, children, ...dialog }) {
   const chosen = useStore(caller);
   // The field keeps its place, and so the keyboard, when a customer is chosen in it.
   const [hadCustomer] = useState(Boolean(chosen));
   const field = html`<${CustomerField} value=${chosen ?? undefined} onChange=${caller.set} required=${needsName} />`;
+  const isFirst = needsName || dialog.asksFirst;
   const { texts, attempt } = useNextBest(dialog.nextBest);
   const action = async () => {
     const customer = chosen ? { user: chosen.name } : { displayName: dialog.payer, language: language.value };
@@ -72,10 +73,10 @@ function SaleDialog({ sale, quote, onClose, onDone, total, needsName, method, re
     <${Confirm} title=${dialog.title} text=${dialog.text} label=${dialog.label ?? t.confirm} action=${action} onClose=${onClose} disabled=${dialog.disabled} isWide=${dialog.isWide}
       head=${html`<${Performance} event=${sale.event} isSale />`}
       sums=${[[t.tickets, quote.seats?.length], total && [t.total, exactMoney(total)]]} texts=${texts}>
-      ${needsName && field}
+      ${isFirst && field}
       ${children}
-      ${!needsName && hadCustomer && field}
-      <${Folded} parts=${[...(dialog.rare ?? []), !needsName && !hadCustomer && [t.folded.customer, field]]} />
+      ${!isFirst && hadCustomer && field}
+      <${Folded} parts=${[...(dialog.rare ?? []), !isFirst && !hadCustomer && [t.folded.customer, field]]} />
     <//>`;
 }
 
@@ -161,7 +162,7 @@ export function InvoiceDialog(props) {
   const { invoice, fields } = useInvoiceTerms(useStore(caller));
   const { total } = props.quote;
   return html`
-    <${SaleDialog} ...${props} isWide title=${invoiceWords.sell} text=${invoiceWords.sellText} total=${total} payer=${invoice.buyerDisplayName}
+    <${SaleDialog} ...${props} isWide asksFirst title=${invoiceWords.sell} text=${invoiceWords.sellText} total=${total} payer=${invoice.buyerDisplayName}
       request=${{ choice: props.choice, invoice, expectedTotal: total }}>
       <div class="invoice-terms">${fields}</div>
     <//>`;

@@ -8,7 +8,7 @@ import { inArea } from '../staff/area.js';
 import { TextField, useValues } from '../staff/fields.js';
 import { Badge } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
-import { s, when } from '../staff/words.js';
+import { when } from '../staff/words.js';
 import { c } from './customer-words.js';
 
 /** @import { CustomerRecordJson as Customer, SearchCustomersResponseJson } from '@api/customer/v1/customer_service_pb.js' */
@@ -102,14 +102,14 @@ export const TelephoneField = ({ stored, ...field }) => html`
   <${TextField} label=${c.telephone} type="tel" maxlength="40" title=${c.needsDigits}
     pattern=${field.value === stored ? '.*' : '(\\P{Nd}*\\p{Nd}){3}.*'} ...${field} />`;
 
-/** @param {{ field: (name: 'displayName' | 'email' | 'telephone' | 'postalAddress') => object, name?: object, email?: object, stored?: Customer }} props with more properties for two fields */
-export const CustomerDetails = ({ field, name, email, stored }) => html`
+/** @param {{ field: (name: 'displayName' | 'email' | 'telephone' | 'postalAddress') => object, name?: object, email?: object, stored?: Customer, rows?: number }} props with more properties for two fields */
+export const CustomerDetails = ({ field, name, email, stored, rows = 3 }) => html`
   <${TextField} label=${c.name} maxlength="200" ...${name} ...${field('displayName')} />
   <div class="field-row">
     <${TextField} label=${c.email} inputmode="email" ...${email} ...${field('email')} />
     <${TelephoneField} stored=${stored?.telephone} ...${field('telephone')} />
   </div>
-  <${TextField} label=${c.address} rows="3" maxlength="300" ...${field('postalAddress')} />`;
+  <${TextField} label=${c.address} rows=${rows} maxlength="300" ...${field('postalAddress')} />`;
 
 /**
  * Enter in a field of one line does this, and does not send the form around it.
@@ -124,7 +124,7 @@ const onEnter = (action) => (event) => {
 
 /**
  * Its value has a profile, and its `name` goes into `Customer.user`. While a text is typed and nobody is chosen, the
- * form is not sent.
+ * form is not sent. A new customer is saved when the form is sent, which then goes on.
  *
  * @param {{ value?: Customer, onChange: (customer?: Customer) => void, required?: boolean, label?: string, hint?: Content }} props
  */
@@ -133,15 +133,23 @@ export function CustomerField({ value, onChange, required, label = c.customer, h
   const [isAdding, setAdding] = useState(false);
   const box = useRef(/** @type {HTMLElement | null} */ (null));
   const once = useRequestId();
-  const save = useAction(async (/** @type {Customer} */ customer) => {
+  const sentForm = useRef(/** @type {HTMLFormElement | undefined} */ (undefined));
+  const save = useAction(async (/** @type {Customer} */ customer, /** @type {HTMLFormElement=} */ form) => {
     const saved =
       customer.hasProfile && !customer.unprovedAddress
         ? customer
         : await once({ customer }, (request) => api(CUSTOMERS, 'SaveCustomer', request));
+    sentForm.current = form;
     setText('');
     setAdding(false);
     onChange(saved);
   });
+  useEffect(() => {
+    // A press heeds a disabled button, which `requestSubmit` does not.
+    const button = value && sentForm.current?.querySelector('.form-buttons button');
+    sentForm.current = undefined;
+    if (button instanceof HTMLElement) button.click();
+  }, [value]);
   /** @param {string} selector */
   const focus = (selector) =>
     /** @type {HTMLElement | null | undefined} */ (box.current?.querySelector(selector))?.focus();
@@ -222,22 +230,33 @@ export function useDuplicateWarning({ displayName, email, telephone, postalAddre
   return { isNew, warning, label: customers ? c.saveAnyway : c.save };
 }
 
-/** @param {{ typed: string, save: { run: (customer: Customer) => unknown, isBusy?: boolean }, onCancel: () => void }} props */
+/** @param {{ typed: string, save: { run: (customer: Customer, form?: HTMLFormElement) => unknown, isBusy?: boolean }, onCancel: () => void }} props */
 function NewCustomer({ typed, save, onCancel }) {
   const { values, field } = useValues(() => draftOf(typed));
   const { isNew, warning, label } = useDuplicateWarning(values, c.chooseKnown, save.run);
   const box = useRef(/** @type {HTMLElement | null} */ (null));
-  const submit = useAction(async () => {
-    const telephone = /** @type {HTMLInputElement} */ (box.current?.querySelector('[name=telephone]'));
-    return telephone.reportValidity() && (await isNew()) && save.run({ ...values, language: language.value });
+  const submit = useAction(async (/** @type {HTMLFormElement=} */ form) => {
+    const isValid = [...(box.current?.querySelectorAll('input') ?? [])].every((input) => input.reportValidity());
+    return isValid && (await isNew()) && save.run({ ...values, language: language.value }, form);
+  });
+  useLayoutEffect(() => {
+    /** @param {Event} event */
+    const saveFirst = (event) => {
+      if (!(event.target instanceof HTMLFormElement && event.target.contains(box.current))) return;
+      event.preventDefault();
+      event.stopPropagation();
+      submit.run(event.target);
+    };
+    document.addEventListener('submit', saveFirst, true);
+    return () => document.removeEventListener('submit', saveFirst, true);
   });
   return html`
-    <div class="stack new-customer" ref=${box} role="group" aria-label=${c.add} onKeyDown=${onEnter(submit.run)}>
-      <${CustomerDetails} field=${field} name=${{ required: true, pattern: NOTHING, title: c.saveFirst }} />
+    <div class="stack new-customer" ref=${box} role="group" aria-label=${c.add} onKeyDown=${onEnter(() => submit.run(undefined))}>
+      <${CustomerDetails} field=${field} name=${{ required: true }} rows=${2} />
       ${warning}
       <div class="cluster">
-        <button type="button" class="quiet" aria-busy=${submit.isBusy || save.isBusy} onClick=${submit.run}>${label}</button>
-        <button type="button" class="link" onClick=${onCancel}>${s.cancel}</button>
+        <button type="button" class="link" aria-busy=${submit.isBusy || save.isBusy} onClick=${() => submit.run(undefined)}>${label}</button>
+        <button type="button" class="link" onClick=${onCancel}>${c.findInstead}</button>
       </div>
     </div>`;
 }

@@ -158,17 +158,22 @@ final class BrowserCounter {
   /** Reserves the choice for a new customer, and returns the text about it. */
   String reserve(String name, String telephone) {
     press("r");
-    addCustomer(name, telephone);
-    keys.type("\t\t\t");
+    typeCustomer(name, telephone);
+    // Past the address, the two buttons of the customer and the link, to the main button.
+    keys.type("\t\t\t\t\t");
     return confirm();
   }
 
-  /** In the open dialog, whose customer field has the focus. */
-  void addCustomer(String name, String telephone) {
+  /** In the open dialog, whose customer field has the focus. The customer is not saved yet. */
+  private void typeCustomer(String name, String telephone) {
     awaitFocus("customer");
     keys.type(name);
     button("New customer").click();
     page.locator("dialog[open] [name=telephone]").fill(telephone);
+  }
+
+  void addCustomer(String name, String telephone) {
+    typeCustomer(name, telephone);
     press("Enter");
     page.locator("dialog[open] .chosen-customer:focus").waitFor();
   }
