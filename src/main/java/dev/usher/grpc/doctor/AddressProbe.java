@@ -163,9 +163,12 @@ public final class AddressProbe {
       throws IOException {
     socket.getOutputStream().write(request.formatted(shop.getRawAuthority()).getBytes(UTF_8));
     var response = new String(socket.getInputStream().readNBytes(MAX_RESPONSE_BYTES), UTF_8);
+    var status = ERROR_STATUS.matcher(response);
+    if (status.lookingAt()) {
+      throw new IOException("HTTP " + status.group(1));
+    }
     if (!response.contains(part)) {
-      var status = ERROR_STATUS.matcher(response);
-      throw new IOException(status.lookingAt() ? "HTTP " + status.group(1) : otherwise);
+      throw new IOException(otherwise);
     }
   }
 

@@ -34,6 +34,7 @@ class AddressProbeTest {
   private HttpsServer server;
   private volatile int status = 200;
   private volatile String body = "{\"cluster\":\"usher\"}";
+  private volatile int pageStatus = 200;
   private volatile String page = "<html></html>";
 
   @BeforeEach
@@ -55,7 +56,7 @@ class AddressProbeTest {
         "/",
         exchange -> {
           try (exchange) {
-            exchange.sendResponseHeaders(200, page.length());
+            exchange.sendResponseHeaders(pageStatus, page.length());
             exchange.getResponseBody().write(page.getBytes(UTF_8));
           }
         });
@@ -126,6 +127,15 @@ class AddressProbeTest {
                 assertThat(one.getCode() + " " + one.getDetail())
                     .startsWith(problem)
                     .contains("node-2"));
+  }
+
+  @Test
+  void aProxysOwnErrorPageIsNoFrontPage() {
+    pageStatus = 500;
+
+    assertThat(probeOf("shop", 0).problemsOfMachine(new NodeId("node-2")))
+        .extracting(SetupFinding::getDetail)
+        .containsExactly("node-2 (HTTP 500)");
   }
 
   private List<SetupFinding> probe(String host, int day, String... addresses) {
