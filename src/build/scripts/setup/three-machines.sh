@@ -271,7 +271,7 @@ shrink_and_remove() {
   recipe added install "Remove Usher" 1
   recipe rebuilt three-machines "Shrink the house" 2
   require_voters rebuilt node-1
-  if grep -r 10.0.0.2 rebuilt/etc/usher/{node.conf,proxy/nodes.conf} rebuilt/etc/default/usher; then
+  if grep -wF 10.0.0.2 rebuilt/etc/usher/{node.conf,proxy/nodes.conf} rebuilt/etc/default/usher; then
     fail "the machine still lists the one that was removed"
   fi
   must rebuilt usher setup --domain "$shop"
