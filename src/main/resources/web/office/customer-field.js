@@ -1,6 +1,7 @@
 /** How a clerk finds or makes a customer, inside any form. */
 import { useAction } from '../shared/action.js';
 import { lastPart } from '../shared/ids.js';
+import { Note } from '../shared/parts.js';
 import { html, useEffect, useLayoutEffect, useRef, useState } from '../shared/preact.js';
 import { language } from '../shared/words.js';
 import { api, useRequestId } from '../staff/api.js';
@@ -224,7 +225,7 @@ export function useDuplicateWarning({ displayName, email, telephone, postalAddre
     customers &&
     html`
     <div class="customer-field">
-      <p role="alert"><b>${c.known}</b> ${hint}</p>
+      <${Note} title=${c.known}><p>${hint}</p><//>
       <${Choices} ...${{ customers, onChoose }} />
     </div>`;
   return { isNew, warning, label: customers ? c.saveAnyway : c.save };
@@ -239,13 +240,19 @@ function NewCustomer({ typed, save, onCancel }) {
     const isValid = [...(box.current?.querySelectorAll('input') ?? [])].every((input) => input.reportValidity());
     return isValid && (await isNew()) && save.run({ ...values, language: language.value }, form);
   });
+  const showWarning = () => box.current?.lastElementChild?.scrollIntoView({ block: 'nearest' });
+  useLayoutEffect(() => {
+    if (warning) showWarning();
+  }, [Boolean(warning)]);
   useLayoutEffect(() => {
     /** @param {Event} event */
     const saveFirst = (event) => {
       if (!(event.target instanceof HTMLFormElement && event.target.contains(box.current))) return;
       event.preventDefault();
       event.stopPropagation();
-      submit.run(event.target);
+      // Only a choice, or the button beside the warning, goes past a possible duplicate.
+      if (warning) showWarning();
+      else submit.run(event.target);
     };
     document.addEventListener('submit', saveFirst, true);
     return () => document.removeEventListener('submit', saveFirst, true);

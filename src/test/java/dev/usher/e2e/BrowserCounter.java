@@ -165,7 +165,7 @@ final class BrowserCounter {
   }
 
   /** In the open dialog, whose customer field has the focus. The customer is not saved yet. */
-  private void typeCustomer(String name, String telephone) {
+  void typeCustomer(String name, String telephone) {
     awaitFocus("customer");
     keys.type(name);
     button("New customer").click();

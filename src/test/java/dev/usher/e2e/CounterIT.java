@@ -350,6 +350,7 @@ class CounterIT {
     counter.chooseEvent("eurydike");
     counter.choose(2);
     counter.reserve("Erma", "030 987654");
+    pressTwiceForAKnownCaller(counter, "Erma", "030 987654");
     counter.findByName("+49 30 98 76 54");
     counter.more("Deadline and contact");
     page.locator("dialog [name=displayName]").fill("Irma");
@@ -649,6 +650,21 @@ class CounterIT {
     assertThat(page.locator("dialog .sums")).containsText("To pay€21.00");
     finance.confirm("Take payment");
     assertThat(page.locator(".page-header .badge")).hasText("Paid");
+  }
+
+  private static void pressTwiceForAKnownCaller(
+      BrowserCounter counter, String name, String telephone) {
+    var dialog = counter.page.locator("dialog[open]");
+    counter.choose(1);
+    counter.press("r");
+    counter.typeCustomer(name, telephone);
+    dialog.locator(".primary").click();
+    assertThat(dialog.locator(".customer-choices button")).isInViewport();
+    dialog.locator(".primary").click();
+    assertThat(dialog.locator("[aria-busy=true]")).hasCount(0);
+    dialog.locator(".customer-choices button").click();
+    dialog.locator(".chosen-customer").getByText("Change").click();
+    dialog.locator(".close").click();
   }
 
   /** The clerk has the page that changes a booking without a customer. */
