@@ -128,6 +128,15 @@ fill_the_holders_disk() {
   await doctor_says clone NODES_OK DISK_OK
 }
 
+# The holder still reaches its own address, so only the other machines can know.
+close_the_holders_port() {
+  await is_held_without none
+  close_port "${holder:?}" 443
+  await doctor_says "$holder" ADDRESS_UNREACHABLE
+  open_port "$holder" 443
+  await doctor_says "$holder" ADDRESS_OK
+}
+
 replace_authority() {
   local machine round
   recipe clone three-machines "Replace the authority" 1
@@ -296,6 +305,7 @@ play_three_machines() {
   step "the node with the address hangs" require_handover hung_node
   step "the machine with the address is cut off" require_handover cut_off
   step "the proxy with the address hands out no page" require_handover broken_cache
+  step "a firewall closes the machine with the address" close_the_holders_port
   step "the disk of the machine with the address fills" fill_the_holders_disk
   step "a new authority" replace_authority
   step "reboots in turn" in_turn reboot_machine

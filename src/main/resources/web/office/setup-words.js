@@ -44,7 +44,7 @@ const FINDINGS = {
   ],
   ADDRESS_UNREACHABLE: [
     'Der Shop antwortet nicht unter %s.',
-    'Prüfen Sie DNS-Einträge, Firewall und /var/log/nginx/error.log.',
+    'Prüfen Sie DNS-Einträge, Firewall und /var/log/nginx/error.log. Bei einer wandernden Adresse führen Sie auf jedem Rechner aus: systemctl status keepalived',
   ],
   ADDRESS_UNSEEN: ['Sie lässt sich prüfen, sobald ihr Zertifikat gilt.'],
   ADDRESS_PROXY_UNTRUSTED: [
@@ -59,7 +59,7 @@ const FINDINGS = {
   CERTIFICATE_EXPIRES: ['Es läuft bald ab: %s.', 'Führen Sie auf diesem Rechner aus: certbot renew'],
   CERTIFICATE_REFUSED: [
     'Browser werden es ablehnen: %s.',
-    'Führen Sie setup-proxy auf diesem Rechner aus (docs/operating/going-live.md).',
+    'Führen Sie auf dem Rechner mit dieser Adresse aus: usher setup. In einem von Hand eingerichteten Haus führen Sie setup-proxy aus (docs/operating/going-live.md).',
   ],
   CERTIFICATE_UNSEEN: ['Es lässt sich prüfen, sobald die Adresse antwortet.'],
   PROVIDER_OK: ['Stripe nimmt den Live-Schlüssel an.'],
@@ -69,7 +69,7 @@ const FINDINGS = {
   ],
   PROVIDER_UNUSABLE: [
     'Zahlungen werden scheitern: %s',
-    'Beheben Sie das, und führen Sie dann aus: usher payment check',
+    'Beheben Sie das auf jedem Rechner, und führen Sie dann aus: usher payment check',
   ],
   PROVIDER_SILENT: ['Der Anbieter antwortet nicht.', 'Prüfen Sie usher.payment.base-url und die Firewall.'],
   PROVIDER_REJECTS: [
@@ -83,7 +83,7 @@ const FINDINGS = {
   ],
   PROVIDER_FAILING: [
     'Über 5 % der Anfragen an den Anbieter scheitern. Letzter HTTP-Status auf %s.',
-    'Führen Sie aus: usher payment check (docs/runbook.md).',
+    'Führen Sie auf diesem Rechner aus: usher payment check. Beim Status none prüfen Sie sein DNS und seine ausgehende Firewall (docs/runbook.md).',
   ],
   WEBHOOK_OK: ['Die letzte gültige Nachricht des Anbieters kam vor %s.'],
   WEBHOOK_UNSEEN: [
@@ -145,7 +145,7 @@ const FINDINGS = {
   ],
   NODES_DOWN: [
     'Ohne Antwort und daher nicht geprüft: %s.',
-    'Stoppen Sie keinen weiteren Knoten. Die Adresse nennt `usher cluster status`. Starten Sie den Rechner und führen Sie dort aus: journalctl -u usher. Einen verlorenen Rechner ersetzt `usher invite` (docs/operating/three-machines.md).',
+    'Stoppen Sie keinen weiteren Knoten. Die Adresse nennt `usher cluster status`. Starten Sie den Rechner und führen Sie dort aus: journalctl -u usher. Starten Sie einen hängenden Knoten neu. Einen verlorenen Rechner ersetzt `usher invite` (docs/operating/three-machines.md).',
   ],
   NODES_OLDER: [
     'Im Start oder mit älterer Version und daher nicht geprüft: %s.',

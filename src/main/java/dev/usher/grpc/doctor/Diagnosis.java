@@ -52,7 +52,8 @@ public enum Diagnosis {
   ADDRESS_UNREACHABLE(
       STATUS_FAILED,
       "The shop does not answer at %s.",
-      "Check the DNS records, the firewall and /var/log/nginx/error.log."),
+      "Check the DNS records, the firewall and /var/log/nginx/error.log. With a floating address,"
+          + " run on each machine: systemctl status keepalived"),
   ADDRESS_UNSEEN(STATUS_SKIPPED, "It can be checked once its certificate is trusted.", ""),
   ADDRESS_PROXY_UNTRUSTED(
       STATUS_WARNING,
@@ -67,7 +68,8 @@ public enum Diagnosis {
   CERTIFICATE_REFUSED(
       STATUS_FAILED,
       "Browsers will refuse it at %s.",
-      "Run setup-proxy on that machine (docs/operating/going-live.md)."),
+      "Run on the machine with that address: usher setup. In a house that was installed by hand,"
+          + " run setup-proxy (docs/operating/going-live.md)."),
   CERTIFICATE_UNSEEN(STATUS_SKIPPED, "It can be checked once the address answers.", ""),
   PROXY_OK(STATUS_OK, "No machine reports that its proxy fails visitors.", ""),
   PROXY_FAILING(
@@ -81,7 +83,9 @@ public enum Diagnosis {
       "The key is for tests: anybody gets tickets with a test card.",
       "Enter Stripe's live keys (docs/operating/stripe.md)."),
   PROVIDER_UNUSABLE(
-      STATUS_FAILED, "Payments will fail: %s", "Correct this, then run: usher payment check"),
+      STATUS_FAILED,
+      "Payments will fail: %s",
+      "Correct this on every machine, then run: usher payment check"),
   PROVIDER_SILENT(
       STATUS_FAILED,
       "The provider does not answer.",
@@ -94,7 +98,8 @@ public enum Diagnosis {
   PROVIDER_FAILING(
       STATUS_WARNING,
       "Over 5 %% of the requests to the provider fail. Last HTTP status on %s.",
-      "Run: usher payment check (docs/runbook.md)."),
+      "Run on that machine: usher payment check. If the status is none, check its DNS and its"
+          + " outgoing firewall (docs/runbook.md)."),
   WEBHOOK_OK(STATUS_OK, "The provider's last valid event arrived %s ago.", ""),
   WEBHOOK_UNSEEN(
       STATUS_WARNING,
@@ -166,8 +171,8 @@ public enum Diagnosis {
       STATUS_FAILED,
       "No answer, and so not checked: %s.",
       "Stop no other node. Find its address with `usher cluster status`, start its machine, and run"
-          + " there: journalctl -u usher. Replace a lost machine with `usher invite`"
-          + " (docs/operating/three-machines.md)."),
+          + " there: journalctl -u usher. Restart a node that hangs. Replace a lost machine with"
+          + " `usher invite` (docs/operating/three-machines.md)."),
   NODES_OLDER(
       STATUS_WARNING,
       "Starting or of an older release, and so not checked: %s.",

@@ -83,7 +83,7 @@ final class Faults {
 
   private static Map<String, FaultRecord> seen(List<SetupFinding> findings) {
     var seen = new TreeMap<String, FaultRecord>();
-    for (var finding : findings) {
+    for (var finding : findings.stream().distinct().toList()) {
       if (Diagnosis.valueOf(finding.getCode()).isFault()) {
         for (var detail : items(finding)) {
           var fault = record(finding.getCode(), detail);

@@ -24,6 +24,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The problems that only a node itself can see. The other nodes read them from its report in the
@@ -72,7 +73,7 @@ public record OwnFindings(
     for (var credentials : certificates) {
       credentials.inUse().forEach((file, each) -> judge(file, each).ifPresent(found::add));
     }
-    proxy.get().ifPresent(probe -> found.addAll(probe.problemsOfMachine(node)));
+    proxy.get().map(this::visit).ifPresent(found::addAll);
     copy.map(this::judge).ifPresent(found::addAll);
     if (isCopyOnOwnDisk.getAsBoolean()) {
       found.add(Diagnosis.BACKUP_COPY_SAME_DISK.of(node.value()));
@@ -86,6 +87,15 @@ public record OwnFindings(
       found.add(Diagnosis.HEAP_HIGH.of(node.value()));
     }
     return found.stream().distinct().toList();
+  }
+
+  /** Each machine also opens the shop, since the holder of its address passes no firewall. */
+  private List<SetupFinding> visit(AddressProbe probe) {
+    var unreachable = Diagnosis.ADDRESS_UNREACHABLE.name();
+    return Stream.concat(
+            probe.problemsOfMachine(node).stream(),
+            probe.run().stream().filter(finding -> finding.getCode().equals(unreachable)))
+        .toList();
   }
 
   private List<SetupFinding> judge(ContinuousCopy running) {

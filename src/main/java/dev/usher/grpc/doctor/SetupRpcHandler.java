@@ -49,7 +49,9 @@ public final class SetupRpcHandler {
     findings.addAll(checked);
     await(probed).stream().filter(probe -> !isContradicted(probe, checked)).forEach(findings::add);
     findings.sort(Diagnosis.ORDER);
-    return CheckSetupResponse.newBuilder().addAllFindings(findings).build();
+    return CheckSetupResponse.newBuilder()
+        .addAllFindings(findings.stream().distinct().toList())
+        .build();
   }
 
   /** A server that passes its probe may still refuse the real work. */

@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -136,6 +137,26 @@ class AddressProbeTest {
     assertThat(probeOf("shop", 0).problemsOfMachine(new NodeId("node-2")))
         .extracting(SetupFinding::getDetail)
         .containsExactly("node-2 (HTTP 500)");
+  }
+
+  @Test
+  @EnabledOnOs(value = OS.LINUX, disabledReason = "needs the address 127.0.0.2")
+  void everyMachineReportsAShopThatItCannotReach() {
+    var own =
+        new OwnFindings(
+            new NodeId("node-2"),
+            dir,
+            Optional.empty(),
+            () -> false,
+            List.of(),
+            () -> Optional.of(probeOf("127.0.0.2", 0)),
+            () -> 0,
+            InstantSource.system());
+
+    assertThat(own.problems())
+        .filteredOn(finding -> finding.getSubject().equals("address"))
+        .extracting(SetupFinding::getCode)
+        .containsExactly("ADDRESS_UNREACHABLE");
   }
 
   private List<SetupFinding> probe(String host, int day, String... addresses) {
