@@ -56,6 +56,7 @@ class StolenMailTest {
   private final Set<String> safeUsers = new HashSet<>();
   private String accountSession = "";
   private boolean hasAccountMoved;
+  private boolean isAddressFree = true;
   private int count;
 
   private static EdgeFixture prepared() {
@@ -225,6 +226,7 @@ class StolenMailTest {
     history.add(confirms ? "confirmed account" : "unconfirmed account");
     accountSession =
         scene.field("anonymous", "SignUp token", "email: '$email' password: '$password'");
+    isAddressFree = false;
     sessions.add(accountSession);
     scene.put("$user", scene.field(with(accountSession), "GetUser name", "name: 'users/me'"));
     var token = scene.mailedToken(scene.get("$email"), "/account/confirm#");
@@ -298,7 +300,7 @@ class StolenMailTest {
   }
 
   private void takeAccount() {
-    if (hasAccountMoved || accountSession.isEmpty()) {
+    if (isAddressFree) {
       signUp(true);
       return;
     }
@@ -355,6 +357,7 @@ class StolenMailTest {
             .formatted(
                 scene.mailedToken(email, "/account/confirm#"), random.nextBoolean(), except));
     hasAccountMoved = true;
+    isAddressFree = true;
   }
 
   /** An account that has bought for itself would take the only way to those bookings with it. */
@@ -363,6 +366,7 @@ class StolenMailTest {
       history.add("erased");
       scene.call(with(accountSession), "EraseUser", "name: 'users/me' password: '$password'");
       accountSession = "";
+      isAddressFree = true;
     }
   }
 
