@@ -36,6 +36,9 @@ class DocumentsTest {
   private static final Pattern TEST =
       Pattern.compile("\\b([A-Z]\\w*[a-z0-9](?:Test|IT|Properties))\\b(?:#(\\w+)(\\*)?)?");
 
+  /** A row of the table of releases: number, commit and cluster version. */
+  private static final Pattern RELEASE = Pattern.compile("\\| ([\\d.]+) \\| `(\\w+)` \\| (\\w+)");
+
   private static final Pattern CONSTANT = Pattern.compile("\\{(\\w+)\\.(\\w+)}");
 
   /** Pages in docs/operating, each with a phrase in which {Class.CONSTANT} stands for its value. */
@@ -114,13 +117,13 @@ class DocumentsTest {
     var upgrade = operatingPage("upgrade");
     var changelog = unwrapped(Path.of("CHANGELOG.md"));
     var old = operatingPage("old-releases");
-    var releases = List.of(read(Path.of("src/build/releases.txt")).strip().split("\\s+", -1));
-    var row = Pattern.compile("\\| `" + releases.getLast() + "` \\| (\\d+) \\|").matcher(upgrade);
+    var commits = List.of(read(Path.of("src/build/releases.txt")).strip().split("\\s+", -1));
+    var rows = RELEASE.matcher(upgrade).results().toList().reversed();
 
-    assertThat(row.find()).as("the upgrade page has the last release's cluster version").isTrue();
-    int released = Integer.parseInt(row.group(1));
-    assertThat(changelog).contains("## From " + releases.getLast());
-    assertThat(upgrade).contains("| this release | " + ClusterVersion.NEWEST + " |");
+    assertThat(rows).extracting(row -> row.group(2)).as("commits").isEqualTo(commits);
+    int released = Integer.parseInt(rows.getLast().group(3));
+    assertThat(changelog).contains("upgrade from " + rows.getLast().group(1), "## " + number());
+    assertThat(upgrade).contains("| " + number() + " | this one | " + ClusterVersion.NEWEST + " |");
     if (released == ClusterVersion.NEWEST) {
       assertThat(changelog).contains("the cluster version stays " + released + ".");
     } else {
@@ -131,9 +134,24 @@ class DocumentsTest {
     for (int version = ClusterVersion.V5; version <= released; version++) {
       assertThat(old).contains("### Below version " + version + " ");
     }
-    for (var release : releases.subList(0, releases.size() - 1)) {
-      assertThat(old).contains("## From " + release, "`" + release + "`");
+    for (var row : rows.subList(0, rows.size() - 1)) {
+      assertThat(old).contains("## From " + row.group(1) + " ");
     }
+  }
+
+  @Test
+  void theExamplesHaveTheNumberOfThisRelease() {
+    for (var file : List.of("docs/guides/api.md", "docs/examples/java/pom.xml")) {
+      assertThat(unwrapped(Path.of(file)))
+          .contains("usher-api</artifactId> <version>" + number() + "<");
+    }
+    assertThat(operatingPage("three-machines")).contains("/usher:" + number() + " ");
+    assertThat(read(Path.of("dist/kubernetes/kustomization.yaml"))).contains("newTag: " + number());
+  }
+
+  private static String number() {
+    var versions = Pattern.compile("(?m)^  <version>(.+)<").matcher(read(Path.of("pom.xml")));
+    return versions.results().findFirst().orElseThrow().group(1);
   }
 
   @Test

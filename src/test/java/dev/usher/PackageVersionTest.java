@@ -31,15 +31,15 @@ class PackageVersionTest {
     var script = Path.of("bin/package-version");
     Files.createDirectory(tree.resolve("bin"));
     Files.copy(script, tree.resolve(script), StandardCopyOption.COPY_ATTRIBUTES);
-    Files.writeString(tree.resolve("pom.xml"), "  <version>0.1.0-SNAPSHOT</version>\n");
+    Files.writeString(tree.resolve("pom.xml"), "  <version>0.9.0</version>\n");
     sh("git init -q && git add .");
   }
 
   @Test
   void aCommitHasOneVersionWheneverAndWhereverItIsBuilt() throws Exception {
-    assertThat(commit(NOON)).isEqualTo("0.1.0~git20270105.120000.1");
+    assertThat(commit(NOON)).isEqualTo("0.9.0+git20270105.120000.1");
     assertThat(sh("touch -d 2031-01-01 pom.xml; TZ=NST3:30 bin/package-version"))
-        .isEqualTo("0.1.0~git20270105.120000.1");
+        .isEqualTo("0.9.0+git20270105.120000.1");
   }
 
   @Test
@@ -47,12 +47,14 @@ class PackageVersionTest {
     var first = commit(NOON);
     var changed = sh("echo >> pom.xml; bin/package-version");
 
-    assertAscending(first, changed, commit(NOON), commit("2027-01-06T09:00:00Z"), "0.1.0");
+    assertAscending(first, changed, commit(NOON), commit("2027-01-06T09:00:00Z"), "0.10.0");
   }
 
   @Test
-  void anyCommitIsAnUpdateOfAPackageWithTheTimeOfItsBuild() throws Exception {
-    assertAscending("0.1.0~20270101.2359", "0.1.0~20991231.2359", commit(NOON));
+  void thisTreeIsAnUpdateOfThePackagesOfAllReleasesWithoutANumber() throws Exception {
+    Files.copy(Path.of("pom.xml"), tree.resolve("pom.xml"), StandardCopyOption.REPLACE_EXISTING);
+
+    assertAscending("0.1.0~20991231.2359", "0.1.0~git20991231.235959.9999", commit(NOON));
   }
 
   @Test
