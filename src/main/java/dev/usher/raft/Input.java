@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /** An event for {@code RaftCore}: time, a message, a client request, or the result of an output. */
 public sealed interface Input {
-  /** Lets timeouts expire. Send one at least every tenth of a heartbeat interval. */
+  /** Lets timeouts expire. {@code RaftCore.nextTickMs} says when to send one. */
   record Tick() implements Input {}
 
   /**

@@ -94,6 +94,9 @@ final class SimulatedNode {
   boolean up = true;
   long pausedUntilUs;
 
+  /** On this node's monotonic clock. */
+  long tickDueMs;
+
   /** How wrong the wall clock is. Others are right, as NTP keeps them. */
   long wallSkewMs;
 
@@ -234,6 +237,7 @@ final class SimulatedNode {
   void restart(long timeUs) {
     up = true;
     pausedUntilUs = 0;
+    tickDueMs = 0;
     view = disk.log.copy();
     machine =
         disk.log.snapshot == null

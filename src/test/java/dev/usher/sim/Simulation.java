@@ -207,7 +207,8 @@ final class Simulation {
         if (node.incarnation == tick.incarnation()) {
           schedule(TICK_US, tick);
           if (node.pausedUntilUs <= nowUs) {
-            tick(node);
+            lag.tick(node);
+            tickIfDue(node);
           }
         }
       }
@@ -269,12 +270,16 @@ final class Simulation {
     step(to, new Input.Received(hello.from(), hello.directory(), event.message()));
   }
 
-  private void tick(SimulatedNode node) {
+  /** As in RaftActor, a node ticks only when its engine has asked for it. */
+  private void tickIfDue(SimulatedNode node) {
+    if (node.now(nowUs).monotonicMs() < node.tickDueMs) {
+      return;
+    }
+    node.tickDueMs = Long.MAX_VALUE;
     if (node.wasDiskFull != node.disk.isFull) {
       node.wasDiskFull = node.disk.isFull;
       step(node, new Input.ConditionReported(node.id, 0, node.condition(nowUs)));
     }
-    lag.tick(node);
     step(node, new Input.Tick());
     if (parameters.hasHistory() && !node.hasHistory()) {
       identifyHistory(node);
@@ -333,6 +338,7 @@ final class Simulation {
     steps++;
     node.noteLogTime(input, nowUs);
     List<Output> outputs = node.engine.step(node.now(nowUs), input);
+    node.tickDueMs = Math.min(node.tickDueMs, node.engine.core().nextTickMs());
     trace.step(nowUs, node.number, input, outputs);
     for (Output output : outputs) {
       if (output instanceof Output.Persist persist) {

@@ -146,7 +146,7 @@ public final class AuditLog implements AuditSink, AutoCloseable {
     List<Pending> batch = new ArrayList<>();
     try {
       while (!isClosed || !queue.isEmpty()) {
-        var first = queue.poll(100, TimeUnit.MILLISECONDS);
+        var first = queue.poll(1, TimeUnit.SECONDS);
         expireOnceADay();
         if (first != null) {
           batch.add(first);

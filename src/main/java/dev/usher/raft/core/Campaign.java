@@ -43,8 +43,13 @@ abstract sealed class Campaign extends RoleState permits Campaign.PreCandidate, 
   final void exit() {}
 
   @Override
+  final long tickDueMs() {
+    return isWaitingForDisk() ? Long.MAX_VALUE : deadlineMs;
+  }
+
+  @Override
   final void tick() {
-    if (isWaitingForDisk() || state.timeoutClockMs() < deadlineMs) {
+    if (state.timeoutClockMs() < tickDueMs()) {
       return;
     }
     if (state.mayCampaign()) {

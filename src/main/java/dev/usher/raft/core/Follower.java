@@ -53,7 +53,7 @@ final class Follower extends RoleState {
   @Override
   void tick() {
     reads.expire();
-    if (state.timeoutClockMs() < deadlineMs + headStartMs()) {
+    if (state.timeoutClockMs() < tickDueMs()) {
       return;
     }
     if (state.mayCampaign() && state.durability.isHardStateDurable()) {
@@ -63,6 +63,11 @@ final class Follower extends RoleState {
       resetElectionTimer();
       state.logRepair.electionTimedOut();
     }
+  }
+
+  @Override
+  long tickDueMs() {
+    return deadlineMs + headStartMs();
   }
 
   private void resetElectionTimer() {

@@ -93,6 +93,14 @@ final class Leader extends RoleState {
     reconfiguration.recordDirectories(transfer.isPending());
   }
 
+  /** A commit waits a moment for further entries, which would take it along. */
+  @Override
+  long tickDueMs() {
+    return replicator.hasCommitToAnnounce()
+        ? Math.min(heartbeatDueMs, state.timeoutClockMs() + state.settings.heartbeatMs() / 5)
+        : heartbeatDueMs;
+  }
+
   /** Check-quorum (thesis §6.2): a leader that a majority does not respond to steps down. */
   private boolean hasLostQuorum() {
     return state.timeoutClockMs() - replicator.quorumHeardMs()

@@ -106,6 +106,17 @@ public final class RaftCore {
         state.mayCampaign() && !state.prefersOtherLeader());
   }
 
+  /**
+   * When the next {@link Input.Tick} is due, on the monotonic clock. That is at most one heartbeat
+   * after the last step. Ask after every step, and keep the earliest answer since the last tick.
+   */
+  public long nextTickMs() {
+    long nowMs = state.timeoutClockMs();
+    long dueMs =
+        Math.clamp(state.role().tickDueMs(), nowMs + 1, nowMs + state.settings.heartbeatMs());
+    return state.monotonicMs() + dueMs - nowMs;
+  }
+
   /** The configuration in effect on this node, committed or not. */
   public Configuration configuration() {
     return state.configurations.current();

@@ -113,13 +113,21 @@ final class Replicator {
    */
   void announceCommit() {
     for (FollowerProgress follower : followers) {
-      if (follower.isIdle()
-          && follower.mode() == FollowerProgress.Mode.REPLICATE
-          && follower.next() > state.log.lastIndex()
-          && follower.commitSent < state.commitIndex()) {
+      if (lacksOnlyCommit(follower)) {
         heartbeat(follower);
       }
     }
+  }
+
+  boolean hasCommitToAnnounce() {
+    return followers.stream().anyMatch(this::lacksOnlyCommit);
+  }
+
+  private boolean lacksOnlyCommit(FollowerProgress follower) {
+    return follower.isIdle()
+        && follower.mode() == FollowerProgress.Mode.REPLICATE
+        && follower.next() > state.log.lastIndex()
+        && follower.commitSent < state.commitIndex();
   }
 
   private void send(FollowerProgress follower, List<LogEntry> entries) {

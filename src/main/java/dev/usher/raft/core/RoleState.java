@@ -62,6 +62,9 @@ abstract sealed class RoleState permits Follower, Campaign, Leader {
 
   abstract void tick();
 
+  /** When {@link #tick} has work next, on the timeout clock. */
+  abstract long tickDueMs();
+
   /** A write became durable. */
   abstract void persisted();
 

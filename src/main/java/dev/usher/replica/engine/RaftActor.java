@@ -146,9 +146,6 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
 
   private static final long CLOCK_CHECK_INTERVAL_MS = 60_000;
 
-  /** A leader without other members has nobody to send heartbeats to. */
-  private static final long LONE_LEADER_TICK_MS = 50;
-
   /** With more committed entries still to apply, a node lags: it would keep callers waiting. */
   static final long MAX_APPLY_LAG = 1000;
 
@@ -166,8 +163,8 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
   private final PendingProposals pendingProposals;
   private final PendingRequests pendingRequests = new PendingRequests();
   private final ActorRef<SnapshotActor.Command> snapshots;
-  private Runnable stopTicks = () -> {};
-  private long tickMs;
+  private Runnable cancelTick = NOTHING;
+  private long tickDueMs = Long.MAX_VALUE;
   private Output.@Nullable Persist lastCompaction;
   private Runnable afterSnapshot = NOTHING;
   private long nextId;
@@ -229,18 +226,18 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
             4 * node.settings().maxInFlightBytes(),
             environment.callbacks());
     publishMembers();
-    scheduleTicks(false);
+    scheduleTick();
   }
 
-  private void scheduleTicks(boolean leadsAlone) {
-    long wantedMs =
-        Math.max(leadsAlone ? LONE_LEADER_TICK_MS : 1, node.settings().heartbeatMs() / 5);
-    if (wantedMs != tickMs) {
-      tickMs = wantedMs;
-      stopTicks.run();
+  /** Waking a thread is most of what an idle node pays for, so it ticks only when one is due. */
+  private void scheduleTick() {
+    long dueMs = core.nextTickMs();
+    if (dueMs < tickDueMs) {
+      tickDueMs = dueMs;
+      cancelTick.run();
+      var delay = Duration.ofMillis(dueMs - node.environment().clock().now().monotonicMs());
       ActorRef<Command> self = getContext().getSelf();
-      stopTicks =
-          transport.eventLoop().schedule(Duration.ofMillis(tickMs), () -> self.tell(Tick.NOW));
+      cancelTick = transport.eventLoop().schedule(delay, () -> self.tell(Tick.NOW));
     }
   }
 
@@ -262,11 +259,12 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
 
   private Behavior<Command> on(Command command) {
     handle(command);
+    scheduleTick();
     return this;
   }
 
   private Behavior<Command> stopped() {
-    stopTicks.run();
+    cancelTick.run();
     historyGuard.stop();
     return this;
   }
@@ -325,6 +323,7 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
   }
 
   private void tick() {
+    tickDueMs = Long.MAX_VALUE;
     reportCondition();
     reportLag();
     reportLoad();
@@ -338,11 +337,9 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
       afterSnapshot.run();
       afterSnapshot = NOTHING;
     }
-    boolean isLeader = core.status().role() == RaftStatus.Role.LEADER;
-    if (isLeader) {
+    if (core.status().role() == RaftStatus.Role.LEADER) {
       leaderTick(nowMs);
     }
-    scheduleTicks(isLeader && core.configuration().members().size() == 1);
   }
 
   private void publishMembers() {

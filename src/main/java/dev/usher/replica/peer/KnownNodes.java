@@ -156,8 +156,7 @@ public final class KnownNodes {
   boolean hasOtherDisk(NodeId node, DataDirectoryId directory) {
     MemberLogs now = logs;
     return now.hasOtherDisk(node, directory)
-        || (now.members().contains(node)
-            && disk(node).filter(known -> !known.equals(directory)).isPresent());
+        || (!disk(node).orElse(directory).equals(directory) && now.members().contains(node));
   }
 
   /**

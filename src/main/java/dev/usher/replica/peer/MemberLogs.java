@@ -155,10 +155,13 @@ record MemberLogs(
 
   /** Empty for a founder until a leader has recorded its data directory. */
   Optional<DataDirectoryId> recordedDisk(NodeId node) {
-    return identities(node)
-        .map(Configuration.Identity::directory)
-        .filter(DataDirectoryId::isKnown)
-        .findFirst();
+    for (LoggedMembers group : groups.values()) {
+      Configuration.Identity identity = group.latest().members().get(node);
+      if (identity != null && identity.directory().isKnown()) {
+        return Optional.of(identity.directory());
+      }
+    }
+    return Optional.empty();
   }
 
   private Map<String, Long> indexes(ToLongFunction<LoggedMembers> index) {
@@ -169,6 +172,11 @@ record MemberLogs(
   }
 
   private boolean any(Predicate<LoggedMembers> condition) {
-    return groups.values().stream().anyMatch(condition);
+    for (LoggedMembers group : groups.values()) {
+      if (condition.test(group)) {
+        return true;
+      }
+    }
+    return false;
   }
 }

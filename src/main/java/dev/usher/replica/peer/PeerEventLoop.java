@@ -105,14 +105,13 @@ public final class PeerEventLoop implements AutoCloseable {
   }
 
   /**
-   * Runs a task periodically, with a fixed delay: missed runs are not made up for.
+   * Runs a task once, after the delay.
    *
    * @return cancels it
    */
   public Runnable schedule(Duration delay, Runnable task) {
-    long nanos = delay.toNanos();
-    var ticks = group.scheduleWithFixedDelay(task, nanos, nanos, TimeUnit.NANOSECONDS);
-    return () -> ticks.cancel(false);
+    var timer = group.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
+    return () -> timer.cancel(false);
   }
 
   /** Ends the thread once it has been idle for two seconds. Does not block. */
