@@ -6,9 +6,12 @@ import dev.usher.environment.trace.CallLog;
 import dev.usher.payment.PaymentProvider.PaymentState;
 import dev.usher.replica.cluster.ReplicaTestCluster;
 import dev.usher.seats.proto.RefusalDetail;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,7 +22,7 @@ class SagaLogTest {
   @AutoClose private final CallLog log = new CallLog();
 
   @Test
-  void theCommitsOfARaceNameTheirTermsAndIndexes(@TempDir Path files) {
+  void theCommitsOfARaceNameTheirTermsAndIndexes(@TempDir Path files) throws IOException {
     try (var cluster = new BookingCluster(files, "ann", "bob")) {
       var first = cluster.leader();
       cluster.isolate(first.node());
@@ -32,13 +35,8 @@ class SagaLogTest {
 
       var won = log.grep(ResourceIds.bookingId("bob", "a-1"));
       var lost = log.grep(ResourceIds.bookingId("ann", "a-1"));
-      assertThat(lost.stream().map(line -> line.replaceAll("=\\d+", "=N")))
-          .containsExactly(
-              "step=CHECK outcome=Passed next=AUTHORIZE",
-              "step=AUTHORIZE outcome=Authorized next=COMMIT",
-              "step=COMMIT group=seats-0 term=N index=N outcome=Refused reason=SEAT_UNAVAILABLE"
-                  + " next=VOID",
-              "step=VOID group=seats-0 term=N index=N outcome=STATE_REJECTED next=END");
+      assertThat(withoutNumbers(won.stream())).isEqualTo(storyInReadme("node-1"));
+      assertThat(withoutNumbers(lost.stream())).isEqualTo(storyInReadme("node-2"));
       assertThat(ofCommit(won, "term")).isBetween(second.term(), ofCommit(lost, "term"));
       assertThat(ofCommit(lost, "term")).isLessThanOrEqualTo(cluster.leader().term());
       assertThat(ofCommit(won, "index")).isLessThan(ofCommit(lost, "index"));
@@ -47,6 +45,21 @@ class SagaLogTest {
           .map(RefusalDetail::getValue)
           .contains(Long.toString(ofCommit(won, "index")));
     }
+  }
+
+  /** The README leaves out the first step. */
+  private static List<String> storyInReadme(String node) throws IOException {
+    var prefix = "    " + node + " ";
+    return withoutNumbers(
+        Stream.concat(
+            Stream.of("step=CHECK outcome=Passed next=AUTHORIZE"),
+            Files.readAllLines(Path.of("README.md")).stream()
+                .filter(line -> line.startsWith(prefix))
+                .map(line -> line.substring(prefix.length()))));
+  }
+
+  private static List<String> withoutNumbers(Stream<String> story) {
+    return story.map(line -> line.replaceAll("=\\d+", "=N")).toList();
   }
 
   private static long ofCommit(List<String> story, String key) {

@@ -10,12 +10,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the commands of the manual's tutorial, and those of the API guide, which continues it. */
+/** Runs the commands of the manual's tutorial, and then those of the README and the API guide. */
 @OnOneNode
 class FirstSaleIT {
   @Test
@@ -38,7 +39,21 @@ class FirstSaleIT {
 
     assertThat(outputs.get("book")).contains("confirmed", "90.00 EUR");
     assertThat(outputs.get("report")).contains("90.00");
+    theReadmeShowsARealAnswer(cli);
     theApiGuideBooksWatchesAndChats(fixture, home);
+  }
+
+  private static void theReadmeShowsARealAnswer(TestCli cli) throws IOException {
+    var example =
+        Pattern.compile("\\$ usher (book .+)\n +(.+)")
+            .matcher(Files.readString(Path.of("README.md")));
+    assertThat(example.find()).isTrue();
+
+    var answer = cli.run("", example.group(1).split(" ", -1)).out();
+
+    var id = "[0-9a-f]{33}";
+    assertThat(answer.replaceAll(id, "ID"))
+        .startsWith(example.group(2).replaceAll(id, "ID") + "\n");
   }
 
   private static void theApiGuideBooksWatchesAndChats(EndToEndFixture fixture, Path home)
