@@ -57,10 +57,12 @@ public final class PeerServer {
   private static final int MAX_FRAME_BYTES = 40 << 20;
 
   /**
-   * Keep-alives are always acknowledged. Other frames are acknowledged only this often, to keep the
-   * link up while keep-alives wait behind large frames.
+   * Keep-alives are always acknowledged. Other frames are acknowledged only after this time and
+   * these bytes, to keep the link up while keep-alives wait behind large frames.
    */
   private static final long ACKNOWLEDGE_INTERVAL_MS = 250;
+
+  private static final long ACKNOWLEDGE_BYTES = 8 << 10;
 
   private static final Duration STOP_TIMEOUT = Duration.ofSeconds(2);
 
@@ -334,6 +336,7 @@ public final class PeerServer {
     private long received;
     private long acknowledged;
     private long acknowledgedAtMs;
+    private long unacknowledgedBytes;
     private boolean ended;
 
     InboundStream(Caller caller, StreamObserver<ExchangeResponse> responses) {
@@ -384,11 +387,14 @@ public final class PeerServer {
         return;
       }
       received++;
+      unacknowledgedBytes += request.getSerializedSize();
       long nowMs = clock.now().monotonicMs();
       if (request.hasKeepAlive()
           || acknowledged == 0
-          || nowMs - acknowledgedAtMs >= ACKNOWLEDGE_INTERVAL_MS) {
+          || (nowMs - acknowledgedAtMs >= ACKNOWLEDGE_INTERVAL_MS
+              && unacknowledgedBytes >= ACKNOWLEDGE_BYTES)) {
         acknowledgedAtMs = nowMs;
+        unacknowledgedBytes = 0;
         acknowledge();
       }
     }

@@ -16,9 +16,9 @@ import dev.usher.raft.MembershipChange;
 import dev.usher.raft.Message;
 import dev.usher.raft.NodeId;
 import dev.usher.raft.RaftStatus;
+import dev.usher.raft.core.RaftCore;
 import dev.usher.replica.NodeStatus;
 import dev.usher.replica.PeerAddress;
-import dev.usher.replica.TimeSource;
 import dev.usher.replica.TransferResult;
 import dev.usher.replica.proto.peer.ExchangeRequest;
 import dev.usher.replica.proto.peer.ExchangeResponse;
@@ -39,6 +39,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.Done;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -90,6 +91,7 @@ class PeerServerTest {
   private final LinkedBlockingQueue<Frame> received = new LinkedBlockingQueue<>();
   private final TestLogs logs = member("1");
   private final Queue<ManagedChannel> channels = new ConcurrentLinkedQueue<>();
+  private final AtomicLong nowMs = new AtomicLong();
   private PeerServer server;
   private PeerAddress address;
 
@@ -103,7 +105,7 @@ class PeerServerTest {
             logs.identity,
             new Receiver(received),
             new Control(),
-            TimeSource.system(),
+            () -> new RaftCore.ClockReading(nowMs.addAndGet(1000), 0),
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
     address = new PeerAddress("127.0.0.1", server.port());
   }
@@ -136,6 +138,17 @@ class PeerServerTest {
         get(exchange(hello(), keepAlive(), keepAlive(), keepAlive()));
 
     assertThat(responses).extracting(ExchangeResponse::getReceived).containsExactly(1L, 2L, 3L);
+  }
+
+  @Test
+  void otherFramesAreAcknowledgedOnlyIfTheyCouldDelayAKeepAlive() {
+    var small = PeerCodec.encode(new Frame.ForwardedProposal(SYSTEM, 1, Bytes.EMPTY));
+    var large =
+        PeerCodec.encode(new Frame.ForwardedProposal(SYSTEM, 2, Bytes.copyOf(new byte[10_000])));
+
+    var responses = get(exchange(hello(), keepAlive(), small, small, large, small, keepAlive()));
+
+    assertThat(responses).extracting(ExchangeResponse::getReceived).containsExactly(1L, 4L, 6L);
   }
 
   @Test
