@@ -19,7 +19,9 @@ import dev.usher.raft.RaftStatus;
 import dev.usher.raft.core.RaftCore;
 import dev.usher.replica.NodeStatus;
 import dev.usher.replica.PeerAddress;
+import dev.usher.replica.Proposal;
 import dev.usher.replica.TransferResult;
+import dev.usher.replica.statemachine.EnvelopeCodec;
 import dev.usher.replica.proto.peer.ExchangeRequest;
 import dev.usher.replica.proto.peer.ExchangeResponse;
 import dev.usher.replica.proto.peer.Hello;
@@ -142,13 +144,17 @@ class PeerServerTest {
 
   @Test
   void otherFramesAreAcknowledgedOnlyIfTheyCouldDelayAKeepAlive() {
-    var small = PeerCodec.encode(new Frame.ForwardedProposal(SYSTEM, 1, Bytes.EMPTY));
-    var large =
-        PeerCodec.encode(new Frame.ForwardedProposal(SYSTEM, 2, Bytes.copyOf(new byte[10_000])));
+    var small = proposal(100);
+    var large = proposal(10_000);
 
     var responses = get(exchange(hello(), keepAlive(), small, small, large, small, keepAlive()));
 
     assertThat(responses).extracting(ExchangeResponse::getReceived).containsExactly(1L, 4L, 6L);
+  }
+
+  private static ExchangeRequest proposal(int bytes) {
+    var envelope = EnvelopeCodec.encode(Proposal.idempotent(Bytes.wrap(new byte[bytes])));
+    return PeerCodec.encode(new Frame.ForwardedProposal(SYSTEM, 1, envelope));
   }
 
   @Test
