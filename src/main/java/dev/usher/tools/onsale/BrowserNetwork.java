@@ -21,6 +21,7 @@ import io.vertx.core.spi.tls.SslContextFactory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLException;
 
@@ -71,9 +72,13 @@ final class BrowserNetwork implements AutoCloseable {
     return new HttpClientOptions().setConnectTimeout(CONNECT_TIMEOUT_SECONDS * 1_000);
   }
 
+  /** Connects on an event loop. From another thread, Vert.x can miss the server's first frame. */
   Future<HttpClientConnection> connect(NodeAddress server, boolean usesTls) {
-    return (usesTls ? secure : plain)
-        .connect(new HttpConnectOptions().setHost(server.host()).setPort(server.port()));
+    var client = usesTls ? secure : plain;
+    var address = new HttpConnectOptions().setHost(server.host()).setPort(server.port());
+    return Future.fromCompletionStage(
+            CompletableFuture.completedStage(address), vertx.getOrCreateContext())
+        .compose(client::connect);
   }
 
   /** Reads each version of a page once. */
