@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.ServiceLoader;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -92,10 +93,17 @@ class ConsoleSimulationRunnerTest {
 
   @Test
   void whatThereIsPlentyOfHappensWhereItWouldNot() {
-    assertThat(simulate(settings(3, List.of(), "none", null))).isTrue();
-    assertThat(output()).doesNotContainPattern(" 3 +\\d+  a disk fails");
-    assertThat(simulate(settings(3, List.of("disk-fail"), List.of(), "none", null))).isTrue();
-    assertThat(output()).containsPattern(" 3 +[1-9]\\d*  a disk fails");
+    assertThat(simulate(settings(30, List.of(), "none", null))).isTrue();
+    assertThat(simulate(settings(30, List.of("disk-fail"), List.of(), "none", null))).isTrue();
+
+    var seeds =
+        Pattern.compile("(\\d+) +\\d+  a disk fails")
+            .matcher(output())
+            .results()
+            .map(row -> Integer.parseInt(row.group(1)))
+            .toList();
+    assertThat(seeds).hasSize(2);
+    assertThat(seeds.getLast()).isGreaterThan(2 * seeds.getFirst()).isGreaterThan(20);
   }
 
   @Test
