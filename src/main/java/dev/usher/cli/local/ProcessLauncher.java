@@ -116,8 +116,8 @@ public record ProcessLauncher(
   }
 
   /**
-   * The AOT cache from the build's training run (JEP 483). A JVM that cannot use it logs a warning
-   * and starts without it.
+   * The AOT cache from the build's training run (JEP 483, 515). A JVM that cannot use it logs a
+   * warning and starts without it.
    */
   public Optional<Path> aotCache() {
     return Runtime.version().feature() < AOT_CACHE_SINCE

@@ -39,7 +39,7 @@ import org.apache.hc.core5.http.io.support.ClassicRequestBuilder;
 /**
  * Runs a whole cluster and a short on-sale and benchmark in this JVM. The build does this with
  * {@code -XX:AOTCacheOutput}; with the resulting cache a node needs much less CPU time to start
- * (JEP 483, 514).
+ * (JEP 483, 514, 515).
  */
 public final class AotTrainingRun {
   /** Avoids elections while three nodes share one cold JVM. */
