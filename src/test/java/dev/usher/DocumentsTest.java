@@ -122,8 +122,10 @@ class DocumentsTest {
 
     assertThat(rows).extracting(row -> row.group(2)).as("commits").isEqualTo(commits);
     int released = Integer.parseInt(rows.getLast().group(3));
-    assertThat(changelog).contains("upgrade from " + rows.getLast().group(1), "## " + number());
-    assertThat(upgrade).contains("| " + number() + " | this one | " + ClusterVersion.NEWEST + " |");
+    assertThat(changelog)
+        .contains("upgrade from " + rows.getLast().group(1), "## " + releaseNumber());
+    assertThat(upgrade)
+        .contains("| " + releaseNumber() + " | this one | " + ClusterVersion.NEWEST + " |");
     if (released == ClusterVersion.NEWEST) {
       assertThat(changelog).contains("the cluster version stays " + released + ".");
     } else {
@@ -143,13 +145,14 @@ class DocumentsTest {
   void theExamplesHaveTheNumberOfThisRelease() {
     for (var file : List.of("docs/guides/api.md", "docs/examples/java/pom.xml")) {
       assertThat(unwrapped(Path.of(file)))
-          .contains("usher-api</artifactId> <version>" + number() + "<");
+          .contains("usher-api</artifactId> <version>" + releaseNumber() + "<");
     }
-    assertThat(operatingPage("three-machines")).contains("/usher:" + number() + " ");
-    assertThat(read(Path.of("dist/kubernetes/kustomization.yaml"))).contains("newTag: " + number());
+    assertThat(operatingPage("three-machines")).contains("/usher:" + releaseNumber() + " ");
+    assertThat(read(Path.of("dist/kubernetes/kustomization.yaml")))
+        .contains("newTag: " + releaseNumber());
   }
 
-  private static String number() {
+  private static String releaseNumber() {
     var versions = Pattern.compile("(?m)^  <version>(.+)<").matcher(read(Path.of("pom.xml")));
     return versions.results().findFirst().orElseThrow().group(1);
   }

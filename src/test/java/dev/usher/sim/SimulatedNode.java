@@ -94,7 +94,7 @@ final class SimulatedNode {
   boolean up = true;
   long pausedUntilUs;
 
-  /** On this node's monotonic clock. */
+  /** The node's next tick is due at this time of its monotonic clock. */
   long tickDueMs;
 
   /** How wrong the wall clock is. Others are right, as NTP keeps them. */

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A node that ticks only when it asks for it misses no deadline. */
+/** A node that ticks only when it asks for a tick sends its messages and campaigns on time. */
 class NextTickTest {
   @Test
   void anIdleLeaderTicksOnceForEachHeartbeat() {
