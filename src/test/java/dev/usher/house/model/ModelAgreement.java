@@ -72,6 +72,7 @@ public final class ModelAgreement {
   private void join(ModelTicket first, List<ModelBooking> dates) {
     var seat = ModelShow.hasSameSeats(series) ? first.seat : "";
     var holder = new ModelSeat(seat, ModelShow.categoryOf(first.seat), first.kind);
+    holder.isImported = dates.getFirst().isImported();
     party.add(holder);
     for (var date : dates) {
       for (var ticket : date.tickets) {

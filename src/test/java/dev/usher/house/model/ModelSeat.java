@@ -19,6 +19,9 @@ final class ModelSeat {
   String kind;
   Map<ModelShow, Long> shares = new HashMap<>();
 
+  /** Another system has set this seat's price, so no other seat gets its shares. */
+  boolean isImported;
+
   ModelSeat(String seat, String category, String kind) {
     this.seat = seat;
     this.category = category;

@@ -95,6 +95,7 @@ final class ModelShares {
     var category = ModelShow.categoryOf(place.seat());
     boolean isSold = category.equals("Standard") && !place.kind().equals(ModelShow.STAFF_KIND);
     return agreed.stream()
+        .filter(each -> !each.isImported || each.equals(holder))
         .filter(each -> each.category.equals(category) && each.kind.equals(place.kind()))
         .filter(each -> each.shares.containsKey(date))
         .min(Comparator.comparing(each -> !each.equals(holder)))
