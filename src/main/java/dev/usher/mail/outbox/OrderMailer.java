@@ -434,8 +434,9 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
     }
     var purchase = purchaseOf(booking);
     var sums = balance(papers.words(), papers.zone(), List.of(purchase), to);
-    // The tickets of a booking that stands alone are all that its invoice covers.
-    var balance = isCredit || Purchase.isLinked(booking) ? listing(papers.house(), sums, to) : sums;
+    // The mail that brings the tickets of a booking that stands alone shows all that is invoiced.
+    boolean showsAll = job.getKind() == MailJob.Kind.KIND_TICKETS && !Purchase.isLinked(booking);
+    var balance = showsAll ? sums : listing(papers.house(), sums, to);
     var invoice =
         hasReceipts
                 && (papers.needsInvoice(balance)

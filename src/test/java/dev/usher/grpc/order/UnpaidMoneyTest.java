@@ -65,6 +65,25 @@ class UnpaidMoneyTest {
         .noneMatch(text -> text.matches("(?si).*refund.*"));
   }
 
+  @ParameterizedTest
+  @CsvSource({"card, 10", "invoiced, 80", "invoiced order, 140"})
+  void theMailAboutADearerKindSaysWhatTheInvoiceCovers(String shape, int left) {
+    var scene = bought(shape);
+    var seat = scene.booking("clerk").getSeats(0);
+    var correction = "name: '$it' reason: 'Slip' pay_later: true seats: '" + seat + "' kind_id: ";
+    scene.act("clerk", "CorrectKind", correction + "'child'");
+    scene.mails();
+
+    scene.act("clerk", "CorrectKind", correction + "'full'");
+
+    assertThat(Iterables.getOnlyElement(scene.mails()).text())
+        .containsSubsequence(
+            "costs €10.00 more",
+            "Your invoice now covers:",
+            "2 seats · €80.00",
+            "Please transfer €" + left + ".00");
+  }
+
   @Test
   void aDebtWithoutTicketsIsLeftToTheBalanceToExplain() {
     var scene = bought("cash");
