@@ -52,9 +52,10 @@ final class AgreedShares {
     series = held.series();
     var importedKeys = importedKeys(held.holder());
     for (var row : held.rows()) {
+      // Older tickets do not name their seats, so any seat of such a row may be an imported one.
+      boolean mayAllBe = held.holder().older().isPresent() && !row.getImportId().isEmpty();
       for (var seat : SeriesHolder.withKeys(row).getSeatsList()) {
-        boolean isImported = !row.getImportId().isEmpty() || importedKeys.contains(seat.getKey());
-        agreed.add(new Agreed(row, seat, isImported));
+        agreed.add(new Agreed(row, seat, mayAllBe || importedKeys.contains(seat.getKey())));
       }
     }
     var ids = new LinkedHashSet<>(held.eventIds());

@@ -3,6 +3,7 @@ package dev.usher.grpc.subscription;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.grpc.testing.EdgeFixture;
+import dev.usher.replica.ClusterVersion;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -31,6 +32,7 @@ class ImportedPriceTest {
           100 | change A a-1 a-2 | 120 | a-1=25 a-2=30
           200 | change A a-1 a-2 | 120 | a-1=50 a-2=30
           0 | sell A b-1; change A a-1 b-2; change A a-1 a-2 b-2 | 120 | a-1=0 a-2=30 b-2=20
+          0 | change A a-1 a-2; series 160 1 2 3 4; change A a-1 a-2 a-3 | 240 | a-1=0 a-2=30 a-3=30
           0 | series 90 2 3 4; change A a-1 a-2 | 120 | a-1=0 a-2=30
           120 | series 120 2 3 4; change A a-1 a-2 | 120 | a-1=30 a-2=30
           """)
@@ -42,5 +44,25 @@ class ImportedPriceTest {
 
     assertThat(office.toSettle("A")).isEqualTo(toPay);
     assertThat(String.join(" ", office.dates("A"))).endsWith(last);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "begin 1, change A a-1 a-2, a-1=0 a-2=30",
+    "change A a-2, change A a-1 a-2, a-1=30 a-2=0",
+    "change A a-2; change A a-3 a-2, change A a-2 a-3 a-4, a-2=0 a-3=30 a-4=30"
+  })
+  void soItDoesBesideASeatThatWasImportedWithoutLinks(String before, String after, String last) {
+    try (var older = new EdgeFixture(ClusterVersion.V9)) {
+      SubscriptionOffice.prepare(older);
+      var office = new SubscriptionOffice(older);
+      assertThat(office.importLines("A", List.of("a-1"), 0)).isEmpty();
+      office.play(before);
+      older.groups().forEach(group -> group.raiseClusterVersion(ClusterVersion.V10));
+
+      office.play(after);
+
+      assertThat(office.dates("A").getLast()).isEqualTo(last);
+    }
   }
 }
