@@ -59,7 +59,7 @@ public final class ModelAgreement {
     // New tickets do not revive what the holder has given back.
     agreed
         .ofHolder(first.owner())
-        .filter(old -> old.wasPaid() && !old.isSold())
+        .filter(old -> old.wasPaid() && !old.stands())
         .toList()
         .forEach(old -> old.isDeclined = true);
     dates.forEach(agreed::add);

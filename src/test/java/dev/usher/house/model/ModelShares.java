@@ -1,5 +1,6 @@
 package dev.usher.house.model;
 
+import com.google.common.collect.Range;
 import dev.usher.house.model.ModelNight.Place;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -69,9 +70,26 @@ final class ModelShares {
       Expect.equal(sum, sum - rest, "G27: the shares of %s at %s", seats.values(), date.name());
       return;
     }
-    // The series has two kinds, and one of them is agreed.
-    var place = unknown.getFirst();
-    long share = rest / unknown.size();
+    long least = unknown.stream().mapToLong(place -> boundsOf(place, date).lowerEndpoint()).sum();
+    long most = unknown.stream().mapToLong(place -> boundsOf(place, date).upperEndpoint()).sum();
+    // Usher shows one sum for a date, which does not tell the shares of several new kinds.
+    boolean isOneKind = unknown.stream().map(Place::kind).distinct().count() == 1;
+    Expect.that(
+        least <= rest && rest <= most && (!isOneKind || rest % unknown.size() == 0),
+        "G27: %d for %s at %s are no shares from %d to %d in all",
+        rest,
+        unknown,
+        date.name(),
+        least,
+        most);
+    if (isOneKind) {
+      shown
+          .computeIfAbsent(unknown.getFirst().kind(), any -> new HashMap<>())
+          .put(date, rest / unknown.size());
+    }
+  }
+
+  private Range<Long> boundsOf(Place place, ModelShow date) {
     long price = prices.applyAsLong(place.kind());
     var listed =
         priceLists.values().stream().map(each -> each.prices(place.kind(), place.seat())).toList();
@@ -79,15 +97,7 @@ final class ModelShares {
     long least = price * own.getMin() / listed.stream().mapToLong(each -> each.getMax()).sum();
     long most =
         Math.ceilDiv(price * own.getMax(), listed.stream().mapToLong(each -> each.getMin()).sum());
-    Expect.that(
-        least <= share && share <= most && share * unknown.size() == rest,
-        "G27: %d for %s at %s is no share of %d at %s",
-        rest,
-        unknown,
-        date.name(),
-        price,
-        listed);
-    shown.computeIfAbsent(place.kind(), any -> new HashMap<>()).put(date, share);
+    return Range.closed(least, most);
   }
 
   /** A seat that the series does not sell has come by an exchange, and keeps the old shares. */
@@ -104,10 +114,20 @@ final class ModelShares {
   }
 
   long of(ModelSeat holder, Place place, ModelShow date) {
-    var share =
-        known(holder, place, date)
-            .or(() -> Optional.ofNullable(shown.getOrDefault(place.kind(), Map.of()).get(date)));
+    var share = find(holder, place, date);
     areKnown &= share.isPresent();
     return share.orElse(0L);
+  }
+
+  /** Returns a seat's shares at those of the dates at which they are known. */
+  Map<ModelShow, Long> at(ModelSeat holder, Place place, List<ModelShow> dates) {
+    var shares = new HashMap<ModelShow, Long>();
+    dates.forEach(date -> find(holder, place, date).ifPresent(share -> shares.put(date, share)));
+    return shares;
+  }
+
+  private Optional<Long> find(ModelSeat holder, Place place, ModelShow date) {
+    return known(holder, place, date)
+        .or(() -> Optional.ofNullable(shown.getOrDefault(place.kind(), Map.of()).get(date)));
   }
 }

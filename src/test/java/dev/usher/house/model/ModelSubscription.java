@@ -191,9 +191,7 @@ public final class ModelSubscription {
     var next = new ModelAgreement(house, agreements.getFirst().series, agreedShows(), kinds);
     next.hasNotice = hasNotice();
     var newShares =
-        mapOf(
-            seats.keySet(),
-            holder -> mapOf(next.shows, date -> shares.of(holder, seats.get(holder), date)));
+        mapOf(seats.keySet(), holder -> shares.at(holder, seats.get(holder), next.shows));
     seats.forEach(
         (holder, place) -> {
           holder.seat = place.seat();

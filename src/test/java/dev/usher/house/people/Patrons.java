@@ -1,5 +1,7 @@
 package dev.usher.house.people;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import dev.usher.api.auth.v1.ChangePasswordRequest;
 import dev.usher.api.auth.v1.ConfirmEmailRequest;
 import dev.usher.api.auth.v1.CreateGuestSessionRequest;
@@ -48,6 +50,7 @@ final class Patrons {
 
   private final SimulatedHouse house;
   private final Set<String> accountAddresses = new HashSet<>();
+  private final Multiset<String> usersAtALink = HashMultiset.create();
 
   Patrons(SimulatedHouse house) {
     this.house = house;
@@ -116,6 +119,16 @@ final class Patrons {
       errand.accept(customer);
     } finally {
       customer.isOccupied = false;
+    }
+  }
+
+  /** Runs the errand of a buyer who has no session, and so uses the link in a mail. */
+  void useLink(String user, Runnable errand) {
+    usersAtALink.add(user);
+    try {
+      errand.run();
+    } finally {
+      usersAtALink.remove(user);
     }
   }
 
@@ -361,8 +374,14 @@ final class Patrons {
     }
   }
 
-  /** Staff are about to erase a customer who has no browser. */
+  /**
+   * Staff are about to erase a customer who has no browser. That ends the customer's links, so they
+   * wait for a call by link, whose outcome nobody could ask for afterwards.
+   */
   void noteErasure(String user) {
+    while (usersAtALink.contains(user)) {
+      house.hesitate();
+    }
     var erased = new Patron(new ApiCaller(house, "erased"), user, "", true);
     erased.isErased = true;
     house.customers.put(user, erased);

@@ -76,12 +76,14 @@ final class TicketOwners {
 
   /** The buyer does not end its own link meanwhile, after which nobody would know the outcome. */
   private void change(ModelBooking booking, String friend, Consumer<ApiCaller> errand) {
-    var buyer = friend.isEmpty() ? house.customers.get(booking.user()) : null;
+    var buyer = house.customers.get(booking.user());
     callerOf(booking, friend)
         .ifPresent(
             caller -> {
-              if (buyer == null) {
+              if (!friend.isEmpty()) {
                 errand.accept(caller);
+              } else if (buyer == null) {
+                patrons.useLink(booking.user(), () -> errand.accept(caller));
               } else {
                 patrons.occupy(buyer, same -> errand.accept(caller));
               }
