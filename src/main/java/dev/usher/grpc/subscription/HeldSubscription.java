@@ -36,6 +36,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
@@ -47,6 +48,7 @@ import java.util.stream.Stream;
  * @param series has only its id if it is deleted
  * @param named the date by which the caller has named the subscription
  * @param rows none if a later subscription of the holder has replaced it
+ * @param lastEventId the agreed date that has the newest plan of the hall
  * @param dates those that are still to come, by their start
  * @param ended the dates to come that a change would give back to a subscription without any
  */
@@ -55,6 +57,7 @@ record HeldSubscription(
     BookingRecord named,
     SeriesHolder holder,
     List<SubscriptionRow> rows,
+    String lastEventId,
     List<HeldSubscription.Date> dates,
     List<HeldSubscription.Date> ended) {
 
@@ -103,10 +106,24 @@ record HeldSubscription(
             (bookings, view) ->
                 bookings.stream().flatMap(each -> ticketsOf(holder, each, view)).toList(),
             call);
-    var held = new HeldSubscription(series, named, holder, rows, dates, List.of());
+    var lastId = lastEventId(rows, call).orElse(named.getEventId());
+    var held = new HeldSubscription(series, named, holder, rows, lastId, dates, List.of());
     return dates.isEmpty() && rows.stream().noneMatch(holder::counts)
-        ? new HeldSubscription(series, named, holder, rows, dates, held.endedDates(call))
+        ? new HeldSubscription(series, named, holder, rows, lastId, dates, held.endedDates(call))
         : held;
+  }
+
+  /** A correction of the plan leaves out the events that have begun or are cancelled. */
+  private static Optional<String> lastEventId(List<SubscriptionRow> rows, CallContext call) {
+    var ids = rows.stream().flatMap(row -> row.getEventIdsList().stream()).distinct().toList();
+    var lastFirst =
+        call.readAll(
+            view -> ids.stream().flatMap(id -> view.event(id).stream()).toList(),
+            Comparator.comparing((SeatGroupView.Event event) -> !event.row().hasCancellation())
+                .thenComparingLong(SeatGroupView.Event::startTimeMs)
+                .thenComparing(SeatGroupView.Event::eventId)
+                .reversed());
+    return lastFirst.stream().findFirst().map(SeatGroupView.Event::eventId);
   }
 
   static SubscriptionReader reader(CallContext call) {
@@ -335,7 +352,7 @@ record HeldSubscription(
   /** Returns the event whose plan has the {@link #seats}. */
   String homeEventId() {
     return hasFixedSeats() || (dates.isEmpty() && !rows.isEmpty())
-        ? eventIds().getLast()
+        ? lastEventId
         : dates.isEmpty() ? named.getEventId() : shownDate().eventId();
   }
 

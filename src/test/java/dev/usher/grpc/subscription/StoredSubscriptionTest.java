@@ -29,6 +29,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a stored subscription makes possible; see {@link SubscriptionOffice} for the series. */
 class StoredSubscriptionTest {
@@ -74,6 +76,28 @@ class StoredSubscriptionTest {
 
     assertThat(office.renew()).isEqualTo("B a-1 a-2");
     office.assertBooksAgree();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"begin 1", "begin 1; begin 2; begin 3"})
+  void theSeatsHaveTheirCorrectedNamesAlthoughTheLastDateIsCancelled(String since) {
+    try (var own = new EdgeFixture()) {
+      SubscriptionOffice.prepare(own);
+      office = new SubscriptionOffice(own).play("sell A a-1; cancel 4");
+      office.scene.call(
+          "ORGANIZER",
+          "CorrectVenuePlan",
+          """
+          name: 'venues/two' changes { seat_id: 'hall-a-1' number: '0' }
+          additions { section: 'Hall' row: 'a' number: '7' }
+          """);
+
+      office.play("change A a-1 a-7; " + since + "; change A a-1 a-7:child");
+
+      assertThat(office.subscription("A").getTicketsList())
+          .extracting(each -> each.getSeat().getSeatId() + " " + each.getSeat().getNumber())
+          .containsExactlyInAnyOrder("hall-a-1 0", "hall-a-7 7");
+    }
   }
 
   @Test
