@@ -151,13 +151,17 @@ record RegularCustomers(
     return found.getCustomersList().stream().map(CustomerRecord::getName).toList();
   }
 
-  /** Without those of exchanges, which other clerks may have made since. */
+  /** Without those that other clerks may have added to a purchase since, as by an exchange. */
   private List<String> bookingsOf(String name) {
     CustomerFile file = clerk.call(GetCustomerRequest.newBuilder().setName(name));
     return file.getBookingsList().stream()
         .map(CustomerBooking::getBooking)
-        .filter(booking -> !booking.getUser().equals(name) || booking.getExchangedFrom().isEmpty())
+        .filter(booking -> !booking.getUser().equals(name) || beginsItsPurchase(booking))
         .map(Booking::getName)
         .toList();
+  }
+
+  private static boolean beginsItsPurchase(Booking booking) {
+    return booking.getBalance().getPurchase().equals(booking.getName());
   }
 }
