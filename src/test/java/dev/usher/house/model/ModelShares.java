@@ -1,6 +1,5 @@
 package dev.usher.house.model;
 
-import com.google.common.collect.Range;
 import dev.usher.house.model.ModelNight.Place;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,6 +16,8 @@ import java.util.function.ToLongFunction;
  * the listed prices give.
  */
 final class ModelShares {
+  private record Bounds(long least, long most) {}
+
   private final List<ModelSeat> agreed;
   private final Map<ModelShow, ModelPurchase> priceLists = new LinkedHashMap<>();
   private final ToLongFunction<String> prices;
@@ -70,8 +71,8 @@ final class ModelShares {
       Expect.equal(sum, sum - rest, "G27: the shares of %s at %s", seats.values(), date.name());
       return;
     }
-    long least = unknown.stream().mapToLong(place -> boundsOf(place, date).lowerEndpoint()).sum();
-    long most = unknown.stream().mapToLong(place -> boundsOf(place, date).upperEndpoint()).sum();
+    long least = unknown.stream().mapToLong(place -> boundsOf(place, date).least()).sum();
+    long most = unknown.stream().mapToLong(place -> boundsOf(place, date).most()).sum();
     // Usher shows one sum for a date, which does not tell the shares of several new kinds.
     boolean isOneKind = unknown.stream().map(Place::kind).distinct().count() == 1;
     Expect.that(
@@ -89,7 +90,7 @@ final class ModelShares {
     }
   }
 
-  private Range<Long> boundsOf(Place place, ModelShow date) {
+  private Bounds boundsOf(Place place, ModelShow date) {
     long price = prices.applyAsLong(place.kind());
     var listed =
         priceLists.values().stream().map(each -> each.prices(place.kind(), place.seat())).toList();
@@ -97,7 +98,7 @@ final class ModelShares {
     long least = price * own.getMin() / listed.stream().mapToLong(each -> each.getMax()).sum();
     long most =
         Math.ceilDiv(price * own.getMax(), listed.stream().mapToLong(each -> each.getMin()).sum());
-    return Range.closed(least, most);
+    return new Bounds(least, most);
   }
 
   /** A seat that the series does not sell has come by an exchange, and keeps the old shares. */
