@@ -53,6 +53,12 @@ public sealed interface Input {
   record ChangeMembership(long changeId, MembershipChange change) implements Input {}
 
   /**
+   * This node has met a member with this data directory before. Ignored if the log names the
+   * member's directory, or if the core has heard from the member already.
+   */
+  record DirectoryKnown(NodeId node, DataDirectoryId directory) implements Input {}
+
+  /**
    * Gives the cluster's history this identity. Ignored unless this node is a leader that may change
    * the configuration, and if the history has an identity already.
    */

@@ -110,12 +110,13 @@ final class ConfigurationTracker {
 
   /** True if the node is a member and still has the disk that it had as a member. */
   boolean recognizes(NodeId node, DataDirectoryId nodeDirectory) {
-    return current.recognizes(node, nodeDirectory);
+    return current.recognizes(node, nodeDirectory)
+        && reportedDirectories.getOrDefault(node, nodeDirectory).isCompatibleWith(nodeDirectory);
   }
 
-  /** Remembers the directory id of a recognized member until a leader adds it to the log. */
+  /** Remembers the first directory id of a member until a leader adds it to the log. */
   void reportDirectory(NodeId node, DataDirectoryId nodeDirectory) {
-    if (nodeDirectory.isKnown() && lacksDirectory(node)) {
+    if (nodeDirectory.isKnown() && lacksDirectory(node) && recognizes(node, nodeDirectory)) {
       reportedDirectories.put(node, nodeDirectory);
     }
   }

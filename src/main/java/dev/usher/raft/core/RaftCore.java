@@ -171,6 +171,8 @@ public final class RaftCore {
         }
       }
       case Input.Disconnected disconnected -> state.role().disconnected(disconnected.node());
+      case Input.DirectoryKnown known ->
+          state.configurations.reportDirectory(known.node(), known.directory());
       case Input.RecordHistory request -> state.role().recordHistory(request.history());
       case Input.Persisted persisted -> {
         state.durability.confirmed(persisted.sequence(), state.timeoutClockMs());
@@ -205,10 +207,8 @@ public final class RaftCore {
   private void received(Input.Received received) {
     NodeId from = received.from();
     Message message = received.message();
+    state.configurations.reportDirectory(from, received.directory());
     boolean isMember = state.configurations.recognizes(from, received.directory());
-    if (isMember) {
-      state.configurations.reportDirectory(from, received.directory());
-    }
     if (from.equals(settings.self()) || !(isMember || isAcceptedFromAnyone(message))) {
       return;
     }

@@ -1,9 +1,12 @@
 package dev.usher.replica.engine;
 
+import dev.usher.raft.Configuration;
+import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.HistoryId;
 import dev.usher.raft.Input;
 import dev.usher.raft.Message;
+import dev.usher.raft.NodeId;
 import dev.usher.raft.RaftStatus;
 import dev.usher.raft.core.RaftCore;
 import dev.usher.replica.ClusterFeature;
@@ -84,6 +87,23 @@ final class HistoryGuard {
         || core.configuration().voters().stream()
             .allMatch(
                 voter -> voter.equals(node.settings().self()) || peers.transport().hasMet(voter));
+  }
+
+  /**
+   * Returns the disk that this node remembers of a founder, if the founder now calls with another
+   * and the group's log names none. The core would otherwise take the emptied disk for the
+   * founder's.
+   */
+  Optional<Input> formerDisk(NodeId peer, DataDirectoryId directory) {
+    Configuration.Identity member = core.configuration().members().get(peer);
+    if (member == null || member.directory().isKnown()) {
+      return Optional.empty();
+    }
+    return node.peers()
+        .nodes()
+        .disk(peer)
+        .filter(first -> !first.isCompatibleWith(directory))
+        .map(first -> new Input.DirectoryKnown(peer, first));
   }
 
   /**

@@ -415,6 +415,7 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
     if (historyGuard.refuses(peer.message())) {
       return;
     }
+    historyGuard.formerDisk(peer.from(), peer.directory()).ifPresent(this::step);
     if (isResponse(peer.message())) {
       // A downgraded node sends no condition, so its last one must be reset.
       step(

@@ -148,7 +148,7 @@ public final class KnownNodes {
   }
 
   /** The member's data directory by the logs, or else by its first call. */
-  Optional<DataDirectoryId> disk(NodeId member) {
+  public Optional<DataDirectoryId> disk(NodeId member) {
     return logs.recordedDisk(member).or(() -> firstDisks.of(member));
   }
 

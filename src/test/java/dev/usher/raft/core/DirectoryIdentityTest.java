@@ -18,6 +18,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member is identified by its node id and its data directory. */
 class DirectoryIdentityTest {
@@ -79,6 +81,40 @@ class DirectoryIdentityTest {
     assertThat(candidate.core.configuration().members())
         .containsEntry(n(2), new Configuration.Identity(NEW, ""))
         .containsEntry(n(3), Configuration.Identity.UNKNOWN);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aFounderKeepsItsFirstDiskBeforeTheLogNamesIt(boolean isFromBeforeARestart) {
+    TestNode leader = new TestNode(TestNode.config(1, 3), RecoveredState.EMPTY);
+    leader.step(
+        isFromBeforeARestart
+            ? new Input.DirectoryKnown(n(2), OLD)
+            : new Input.Received(n(2), OLD, new Message.PreVoteResponse(0, 1, false)));
+    leader.advance(300);
+    leader.step(new Input.Received(n(2), NEW, new Message.PreVoteResponse(0, 1, true)));
+    assertThat(leader.status().role()).isEqualTo(RaftStatus.Role.PRE_CANDIDATE);
+    leader.step(new Input.Received(n(3), new Message.PreVoteResponse(0, 1, true)));
+    leader.step(new Input.Received(n(3), new Message.VoteResponse(1, true)));
+
+    leader.step(new Input.Received(n(2), NEW, new Message.AppendSucceeded(1, 1, 0)));
+    assertThat(leader.status().commitIndex()).isZero();
+
+    leader.step(new Input.Received(n(3), new Message.AppendSucceeded(1, 1, 0)));
+    leader.advance(50);
+    assertThat(leader.core.configuration().members())
+        .containsEntry(n(2), new Configuration.Identity(OLD, ""));
+  }
+
+  @Test
+  void aJoinerThatHasCalledFirstDoesNotBecomeTheFounder() {
+    TestNode leader = new TestNode(TestNode.config(1, 3), RecoveredState.EMPTY).leadInStep();
+
+    leader.step(new Input.DirectoryKnown(n(2), DataDirectoryId.ofJoiner("new-disk")));
+    leader.advance(50);
+
+    assertThat(leader.core.configuration().members())
+        .containsEntry(n(2), Configuration.Identity.UNKNOWN);
   }
 
   @Test

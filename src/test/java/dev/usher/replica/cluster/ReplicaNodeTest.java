@@ -182,6 +182,34 @@ class ReplicaNodeTest {
     assertThat(replica(ReplicaTestCluster.THREE).leader()).isEmpty();
   }
 
+  /** It may have voted and acknowledged entries, although the log does not name its disk yet. */
+  @Test
+  void theFirstLeaderDoesNotTakeAnEmptiedFounderForTheOneThatItHasMet() throws IOException {
+    NodeId emptied = ReplicaTestCluster.THREE;
+    ALL.forEach(this::kill);
+    for (NodeId node : ALL) {
+      Directories.delete(directory.resolve(node.value()));
+    }
+    start(emptied);
+    var first = get(node(emptied).ownStatus()).directory();
+    for (NodeId other : without(emptied)) {
+      start(other);
+      await(() -> node(emptied).isConnected(other));
+      kill(other);
+      // A founder that has met all others would begin an election.
+      kill(emptied);
+      start(emptied);
+    }
+    kill(emptied);
+    Directories.delete(directory.resolve(emptied.value()));
+
+    ALL.forEach(this::start);
+    await(() -> knowsAllDisks(ReplicaTestCluster.ONE));
+
+    var group = get(node(ReplicaTestCluster.ONE).ownStatus()).groups().getFirst();
+    assertThat(group.configuration().members().get(emptied).directory()).isEqualTo(first);
+  }
+
   private boolean knowsAllDisks(NodeId node) {
     NodeStatus.GroupStatus group = get(node(node).ownStatus()).groups().getFirst();
     return group.commitIndex() == group.lastIndex()
