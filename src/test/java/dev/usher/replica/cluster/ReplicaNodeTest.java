@@ -207,7 +207,8 @@ class ReplicaNodeTest {
     await(() -> knowsAllDisks(ReplicaTestCluster.ONE));
 
     var group = get(node(ReplicaTestCluster.ONE).ownStatus()).groups().getFirst();
-    assertThat(group.configuration().members().get(emptied).directory()).isEqualTo(first);
+    assertThat(group.configuration().members())
+        .hasEntrySatisfying(emptied, member -> assertThat(member.directory()).isEqualTo(first));
   }
 
   private boolean knowsAllDisks(NodeId node) {
