@@ -134,6 +134,10 @@ record SubscriptionPlan(
                 .setId(Subscriptions.keyOf(named))
                 .setKeepingId(keepingId)
             : held.rows().getFirst().toBuilder();
+    // Otherwise the unpaid dates of one reservation could change or decline all that is joined.
+    if (held.rows().stream().anyMatch(each -> !each.getKeepingId().equals(row.getKeepingId()))) {
+      row.clearKeepingId();
+    }
     var renewed =
         held.rows().stream()
             .map(

@@ -484,6 +484,38 @@ class StoredSubscriptionTest {
     assertThat(office.subscribers()).isEqualTo(" a-1 a-2");
   }
 
+  /** The rows are in the order of their ids, so the story is told until each has come first. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void decliningUnpaidDatesKeepsThePaidSubscriptionThatAChangeHasJoined(boolean reservedIsFirst) {
+    office =
+        Stream.generate(() -> new SubscriptionOffice(edge).play("sell A a-1; reserve A a-2"))
+            .limit(40)
+            .filter(each -> each.rows().getLast().getKeepingId().isEmpty() == reservedIsFirst)
+            .findFirst()
+            .orElseThrow();
+    var reserved =
+        office.stored("A").stream().filter(Reservations::isOpen).map(BookingRefs::nameOf).toList();
+    var paid = "name: '%s' ".formatted(reserved.getFirst());
+    var unpaid = "name: '%s' ".formatted(reserved.getLast());
+    var seats = office.choice(office.event("1"), List.of("a-1", "a-3"));
+    assertThat(office.clerk("PayBooking", paid + "$cash")).isEmpty();
+    assertThat(office.clerk("ChangeSubscription", paid + "pay_later: true choice {" + seats + "}"))
+        .isEmpty();
+
+    assertThat(
+            office
+                .scene
+                .call(Subscription.class, "clerk", "GetSubscription", unpaid)
+                .getTicketsList())
+        .extracting(each -> each.getSeat().getSeatId())
+        .containsExactly("hall-a-2");
+    assertThat(office.clerk("DeclineSubscription", unpaid)).isEmpty();
+
+    assertThat(office.stored("A")).noneMatch(Reservations::isOpen);
+    assertThat(office.renew()).isEqualTo("A a-1 a-3");
+  }
+
   @Test
   void anErasureChangesNothingThatWasAgreed() {
     office.play("sell A a-1 a-2; sell B a-3; sell C a-4; return A 3 a-2; return A 4 a-2");

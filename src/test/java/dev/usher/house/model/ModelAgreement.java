@@ -2,6 +2,7 @@ package dev.usher.house.model;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -32,6 +33,12 @@ public final class ModelAgreement {
 
   boolean isDeclined;
   boolean hasNotice;
+
+  /** A change has made it of several. It then says nothing about their dates that are unpaid. */
+  boolean isJoined;
+
+  /** It is for the unpaid dates of a reservation whose paid ones belong to a joined agreement. */
+  boolean isRest;
 
   ModelAgreement(
       HouseModel house, String series, List<ModelShow> shows, SortedMap<String, String> seats) {
@@ -84,6 +91,34 @@ public final class ModelAgreement {
     }
   }
 
+  /**
+   * Returns what the unpaid dates of a joined agreement stand for. Their tickets tell the seats.
+   */
+  ModelAgreement restOf(List<ModelBooking> dates) {
+    var claims = ticketsOf(dates).flatMap(ticket -> ticket.claim.stream()).toList();
+    var agreed = claims.stream().map(ModelSeat.Claim::date).distinct().toList();
+    var rest = new ModelAgreement(house, series, agreed, new TreeMap<>());
+    rest.isRest = true;
+    rest.bookings.addAll(dates);
+    claims.stream().map(ModelSeat.Claim::holder).distinct().forEach(rest.party::add);
+    return rest;
+  }
+
+  /** Gives the tickets a party of their own, which has no agreed shares. */
+  void separateParty() {
+    var own = new HashMap<ModelSeat, ModelSeat>();
+    party.forEach(each -> own.put(each, new ModelSeat(each.seat, each.category, each.kind)));
+    party.replaceAll(own::get);
+    for (var ticket : ticketsOf(bookings).toList()) {
+      ticket.claim =
+          ticket.claim.map(it -> new ModelSeat.Claim(own.get(it.holder()), it.date(), it.share()));
+    }
+  }
+
+  private static Stream<ModelTicket> ticketsOf(List<ModelBooking> dates) {
+    return dates.stream().flatMap(date -> date.ticketsLeft().stream());
+  }
+
   void add(ModelBooking date) {
     bookings.add(date);
     date.agreement = Optional.of(this);
@@ -119,7 +154,7 @@ public final class ModelAgreement {
   }
 
   private boolean wasPaid() {
-    return bookings.stream().anyMatch(ModelBooking::isPaid);
+    return isRest || bookings.stream().anyMatch(ModelBooking::isPaid);
   }
 
   private Stream<ModelAgreement> ofHolder(String user) {

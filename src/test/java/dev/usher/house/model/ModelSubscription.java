@@ -68,6 +68,9 @@ public final class ModelSubscription {
   /** All that the holder has bought of a series is one subscription. */
   private final List<ModelAgreement> agreements;
 
+  /** Whether the dates are unpaid, and what was agreed for them has been joined with more. */
+  private final boolean hasOnlyTickets;
+
   private final SortedMap<String, String> agreed = new TreeMap<>();
 
   /** For each show, to know which prices it has had since. */
@@ -90,21 +93,25 @@ public final class ModelSubscription {
     this.seriesShows = seriesShows;
     this.datesSold = datesSold;
     var own = dates.getFirst().agreement.orElseThrow();
-    this.agreements =
-        house.agreements(own.series).stream()
-            .filter(
-                each ->
-                    each.equals(own)
-                        || (dates.getFirst().isPaid
-                            && each.isSold()
-                            && !own.holder().isEmpty()
-                            && each.holder().equals(own.holder())))
-            .toList();
+    this.hasOnlyTickets = own.isJoined && !dates.getFirst().isPaid;
+    this.agreements = hasOnlyTickets ? List.of(own.restOf(dates)) : allWith(own);
     this.priceLists =
         house.shows().stream()
             .collect(
                 Collectors.toMap(
                     show -> show, show -> house.begin(show, Channel.EXCHANGE, "", "")));
+  }
+
+  private List<ModelAgreement> allWith(ModelAgreement own) {
+    return house.agreements(own.series).stream()
+        .filter(
+            each ->
+                each.equals(own)
+                    || (dates.getFirst().isPaid
+                        && each.isSold()
+                        && !own.holder().isEmpty()
+                        && each.holder().equals(own.holder())))
+        .toList();
   }
 
   /**
@@ -118,7 +125,7 @@ public final class ModelSubscription {
       shownAgreements = agreements;
     }
     shownAgreements.forEach(each -> agreed.putAll(each.seats));
-    if (holders().stream().anyMatch(each -> each.seat.isEmpty())) {
+    if (hasOnlyTickets || holders().stream().anyMatch(each -> each.seat.isEmpty())) {
       nights().stream()
           .sorted(Comparator.comparing(night -> ticketsOf(night).size() != holders().size()))
           .map(this::partyAt)
@@ -190,6 +197,8 @@ public final class ModelSubscription {
     var kinds = new TreeMap<>(kindsBySeat(seats.values()));
     var next = new ModelAgreement(house, agreements.getFirst().series, agreedShows(), kinds);
     next.hasNotice = hasNotice();
+    next.isJoined = agreements.size() > 1 || agreements.getFirst().isJoined;
+    next.isRest = agreements.getFirst().isRest;
     var newShares =
         mapOf(seats.keySet(), holder -> shares.at(holder, seats.get(holder), next.shows));
     seats.forEach(
@@ -279,6 +288,11 @@ public final class ModelSubscription {
       ToLongFunction<String> seriesPrice,
       Predicate<ModelShow> mayKeepSeats,
       Function<ModelBooking, Outcome> read) {
+    if (hasOnlyTickets) {
+      agreements.getFirst().separateParty();
+      party.clear();
+      isShownWith(Map.copyOf(agreed));
+    }
     var change = changeFor(wish);
     var seats = new LinkedHashMap<ModelSeat, Place>();
     party.forEach((holder, place) -> seats.putIfAbsent(firstOn(place.seat()), place));
