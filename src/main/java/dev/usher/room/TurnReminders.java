@@ -51,10 +51,13 @@ public final class TurnReminders {
     return reminders;
   }
 
+  /** Leaves out the turns that have ended since they were looked up, as after a long pause. */
   synchronized void replace(List<Reminder> current, long nowMs) {
     taken.removeIf(reminder -> reminder.endMs() < nowMs);
     due.clear();
-    current.stream().filter(reminder -> !taken.contains(reminder)).forEach(due::add);
+    current.stream()
+        .filter(reminder -> reminder.endMs() >= nowMs && !taken.contains(reminder))
+        .forEach(due::add);
   }
 
   /** Gives each reminder once. */
