@@ -23,6 +23,7 @@ import dev.usher.house.model.HouseModel;
 import dev.usher.house.model.ModelBooking;
 import dev.usher.house.model.ModelImport;
 import dev.usher.house.model.ModelOrder;
+import dev.usher.house.model.ModelPayer;
 import dev.usher.house.model.ModelShow;
 import dev.usher.house.model.ModelShow.Deadline;
 import dev.usher.house.model.ModelShow.Kind;
@@ -62,6 +63,9 @@ final class Circumstances {
    * work. It is the morning after the last report of theft, when no older mail is on its way.
    */
   private final Map<String, Long> linksAreNewMs = new HashMap<>();
+
+  /** The purchases that were reported as stolen before the model knew their buyers. */
+  private final List<ModelPayer> stolenFromUnknown = new ArrayList<>();
 
   /** These three are as of this morning, when all was quiet. */
   private final Map<String, Integer> usesLeft = new HashMap<>();
@@ -129,6 +133,12 @@ final class Circumstances {
   /** The pay links of these users have ended. */
   void noteTheft(List<String> users) {
     users.forEach(user -> linksAreNewMs.put(user, Long.MAX_VALUE));
+  }
+
+  /** The pay links of its buyer have ended, whom the model may get to know later. */
+  void noteTheftFromUnknown(ModelPayer stolen) {
+    stolenFromUnknown.add(stolen);
+    linksAreNewMs.put("buyer of " + stolen.name(), Long.MAX_VALUE);
   }
 
   /** All earlier calls have had their effect, and the model has it. */
@@ -524,12 +534,18 @@ final class Circumstances {
     var recovered = others(call, "RecoverAccount").map(other -> other.caller.name).toList();
     long givenMs = house.cluster.relay().firstDeliveryMs(call.caller.link()).orElse(call.begunMs);
     Predicate<String> isOlder = name -> givenMs < linksAreNewMs.getOrDefault(name, 0L);
+    Predicate<String> hasLostPayLinks =
+        isOlder.or(
+            user ->
+                stolenFromUnknown.stream()
+                    .filter(stolen -> model.personOf(stolen).contains(user))
+                    .anyMatch(stolen -> isOlder.test("buyer of " + stolen.name())));
     return booking(call)
             .anyMatch(
                 each ->
                     isOlder.test(each.name())
                         || isOlder.test("all of " + each.user())
-                        || (each.wasReserved() && isOlder.test(each.user())))
+                        || (each.wasReserved() && hasLostPayLinks.test(each.user())))
         || booking(call)
             .map(each -> house.customers.get(each.user()))
             .anyMatch(buyer -> buyer != null && recovered.contains(buyer.caller.name));

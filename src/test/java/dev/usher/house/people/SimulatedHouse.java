@@ -180,7 +180,16 @@ final class SimulatedHouse {
    */
   void reportTheft(ModelPayer stolen, List<ModelBooking> own, Runnable report) {
     var users = model.personOf(stolen);
-    endLinks(users, model.withLinksOf(stolen), own, report);
+    endLinks(
+        users,
+        model.withLinksOf(stolen),
+        own,
+        () -> {
+          if (users.isEmpty()) {
+            circumstances.noteTheftFromUnknown(stolen);
+          }
+          report.run();
+        });
   }
 
   /** The same for a call that ends the links of these bookings, and these users' pay links. */
