@@ -1,7 +1,6 @@
 package dev.usher.replica.engine;
 
 import dev.usher.raft.Configuration;
-import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.HistoryId;
 import dev.usher.raft.Input;
@@ -90,20 +89,16 @@ final class HistoryGuard {
   }
 
   /**
-   * Returns the disk that this node remembers of a founder, if the founder now calls with another
-   * and the group's log names none. The core would otherwise take the emptied disk for the
-   * founder's.
+   * Returns the disk that this node remembers of a founder, if the group's log names none. The core
+   * would otherwise take an emptied disk for the founder's, and record none while the founder is
+   * down.
    */
-  Optional<Input> formerDisk(NodeId peer, DataDirectoryId directory) {
+  Optional<Input> firstDisk(NodeId peer) {
     Configuration.Identity member = core.configuration().members().get(peer);
     if (member == null || member.directory().isKnown()) {
       return Optional.empty();
     }
-    return node.peers()
-        .nodes()
-        .disk(peer)
-        .filter(first -> !first.isCompatibleWith(directory))
-        .map(first -> new Input.DirectoryKnown(peer, first));
+    return node.peers().nodes().disk(peer).map(first -> new Input.DirectoryKnown(peer, first));
   }
 
   /**

@@ -358,6 +358,9 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
   }
 
   private void leaderTick(long nowMs) {
+    for (NodeId member : core.configuration().members().keySet()) {
+      historyGuard.firstDisk(member).ifPresent(this::step);
+    }
     if (isDeadlineDue() && nowMs - timeAdvancedMs >= TIME_ADVANCE_INTERVAL_MS) {
       timeAdvancedMs = nowMs;
       step(new Input.Propose(nextId++, EnvelopeCodec.TIME_ADVANCE));
@@ -415,7 +418,7 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
     if (historyGuard.refuses(peer.message())) {
       return;
     }
-    historyGuard.formerDisk(peer.from(), peer.directory()).ifPresent(this::step);
+    historyGuard.firstDisk(peer.from()).ifPresent(this::step);
     if (isResponse(peer.message())) {
       // A downgraded node sends no condition, so its last one must be reset.
       step(

@@ -17,7 +17,9 @@ import dev.usher.cli.local.ClosedPorts;
 import dev.usher.cli.local.FreePorts;
 import dev.usher.environment.Directories;
 import dev.usher.raft.Bytes;
+import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.NodeId;
+import dev.usher.raft.RaftSettings;
 import dev.usher.replica.MemberAddress;
 import dev.usher.replica.NodeStatus;
 import dev.usher.replica.PeerAddress;
@@ -44,6 +46,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -70,6 +73,7 @@ class ReplicaNodeTest {
   private final SortedMap<NodeId, MemberAddress> peers = new TreeMap<>();
   private final Map<NodeId, Running> running = new ConcurrentHashMap<>();
   private final TestProbe<Object> probe = KIT.createTestProbe();
+  private Function<NodeId, RaftSettings> settings = ReplicaTestCluster::raftSettings;
 
   @BeforeEach
   void startNodes() throws IOException {
@@ -186,21 +190,7 @@ class ReplicaNodeTest {
   @Test
   void theFirstLeaderDoesNotTakeAnEmptiedFounderForTheOneThatItHasMet() throws IOException {
     NodeId emptied = ReplicaTestCluster.THREE;
-    ALL.forEach(this::kill);
-    for (NodeId node : ALL) {
-      Directories.delete(directory.resolve(node.value()));
-    }
-    start(emptied);
-    var first = get(node(emptied).ownStatus()).directory();
-    for (NodeId other : without(emptied)) {
-      start(other);
-      await(() -> node(emptied).isConnected(other));
-      kill(other);
-      // A founder that has met all others would begin an election.
-      kill(emptied);
-      start(emptied);
-    }
-    kill(emptied);
+    var first = meetBeforeAnyElection(emptied);
     Directories.delete(directory.resolve(emptied.value()));
 
     ALL.forEach(this::start);
@@ -209,6 +199,43 @@ class ReplicaNodeTest {
     var group = get(node(ReplicaTestCluster.ONE).ownStatus()).groups().getFirst();
     assertThat(group.configuration().members())
         .hasEntrySatisfying(emptied, member -> assertThat(member.directory()).isEqualTo(first));
+  }
+
+  /** By that disk a node that is removed meanwhile knows the founder who adds it again. */
+  @Test
+  void theFirstLeaderRecordsTheDiskOfAFounderThatHasStoppedSinceTheyMet() throws IOException {
+    NodeId stopped = ReplicaTestCluster.THREE;
+    var first = meetBeforeAnyElection(stopped);
+    // The founders wait 200 heartbeats for the missing one.
+    settings =
+        node -> new RaftSettings(node, ALL, 5, 600, 1200, 4096, 16L << 20, 1024, 1 << 20, 16);
+
+    start(ReplicaTestCluster.ONE);
+    start(ReplicaTestCluster.TWO);
+    await(() -> knowsAllDisks(ReplicaTestCluster.ONE));
+
+    var group = get(node(ReplicaTestCluster.ONE).ownStatus()).groups().getFirst();
+    assertThat(group.configuration().members().get(stopped).directory()).isEqualTo(first);
+  }
+
+  /** Leaves all founders stopped with empty logs, and returns the disk that the others have met. */
+  private DataDirectoryId meetBeforeAnyElection(NodeId founder) throws IOException {
+    ALL.forEach(this::kill);
+    for (NodeId node : ALL) {
+      Directories.delete(directory.resolve(node.value()));
+    }
+    start(founder);
+    var first = get(node(founder).ownStatus()).directory();
+    for (NodeId other : without(founder)) {
+      start(other);
+      await(() -> node(founder).isConnected(other));
+      kill(other);
+      // A founder that has met all others would begin an election.
+      kill(founder);
+      start(founder);
+    }
+    kill(founder);
+    return first;
   }
 
   private boolean knowsAllDisks(NodeId node) {
@@ -304,12 +331,7 @@ class ReplicaNodeTest {
     return ReplicaNode.start(
         system,
         new ReplicaSettings(
-            "test",
-            ReplicaTestCluster.raftSettings(node),
-            peers,
-            "127.0.0.1",
-            logs.resolve(node.value()),
-            8 << 20),
+            "test", settings.apply(node), peers, "127.0.0.1", logs.resolve(node.value()), 8 << 20),
         List.of(GROUP),
         () -> NodeStatus.ProcessStatus.NONE,
         failure -> system.log().error("fatal", failure));
