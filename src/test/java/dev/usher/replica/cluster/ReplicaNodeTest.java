@@ -215,7 +215,8 @@ class ReplicaNodeTest {
     await(() -> knowsAllDisks(ReplicaTestCluster.ONE));
 
     var group = get(node(ReplicaTestCluster.ONE).ownStatus()).groups().getFirst();
-    assertThat(group.configuration().members().get(stopped).directory()).isEqualTo(first);
+    assertThat(group.configuration().members())
+        .hasEntrySatisfying(stopped, member -> assertThat(member.directory()).isEqualTo(first));
   }
 
   /** Leaves all founders stopped with empty logs, and returns the disk that the others have met. */
