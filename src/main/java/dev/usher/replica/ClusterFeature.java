@@ -217,6 +217,10 @@ public enum ClusterFeature {
   SALES_COUNTS(ClusterVersion.V11),
   /** One call acts on all bookings of a night, and a cancelled reservation is mailed. */
   NIGHTS(ClusterVersion.V11),
+  /** A new event names its plan, and one entry corrects the plan of many events. */
+  SHARED_PLANS(ClusterVersion.V12),
+  /** Snapshots and digests have one revision for seats in a row that last changed together. */
+  REVISION_RUNS(ClusterVersion.V12),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

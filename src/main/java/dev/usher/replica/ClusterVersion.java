@@ -23,9 +23,10 @@ public final class ClusterVersion {
   public static final int V9 = 9;
   public static final int V10 = 10;
   public static final int V11 = 11;
+  public static final int V12 = 12;
 
   /** The newest version that this program supports. */
-  public static final int NEWEST = V11;
+  public static final int NEWEST = V12;
 
   private ClusterVersion() {}
 }

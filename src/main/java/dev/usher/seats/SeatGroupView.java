@@ -6,6 +6,7 @@ import dev.usher.replica.statemachine.ContentEtag;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.event.EventRows;
 import dev.usher.seats.ledger.LedgerView;
+import dev.usher.seats.plan.PlanChange;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
@@ -61,14 +62,18 @@ public interface SeatGroupView {
 
   List<Venue> venues();
 
-  /** The plan that new events at this venue copy. */
+  /** The plan that new events at this venue get. */
   Optional<Plan> plan(String venueId);
 
   /** The same with its look-ups. */
   Optional<SeatPlan> planOfVenue(String venueId);
 
-  /** Why the correction of an event's plan would be refused. */
-  Optional<Refusal> previewCorrection(CorrectPlan command);
+  /**
+   * Returns why events would refuse these corrections of their plans, by the events' ids.
+   *
+   * @param changes what each command does to the plan that it names
+   */
+  Map<String, Refusal> previewCorrections(Map<CorrectPlan, PlanChange> changes);
 
   Optional<Event> event(String eventId);
 

@@ -110,7 +110,9 @@ record EventPrices(PriceUpdate update) {
     var unpriced = new ArrayList<>(venue.categories());
     unpriced.removeAll(priced);
     var unused = new HashSet<>(unpriced);
-    plan.getSeatsList().forEach(seat -> unused.remove(seat.getCategory()));
+    if (!unused.isEmpty()) {
+      plan.getSeatsList().forEach(seat -> unused.remove(seat.getCategory()));
+    }
     unpriced.removeAll(unused);
     if (!unpriced.isEmpty()) {
       violations.add(

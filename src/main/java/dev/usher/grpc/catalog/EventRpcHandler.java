@@ -9,6 +9,7 @@ import dev.usher.api.catalog.v1.ListEventsRequest;
 import dev.usher.api.catalog.v1.ListEventsResponse;
 import dev.usher.api.catalog.v1.PublishEventRequest;
 import dev.usher.api.catalog.v1.UpdateEventRequest;
+import dev.usher.error.ErrorReason;
 import dev.usher.error.RefusalCodes;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
@@ -17,14 +18,16 @@ import dev.usher.grpc.RequestIds;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.grpc.Violations;
 import dev.usher.grpc.booking.TicketCodeService;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.event.EventEdit;
 import dev.usher.seats.event.EventRows;
 import dev.usher.seats.event.EventTimes;
+import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.price.PriceLists;
+import dev.usher.seats.proto.CreateEvent;
 import dev.usher.seats.proto.DeleteEvent;
 import dev.usher.seats.proto.EventRecord;
-import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PublishEvent;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.UpdateEvent;
@@ -32,12 +35,20 @@ import java.time.Clock;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Creates, changes and reads events. */
 final class EventRpcHandler {
   private static final int DEFAULT_PAGE_SIZE = 50;
   private static final int MAX_PAGE_SIZE = 500;
+
+  /**
+   * After these errors a new event carries its plan: its group lacks the plan, or an earlier
+   * attempt of the request has carried it.
+   */
+  private static final Set<ErrorReason> NEEDS_PLAN =
+      Set.of(ErrorReason.RESOURCE_NOT_FOUND, ErrorReason.REQUEST_ID_REUSED);
 
   private final Clock clock;
   private final VenueRpcHandler venues;
@@ -68,11 +79,10 @@ final class EventRpcHandler {
     var id = venues.ownId(venueId, call);
     var found = call.read(id, view -> VenueWithPlan.of(view, id));
     var venue = found.orElseThrow(() -> ApiErrors.notFound(ResourceNames.venue(venueId)));
-    CatalogProposer.propose(
-        createCommand(
-            row.toBuilder().setVenueId(venue.venue().venueId()).build(),
-            prices.spelledAs(venue.venue().categories()),
-            venue),
+    propose(
+        row.toBuilder().setVenueId(venue.venue().venueId()).build(),
+        prices.spelledAs(venue.venue().categories()),
+        venue,
         call);
     attach(eventId, venue.venue(), call);
     return ApiErrors.readBack(() -> read(eventId, true, call));
@@ -104,21 +114,36 @@ final class EventRpcHandler {
     call.check();
   }
 
-  private record VenueWithPlan(SeatGroupView.Venue venue, Plan plan) {
+  private record VenueWithPlan(SeatGroupView.Venue venue, SeatPlan plan) {
     static Optional<VenueWithPlan> of(SeatGroupView view, String venueId) {
       return view.venue(venueId)
-          .flatMap(venue -> view.plan(venueId).map(plan -> new VenueWithPlan(venue, plan)));
+          .flatMap(venue -> view.planOfVenue(venueId).map(plan -> new VenueWithPlan(venue, plan)));
     }
   }
 
-  private static SeatCommand createCommand(EventRecord row, EventPrices prices, VenueWithPlan at) {
+  private static void propose(
+      EventRecord row, EventPrices prices, VenueWithPlan at, CallContext call) {
     var violations = new Violations();
-    var plan = prices.checkCategories(at.venue(), at.plan(), violations);
+    var plan = prices.checkCategories(at.venue(), at.plan().definition(), violations);
     violations.check();
-    var command =
-        EventRows.definition(row.toBuilder().setVenue(at.venue().details()).build()).setPlan(plan);
-    prices.addTo(command);
-    return SeatCommand.newBuilder().setCreateEvent(command).build();
+    var definition = EventRows.definition(row.toBuilder().setVenue(at.venue().details()).build());
+    prices.addTo(definition);
+    if (ClusterFeature.SHARED_PLANS.isOn(call.seats().groupOf(row.getEventId()))) {
+      var planId = plan.equals(at.plan().definition()) ? at.plan().id() : SeatPlan.idOf(plan);
+      try {
+        propose(definition.clone().setPlanId(planId), call);
+        return;
+      } catch (ApiErrors.CallException error) {
+        if (!NEEDS_PLAN.contains(error.reason())) {
+          throw error;
+        }
+      }
+    }
+    propose(definition.setPlan(plan), call);
+  }
+
+  private static void propose(CreateEvent.Builder definition, CallContext call) {
+    CatalogProposer.propose(SeatCommand.newBuilder().setCreateEvent(definition).build(), call);
   }
 
   Event update(UpdateEventRequest in, CallContext call) {

@@ -2,6 +2,7 @@ package dev.usher.grpc.catalog;
 
 import static dev.usher.environment.Waiting.await;
 
+import com.google.common.collect.Lists;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.catalog.v1.CorrectVenuePlanRequest;
 import dev.usher.api.catalog.v1.CorrectVenuePlanResponse;
@@ -11,8 +12,11 @@ import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.replica.ClusterFeature;
+import dev.usher.replica.Replica;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatOutcome;
+import dev.usher.seats.plan.PlanChange;
 import dev.usher.seats.plan.PlanCorrections;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.CorrectPlan;
@@ -22,24 +26,39 @@ import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.text.Names;
 import java.time.Clock;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Corrects the plan of a venue and its coming events, which may be in any group. Each event gets
  * what it lacks of the corrected plan, and the venue changes last. So a request means the same when
  * it is repeated after a failure, and the next correction also reaches an event that has missed
- * one.
+ * one. Events that share a plan are corrected together, so the plan is computed once for them.
  */
 final class PlanRpcHandler {
+  /** The most events in one log entry. It holds the longest run, and bounds the pause of sales. */
+  private static final int MAX_EVENTS_PER_ENTRY = 400;
+
   private record Hall(SeatGroupView.Venue venue, SeatPlan plan) {}
 
   private record Show(SeatGroupView.Event event, SeatPlan plan, BitSet booked) {}
 
-  private record Step(CorrectPlan command, EventResult.Builder result) {}
+  /** What the events of one command have in common. */
+  private record Batch(Replica<SeatGroupView> group, String planId, String currency) {}
+
+  /** One log entry. */
+  private record Step(Replica<SeatGroupView> group, CorrectPlan command, PlanChange change) {
+    List<String> eventIds() {
+      return PlanCorrections.eventIds(command);
+    }
+  }
 
   private final Clock clock;
 
@@ -98,6 +117,7 @@ final class PlanRpcHandler {
     private final CorrectPlan ofVenue;
     private final Plan plan;
     private final CorrectVenuePlanResponse.Builder response = CorrectVenuePlanResponse.newBuilder();
+    private final Map<String, EventResult.Builder> results = new HashMap<>();
     private boolean isRefused;
 
     Correction(
@@ -124,7 +144,7 @@ final class PlanRpcHandler {
       plan = PlanCorrections.apply(before.definition(), ofVenue);
       response
           .setAddedCount(plan.getSeatsCount() - before.count() + ofVenue.getRemovedSeatIdsCount())
-          .setRenamedCount(PlanCorrections.countRenamed(before, position -> true, ofVenue))
+          .setRenamedCount(PlanCorrections.renamed(before, ofVenue).cardinality())
           .setRecategorizedCount(PlanCorrections.countRecategorized(before, ofVenue))
           .setRemovedCount(ofVenue.getRemovedSeatIdsCount());
     }
@@ -134,13 +154,22 @@ final class PlanRpcHandler {
     }
 
     CorrectVenuePlanResponse run(List<Show> shows) {
-      var steps = shows.stream().map(this::step).filter(step -> !isEmpty(step.command())).toList();
-      each(steps, this::check);
+      var steps = steps(shows);
+      var refusals = check(steps);
       if (isPreview) {
+        refusals.forEach(this::refuse);
         return response.setPlan(VenueMapper.seatingPlan("", plan)).build();
       }
+      for (var show : shows) {
+        var refusal = refusals.get(show.event().eventId());
+        if (refusal != null) {
+          throw CatalogProposer.error(refusal);
+        }
+      }
 
-      each(steps, this::correctEvent);
+      for (int i = 0; i < steps.size() && !isRefused; i++) {
+        correctEvents(steps.get(i));
+      }
       if (!isRefused && !isEmpty(ofVenue)) {
         CatalogProposer.propose(
             "", SeatCommand.newBuilder().setCorrectVenuePlan(ofVenue).build(), call);
@@ -148,69 +177,128 @@ final class PlanRpcHandler {
       return response.setComplete(!isRefused).build();
     }
 
-    private Step step(Show show) {
-      var event = show.event();
-      var builder = PlanCorrections.toward(show.plan(), PlanCorrections.numberedSeats(plan));
-      for (var price : prices.getOrDefault(event.currency(), List.of())) {
-        builder.addPrices(
+    /** Also lists each event in the response. An event that has the plan already needs no step. */
+    private List<Step> steps(List<Show> shows) {
+      var batches = new LinkedHashMap<Batch, List<Show>>();
+      for (var show : shows) {
+        var event = show.event();
+        var batch =
+            new Batch(call.seats().groupOf(event.eventId()), show.plan().id(), event.currency());
+        batches.computeIfAbsent(batch, any -> new ArrayList<>()).add(show);
+        results.put(
+            event.eventId(),
+            response
+                .addEventsBuilder()
+                .setName(ResourceNames.event(event.eventId()))
+                .setDisplayName(event.displayName())
+                .setStartTime(Timestamps.fromMillis(event.startTimeMs()))
+                .setState(State.STATE_CORRECTED));
+      }
+      return batches.entrySet().stream()
+          .flatMap(batch -> steps(batch.getKey(), batch.getValue()))
+          .toList();
+    }
+
+    private Stream<Step> steps(Batch batch, List<Show> shows) {
+      var before = shows.getFirst().plan();
+      var command = command(before, batch.currency());
+      if (isEmpty(command)) {
+        return Stream.empty();
+      }
+      var change = new PlanChange(before, command);
+      for (var show : shows) {
+        result(show.event().eventId())
+            .setState(State.STATE_READY)
+            .setRenamedTicketCount(change.countRenamed(show.booked()));
+      }
+      var eventIds = shows.stream().map(show -> show.event().eventId()).toList();
+      int perEntry = ClusterFeature.SHARED_PLANS.isOn(batch.group()) ? MAX_EVENTS_PER_ENTRY : 1;
+      return Lists.partition(eventIds, perEntry).stream()
+          .map(
+              ids ->
+                  command.toBuilder()
+                      .setId(ids.getFirst())
+                      .addAllOtherEventIds(ids.subList(1, ids.size()))
+                      .build())
+          .map(ofEvents -> new Step(batch.group(), ofEvents, change));
+    }
+
+    /** Returns the command that gives the corrected seats to a plan. It names no event. */
+    private CorrectPlan command(SeatPlan before, String currency) {
+      var command = PlanCorrections.toward(before, PlanCorrections.numberedSeats(plan));
+      for (var price : prices.getOrDefault(currency, List.of())) {
+        command.addPrices(
             price.toBuilder()
                 .setCategory(Names.spelledAs(price.getCategory(), plan.getCategoriesList())));
       }
-      var command = builder.setId(event.eventId()).setStaffUserId(call.userId()).build();
-      return new Step(
-          command,
-          response
-              .addEventsBuilder()
-              .setName(ResourceNames.event(event.eventId()))
-              .setDisplayName(event.displayName())
-              .setStartTime(Timestamps.fromMillis(event.startTimeMs()))
-              .setState(isEmpty(command) ? State.STATE_CORRECTED : State.STATE_READY)
-              .setRenamedTicketCount(
-                  PlanCorrections.countRenamed(show.plan(), show.booked()::get, command)));
+      return command.setStaffUserId(call.userId()).build();
     }
 
-    private void each(List<Step> steps, Consumer<Step> action) {
-      for (var step : steps) {
-        if (call.isExpired()) {
-          throw ApiErrors.outcomeUnknown();
-        }
-        action.accept(step);
+    private EventResult.Builder result(String eventId) {
+      return Objects.requireNonNull(results.get(eventId));
+    }
+
+    /** Each group checks its steps together, since they share its limits. */
+    private Map<String, Refusal> check(List<Step> steps) {
+      var refusals = new HashMap<String, Refusal>();
+      for (var group : call.seats().all()) {
+        var changes = new LinkedHashMap<CorrectPlan, PlanChange>();
+        steps.stream()
+            .filter(step -> step.group().equals(group))
+            .forEach(step -> changes.put(step.command(), step.change()));
+        refusals.putAll(
+            await(group.read(view -> view.previewCorrections(changes), call.timeout())));
       }
+      return refusals;
     }
 
-    private void check(Step step) {
-      var problem =
-          call.read(step.command().getId(), view -> view.previewCorrection(step.command()));
-      if (problem.isPresent() && !isPreview) {
-        throw CatalogProposer.error(problem.get());
-      }
-      problem.ifPresent(refusal -> refuse(step, refusal));
-    }
-
-    private void correctEvent(Step step) {
-      if (isRefused) {
-        return;
+    private void correctEvents(Step step) {
+      if (call.isExpired()) {
+        throw brokenOff();
       }
       var command = SeatCommand.newBuilder().setCorrectEventPlan(step.command()).build();
-      var outcome = await(call.seats().propose("", command, call.timeout()));
-      switch (outcome) {
-        case SeatOutcome.Applied applied -> step.result().setState(State.STATE_CORRECTED);
-        case SeatOutcome.Refused refused -> refuse(step, refused.refusal());
+      switch (await(call.seats().propose("", command, call.timeout()))) {
+        case SeatOutcome.Applied applied ->
+            step.eventIds().forEach(id -> result(id).setState(State.STATE_CORRECTED));
+        case SeatOutcome.Refused refused ->
+            refuse(culprit(step, refused.refusal()), refused.refusal());
         // Earlier events may have changed.
-        case SeatOutcome.Rejected rejected -> throw ApiErrors.outcomeUnknown();
-        case SeatOutcome.Unknown unknown -> throw ApiErrors.outcomeUnknown();
+        case SeatOutcome.Rejected rejected -> throw brokenOff();
+        case SeatOutcome.Unknown unknown -> throw brokenOff();
       }
     }
 
-    private void refuse(Step step, Refusal refusal) {
+    /** Returns the event that a refusal names, or else the step's first one. */
+    private static String culprit(Step step, Refusal refusal) {
+      var named = refusal.getDetailsList().stream().map(detail -> detail.getValue()).toList();
+      return step.eventIds().stream()
+          .filter(eventId -> named.contains(ResourceNames.event(eventId)))
+          .findFirst()
+          .orElse(step.command().getId());
+    }
+
+    private ApiErrors.CallException brokenOff() {
+      long corrected =
+          results.values().stream()
+              .filter(each -> each.getState() == State.STATE_CORRECTED)
+              .count();
+      return ApiErrors.of(
+          ErrorReason.OUTCOME_UNKNOWN,
+          "The correction broke off. At least %d of %d events are corrected, and the venue is not."
+                  .formatted(corrected, results.size())
+              + " Repeat the request for the rest; nothing is done twice.");
+    }
+
+    private void refuse(String eventId, Refusal refusal) {
       isRefused = true;
-      step.result()
-          .setState(State.STATE_REFUSED)
-          .setErrorReason(refusal.getReason())
-          .setErrorMessage(String.valueOf(CatalogProposer.error(refusal).getMessage()));
+      var result =
+          result(eventId)
+              .setState(State.STATE_REFUSED)
+              .setErrorReason(refusal.getReason())
+              .setErrorMessage(String.valueOf(CatalogProposer.error(refusal).getMessage()));
       refusal
           .getDetailsList()
-          .forEach(detail -> step.result().putErrorMetadata(detail.getKey(), detail.getValue()));
+          .forEach(detail -> result.putErrorMetadata(detail.getKey(), detail.getValue()));
     }
   }
 }

@@ -9,12 +9,10 @@ import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatResourceName;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.core.SeatResults;
-import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.promo.PromoCodeTable;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.DeleteEvent;
 import dev.usher.seats.proto.DeleteVenue;
-import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.sale.AttemptTable;
@@ -26,7 +24,6 @@ final class CatalogDeleteHandler {
 
   private final VenueTable venues;
   private final EventTable events;
-  private final SeatPlan.Plans plans;
   private final PictureTable pictures;
   private final BookingTable bookings;
   private final AttemptTable attempts;
@@ -35,7 +32,6 @@ final class CatalogDeleteHandler {
   CatalogDeleteHandler(
       VenueTable venues,
       EventTable events,
-      SeatPlan.Plans plans,
       PictureTable pictures,
       BookingTable bookings,
       AttemptTable attempts,
@@ -43,7 +39,6 @@ final class CatalogDeleteHandler {
     this.codes = codes;
     this.venues = venues;
     this.events = events;
-    this.plans = plans;
     this.pictures = pictures;
     this.bookings = bookings;
     this.attempts = attempts;
@@ -65,7 +60,6 @@ final class CatalogDeleteHandler {
     events.remove(index, event);
     codes.removeAll(event.id());
     pictures.removeIfUnused(event.row().getPictureId());
-    removeIfUnused(event.plan().definition());
     return SeatResults.done();
   }
 
@@ -119,15 +113,8 @@ final class CatalogDeleteHandler {
         || events.all().stream().anyMatch(event -> event.row().getVenueId().equals(venueId))) {
       return SeatResults.refused(inUse(name, "events"));
     }
-    removeIfUnused(venues.remove(venueId));
+    venues.remove(venueId);
     return SeatResults.done();
-  }
-
-  void removeIfUnused(Plan plan) {
-    if (!venues.hasPlan(plan)
-        && events.all().stream().noneMatch(event -> event.plan().definition().equals(plan))) {
-      plans.remove(plan);
-    }
   }
 
   private static Refusal inUse(String name, String use) {

@@ -26,8 +26,7 @@ public record CatalogModule(
     var updates = new EventUpdateHandler(events, core.ledger(), core.version());
     var pictures = new PictureTable(core.tables(), events, updates);
     var deletions =
-        new CatalogDeleteHandler(
-            venues, events, core.plans(), pictures, core.bookings(), attempts, codes);
+        new CatalogDeleteHandler(venues, events, pictures, core.bookings(), attempts, codes);
 
     on.command(
         CommandCase.CREATE_VENUE,
@@ -58,12 +57,11 @@ public record CatalogModule(
     on.command(
         CommandCase.DELETE_EVENT,
         (index, timeMs, command) -> deletions.deleteEvent(index, command.getDeleteEvent()));
-    var corrections =
-        new PlanCorrectionHandler(events, venues, updates, deletions, attempts, blocks);
+    var corrections = new PlanCorrectionHandler(events, venues, updates, attempts, blocks);
     on.command(
         CommandCase.CORRECT_EVENT_PLAN,
         SeatCommand::getCorrectEventPlan,
-        corrections::correctEvent);
+        corrections::correctEvents);
     on.command(
         CommandCase.CORRECT_VENUE_PLAN,
         (index, timeMs, command) -> corrections.correctVenue(index, command.getCorrectVenuePlan()));

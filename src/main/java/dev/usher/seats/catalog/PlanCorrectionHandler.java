@@ -8,6 +8,7 @@ import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatResourceName;
 import dev.usher.seats.core.SeatResults;
 import dev.usher.seats.hold.BlockHandler;
+import dev.usher.seats.plan.PlanChange;
 import dev.usher.seats.plan.PlanCorrections;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.price.PriceLists;
@@ -19,18 +20,26 @@ import dev.usher.seats.proto.PriceList;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatResult;
 import dev.usher.seats.sale.AttemptTable;
+import dev.usher.seats.table.RowTable;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Corrects the plan of one event or venue. Holds and bookings stay as they are. */
+/**
+ * Corrects the plan of a venue, or of events that share a plan. Holds and bookings stay as they
+ * are.
+ */
 public final class PlanCorrectionHandler {
   private static final int MAX_SEATS_LISTED = 5;
 
   private sealed interface Decision {}
 
-  private record Accepted(Plan plan, PriceList prices) implements Decision {}
+  private record Accepted(
+      LiveEvent event, PlanChange change, PriceList prices, boolean renamesTickets)
+      implements Decision {}
 
   private record Unchanged() implements Decision {}
 
@@ -39,7 +48,6 @@ public final class PlanCorrectionHandler {
   private final EventTable events;
   private final VenueTable venues;
   private final EventUpdateHandler updates;
-  private final CatalogDeleteHandler deletions;
   private final AttemptTable attempts;
   private final BlockHandler blocks;
 
@@ -47,13 +55,11 @@ public final class PlanCorrectionHandler {
       EventTable events,
       VenueTable venues,
       EventUpdateHandler updates,
-      CatalogDeleteHandler deletions,
       AttemptTable attempts,
       BlockHandler blocks) {
     this.events = events;
     this.venues = venues;
     this.updates = updates;
-    this.deletions = deletions;
     this.attempts = attempts;
     this.blocks = blocks;
   }
@@ -73,66 +79,109 @@ public final class PlanCorrectionHandler {
       return SeatResults.refused(problem.get());
     }
     venues.setPlan(index, command.getId(), plan);
-    deletions.removeIfUnused(before.definition());
     return SeatResults.done();
   }
 
-  SeatResult correctEvent(long index, long timeMs, CorrectPlan command) {
-    return switch (decide(timeMs, command)) {
-      case Rejected(var refusal) -> SeatResults.refused(refusal);
-      case Unchanged() -> SeatResults.done();
-      case Accepted(var plan, var prices) -> {
-        var event = events.get(command.getId());
-        var before = event.plan();
-        var fields = new ArrayList<>(List.of(PlanCorrections.PLAN_FIELD));
-        if (PlanCorrections.countRenamed(before, event.seats().map().booked()::get, command) > 0) {
-          fields.add(PlanCorrections.NAMES_FIELD);
+  /** Corrects all events of the command, or none. */
+  SeatResult correctEvents(long index, long timeMs, CorrectPlan command) {
+    var check = new Check(timeMs, command, events.priceLists().room());
+    var accepted = new ArrayList<Accepted>();
+    for (var eventId : PlanCorrections.eventIds(command)) {
+      switch (check.decide(eventId)) {
+        case Rejected(var refusal) -> {
+          return SeatResults.refused(refusal);
         }
-        fields.addAll(PriceLists.changedPaths(event.priceList(), prices));
-        events.replan(index, event, plan, prices);
-        blocks.followPlan(index, event);
-        updates.change(index, timeMs, event, event.row(), fields, command.getStaffUserId());
-        deletions.removeIfUnused(before.definition());
-        yield SeatResults.done();
+        case Unchanged() -> {}
+        case Accepted each -> accepted.add(each);
       }
-    };
+    }
+    if (!accepted.isEmpty()) {
+      apply(index, timeMs, accepted, command.getStaffUserId());
+    }
+    return SeatResults.done();
   }
 
-  /** Why the correction of an event would be refused. Changes nothing. */
-  public Optional<Refusal> preview(long timeMs, CorrectPlan command) {
-    return decide(timeMs, command) instanceof Rejected(var refusal)
-        ? Optional.of(refusal)
-        : Optional.empty();
+  /** The accepted events have the plan that their command names, and so share one change. */
+  private void apply(long index, long timeMs, List<Accepted> accepted, String staffUserId) {
+    var change = accepted.getFirst().change();
+    events.replan(index, accepted.stream().map(Accepted::event).toList(), change);
+    for (var each : accepted) {
+      var event = each.event();
+      var fields = new ArrayList<>(List.of(PlanCorrections.PLAN_FIELD));
+      if (each.renamesTickets()) {
+        fields.add(PlanCorrections.NAMES_FIELD);
+      }
+      fields.addAll(PriceLists.changedPaths(event.priceList(), each.prices()));
+      events.recordCorrection(index, event, each.prices());
+      blocks.followPlan(index, event);
+      updates.change(index, timeMs, event, event.row(), fields, staffUserId);
+    }
   }
 
-  private Decision decide(long timeMs, CorrectPlan command) {
-    var closed = updates.checkChangeable(command.getId(), 0, timeMs);
-    if (closed.isPresent()) {
-      return new Rejected(closed.get());
+  /**
+   * Returns why events would refuse these corrections, by the events' ids. Changes nothing.
+   *
+   * @param changes what each command does to the plan that it names
+   */
+  public Map<String, Refusal> preview(long timeMs, Map<CorrectPlan, PlanChange> changes) {
+    var refusals = new HashMap<String, Refusal>();
+    var room = events.priceLists().room();
+    changes.forEach(
+        (command, change) -> {
+          var check = new Check(timeMs, command, room);
+          check.changes.put(change.before().id(), change);
+          for (var eventId : PlanCorrections.eventIds(command)) {
+            if (check.decide(eventId) instanceof Rejected(var refusal)) {
+              refusals.put(eventId, refusal);
+            }
+          }
+        });
+    return refusals;
+  }
+
+  /** Decides one command for its events. Each plan is corrected and checked once. */
+  private final class Check {
+    private final long timeMs;
+    private final CorrectPlan command;
+    private final RowTable.Room room;
+
+    // These two are by the id of the plan before its correction.
+    private final Map<String, PlanChange> changes = new HashMap<>();
+    private final Map<String, Optional<Refusal>> faults = new HashMap<>();
+
+    Check(long timeMs, CorrectPlan command, RowTable.Room room) {
+      this.timeMs = timeMs;
+      this.command = command;
+      this.room = room;
     }
-    var event = events.get(command.getId());
-    var before = event.plan();
-    var corrected = PlanCorrections.apply(before.definition(), command);
-    if (corrected.equals(before.definition())) {
-      return new Unchanged();
+
+    Decision decide(String eventId) {
+      var closed = updates.checkChangeable(eventId, 0, timeMs);
+      if (closed.isPresent()) {
+        return new Rejected(closed.get());
+      }
+      var event = events.get(eventId);
+      var before = event.plan();
+      var change = changes.computeIfAbsent(before.id(), id -> new PlanChange(before, command));
+      if (change.isEmpty()) {
+        return new Unchanged();
+      }
+      var categories = change.after().getCategoriesList();
+      var prices =
+          change.keepsCategories()
+              ? event.priceList()
+              : PriceLists.forCategories(event.priceList(), categories, command.getPricesList());
+      var seats = event.seats().map();
+      return checkBase(SeatResourceName.event(event.id()), before, command)
+          .or(() -> SeatCommandChecks.text("staff_user_id", command.getStaffUserId()))
+          .or(() -> faults.computeIfAbsent(before.id(), id -> check(change.after())))
+          .or(() -> checkRemovable(event, command.getRemovedSeatIdsList()))
+          .or(() -> checkPriced(event, categories, prices))
+          .or(() -> events.priceLists().checkNext(event, prices, categories, room))
+          .<Decision>map(Rejected::new)
+          .orElseGet(
+              () -> new Accepted(event, change, prices, change.countRenamed(seats.booked()) > 0));
     }
-    var plan = before.history().continuedIn(corrected);
-    var categories = plan.getCategoriesList();
-    boolean keepsPrices =
-        categories.equals(before.definition().getCategoriesList())
-            && PlanCorrections.countRecategorized(before, command) == 0;
-    var prices =
-        keepsPrices
-            ? event.priceList()
-            : PriceLists.forCategories(event.priceList(), categories, command.getPricesList());
-    return checkBase(SeatResourceName.event(event.id()), before, command)
-        .or(() -> SeatCommandChecks.text("staff_user_id", command.getStaffUserId()))
-        .or(() -> check(plan))
-        .or(() -> checkRemovable(event, command.getRemovedSeatIdsList()))
-        .or(() -> checkPriced(event, categories, prices))
-        .or(() -> events.priceLists().checkNext(event, prices, categories))
-        .<Decision>map(Rejected::new)
-        .orElseGet(() -> new Accepted(plan, prices));
   }
 
   private static Optional<Refusal> checkBase(String name, SeatPlan plan, CorrectPlan command) {

@@ -7,6 +7,7 @@ import dev.usher.seats.core.SeatCommandChecks;
 import dev.usher.seats.core.SeatResourceName;
 import dev.usher.seats.core.SeatResults;
 import dev.usher.seats.plan.PlanCorrections;
+import dev.usher.seats.plan.PlanTable;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.CreateVenue;
 import dev.usher.seats.proto.Plan;
@@ -25,9 +26,9 @@ import java.util.Optional;
 /** The venues of the group with their seating plans. */
 public final class VenueTable {
   private final RowTable<String, VenueState> venues;
-  private final SeatPlan.Plans plans;
+  private final PlanTable plans;
 
-  VenueTable(SeatPlan.Plans plans, Tables tables) {
+  VenueTable(PlanTable plans, Tables tables) {
     this.plans = plans;
     venues =
         tables.declare(
@@ -39,7 +40,7 @@ public final class VenueTable {
   }
 
   private void putWithSharedPlan(VenueState row) {
-    var plan = plans.share(row.getVenue().getPlan()).definition();
+    var plan = plans.acquire(row.getVenue().getPlan()).definition();
     venues.put(row.toBuilder().setVenue(row.getVenue().toBuilder().setPlan(plan)).build());
   }
 
@@ -102,12 +103,14 @@ public final class VenueTable {
   /** The venue must exist. */
   void setPlan(long index, String venueId, Plan plan) {
     var row = venues.get(venueId).toBuilder().setRevision(index);
+    var before = plans.get(row.getVenue().getPlan());
     row.getVenueBuilder().setPlan(plan);
     putWithSharedPlan(row.build());
+    plans.release(before);
   }
 
   public Optional<SeatPlan> sharedPlan(String venueId) {
-    return plan(venueId).map(plans::share);
+    return plan(venueId).map(plans::get);
   }
 
   /** Does nothing if the venue is deleted. */
@@ -123,13 +126,9 @@ public final class VenueTable {
     return row != null && row.getUseRevision() > revision;
   }
 
-  /** Returns the plan of the venue, which must exist. */
-  Plan remove(String venueId) {
-    return venues.remove(venueId).orElseThrow().getVenue().getPlan();
-  }
-
-  boolean hasPlan(Plan plan) {
-    return venues.all().stream().anyMatch(row -> row.getVenue().getPlan().equals(plan));
+  /** The venue must exist. */
+  void remove(String venueId) {
+    plans.release(plans.get(venues.remove(venueId).orElseThrow().getVenue().getPlan()));
   }
 
   static Optional<Refusal> check(VenueDetails details) {

@@ -12,6 +12,9 @@ import dev.usher.seats.SeatGroupView.WatchEnd;
 import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.event.EventRows;
+import dev.usher.seats.plan.PlanChange;
+import dev.usher.seats.plan.PlanTable;
+import dev.usher.seats.plan.PositionMap;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.price.PriceLists;
 import dev.usher.seats.proto.BookingRecord;
@@ -43,6 +46,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -53,7 +57,7 @@ public final class EventTable {
 
   private final GroupVersion version;
   private final TreeMap<String, LiveEvent> events = new TreeMap<>();
-  private final SeatPlan.Plans plans;
+  private final PlanTable plans;
   private final PriceListTable priceLists;
   private final SeatWatches watches;
   private final TimedQueue<String> archiveQueue = new TimedQueue<>();
@@ -66,7 +70,7 @@ public final class EventTable {
 
   private boolean followsFirstRelease;
 
-  EventTable(SeatPlan.Plans plans, SeatWatches watches, Tables tables, GroupVersion version) {
+  EventTable(PlanTable plans, SeatWatches watches, Tables tables, GroupVersion version) {
     this.version = version;
     this.priceLists = new PriceListTable(tables, this);
     this.plans = plans;
@@ -83,7 +87,10 @@ public final class EventTable {
   }
 
   public SeatResult create(long index, CreateEvent command) {
-    var problem = check(command);
+    var problem =
+        command.getPlanId().isEmpty()
+            ? check(command, command.getPlan(), SeatCommandChecks::plan)
+            : checkWithNamedPlan(command);
     if (problem.isPresent()) {
       return SeatResults.refused(problem.get());
     }
@@ -100,13 +107,36 @@ public final class EventTable {
     if (events.size() >= SeatLimits.MAX_EVENTS_PER_GROUP) {
       return SeatResults.refused(SeatResults.groupFull("events", SeatLimits.MAX_EVENTS_PER_GROUP));
     }
-    var definition = command.toBuilder().clearPlan().build();
+    var definition = withoutPlan(command);
+    var plan = plans.find(command.getPlanId()).map(SeatPlan::definition).orElse(command.getPlan());
     var row = firstRow(definition, false, index).toBuilder();
     add(
         definition,
         row.setCreateRevision(version.has(ClusterFeature.CATALOG_CHANGES) ? index : 0).build(),
-        plans.share(command.getPlan()));
+        plan);
     return SeatResults.done();
+  }
+
+  /**
+   * A stored plan was checked when it came. A plan with a history belongs to its events. A repeated
+   * command needs no plan, since a correction may have replaced it.
+   */
+  private Optional<Refusal> checkWithNamedPlan(CreateEvent command) {
+    if (events.containsKey(command.getEventId())) {
+      return Optional.empty();
+    }
+    var plan =
+        plans
+            .find(command.getPlanId())
+            .map(SeatPlan::definition)
+            .filter(found -> found.getFormerCount() == 0);
+    return plan.isPresent()
+        ? check(command, plan.get(), stored -> Optional.empty())
+        : Optional.of(SeatResults.notFound("seatingPlans/" + command.getPlanId()));
+  }
+
+  private static CreateEvent withoutPlan(CreateEvent command) {
+    return command.toBuilder().clearPlan().clearPlanId().build();
   }
 
   /** The row of an event that has never been updated. */
@@ -117,13 +147,13 @@ public final class EventTable {
         .build();
   }
 
-  private LiveEvent add(CreateEvent definition, EventRecord row, SeatPlan plan) {
+  private LiveEvent add(CreateEvent definition, EventRecord row, Plan plan) {
     var id = definition.getEventId();
     var event =
         new LiveEvent(
             definition,
             row,
-            plan,
+            plans.acquire(plan),
             position -> watches.recordChange(id, position),
             this::followsFirstRelease,
             () -> version.has(ClusterFeature.CATALOG_CHANGES));
@@ -182,11 +212,24 @@ public final class EventTable {
     }
   }
 
-  /** Gives an event a checked plan with one more step of history, and a price list that fits it. */
-  public void replan(long index, LiveEvent event, Plan plan, PriceList prices) {
-    watches.end(event.id(), index, WatchEnd.PLAN_CORRECTED);
-    event.plan = plans.share(plan);
-    event.seats = event.seats.in(event.plan, index);
+  /**
+   * Moves the seats of events into their corrected plan, which must be checked. {@link
+   * #recordCorrection} must follow for each event.
+   */
+  public void replan(long index, List<LiveEvent> corrected, PlanChange change) {
+    var after = plans.acquire(change.after());
+    var positions = new PositionMap(change.before(), after);
+    for (var event : corrected) {
+      watches.end(event.id(), index, WatchEnd.PLAN_CORRECTED);
+      plans.release(event.plan);
+      event.plan = plans.acquire(after.definition());
+      event.seats = event.seats.in(after, positions, index);
+    }
+    plans.release(after);
+  }
+
+  /** Notes the correction in the event's row, and sets a price list that fits the new plan. */
+  public void recordCorrection(long index, LiveEvent event, PriceList prices) {
     var correction =
         PlanCorrectionRecord.newBuilder().setRevision(index).setPriceList(prices.getNumber());
     put(index, event.row.toBuilder().addPlanCorrections(correction).build());
@@ -199,6 +242,7 @@ public final class EventTable {
   public void remove(long index, LiveEvent event) {
     priceLists.removeAll(event);
     events.remove(event.id());
+    plans.release(event.plan);
     starts.remove(comingMs(event.row));
     if (!event.isArchived) {
       archiveQueue.remove(event.archiveMs, event.id());
@@ -238,7 +282,8 @@ public final class EventTable {
     return Optional.empty();
   }
 
-  private static Optional<Refusal> check(CreateEvent command) {
+  private static Optional<Refusal> check(
+      CreateEvent command, Plan plan, Function<Plan, Optional<Refusal>> checkPlan) {
     var limits = checkLimits(command.getSeatLimitPerBooking(), command.getSeatLimitPerUser());
     if (limits.isPresent()) {
       return limits;
@@ -252,18 +297,17 @@ public final class EventTable {
         .or(() -> SeatCommandChecks.text("city", command.getCity()))
         .or(() -> SeatCommandChecks.info(command.getInfo()))
         .or(() -> check(EventRows.of(command)))
-        .or(() -> SeatCommandChecks.plan(command.getPlan()))
-        .or(() -> checkPrices(command))
+        .or(() -> checkPlan.apply(plan))
+        .or(() -> checkPrices(command, plan))
         .or(
             () ->
                 command.hasPriceTerms()
-                    ? PriceListTable.check(
-                        PriceLists.first(command), command.getPlan().getCategoriesList())
+                    ? PriceListTable.check(PriceLists.first(command), plan.getCategoriesList())
                     : Optional.empty());
   }
 
-  private static Optional<Refusal> checkPrices(CreateEvent command) {
-    Set<String> missing = new HashSet<>(command.getPlan().getCategoriesList());
+  private static Optional<Refusal> checkPrices(CreateEvent command, Plan plan) {
+    Set<String> missing = new HashSet<>(plan.getCategoriesList());
     for (PriceRecord price : command.getPricesList()) {
       if (!missing.remove(price.getCategory())) {
         return SeatCommandChecks.malformed(
@@ -341,7 +385,13 @@ public final class EventTable {
 
   /** A plan of the events that follow. */
   public void restore(Plan plan) {
-    restoredPlans.add(plans.share(plan));
+    restoredPlans.add(plans.acquire(plan));
+  }
+
+  /** Ends a restore. Only the plans that events or venues have are kept. */
+  public void finishRestore() {
+    restoredPlans.forEach(plans::release);
+    restoredPlans.clear();
   }
 
   /** The seats of the event follow. */
@@ -354,7 +404,7 @@ public final class EventTable {
         state.hasRow()
             ? state.getRow()
             : firstRow(state.getDefinition(), state.getPublished(), state.getRevision());
-    var event = add(state.getDefinition(), row, plan);
+    var event = add(state.getDefinition(), row, plan.definition());
     if (state.getArchiveTimeMillis() > 0) {
       postponeArchive(event, state.getArchiveTimeMillis());
     }
@@ -372,27 +422,27 @@ public final class EventTable {
   }
 
   public void restore(SeatStates states) {
-    get(restoredEventId).seats().restore(restoredSeats, states);
-    restoredSeats += states.getChangedRevisionsCount();
+    restoredSeats = get(restoredEventId).seats().restore(restoredSeats, states);
   }
 
   /** Makes a checked list the event's current one, and reports new prices to the watches. */
   public void reprice(long index, LiveEvent event, PriceList list) {
     priceLists.add(index, event, list);
-    event
-        .seats
-        .positionsChangedAfter(index - 1)
-        .forEach(position -> watches.recordChange(event.id(), position));
+    markChangedAfter(index - 1, event);
   }
 
   /** After a restore: reports all seats that changed after a revision to the watches. */
   public void markChangedAfter(long revision) {
-    events.forEach(
-        (eventId, event) ->
-            event
-                .seats()
-                .positionsChangedAfter(revision)
-                .forEach(position -> watches.recordChange(eventId, position)));
+    events.values().forEach(event -> markChangedAfter(revision, event));
+  }
+
+  private void markChangedAfter(long revision, LiveEvent event) {
+    if (watches.isWatched(event.id())) {
+      event
+          .seats
+          .positionsChangedAfter(revision)
+          .forEach(position -> watches.recordChange(event.id(), position));
+    }
   }
 
   public void clear() {
@@ -403,13 +453,17 @@ public final class EventTable {
   }
 
   /**
-   * @param archivedHolder see {@link SeatInventory#digest}
+   * @param archivedHolder see {@link SeatInventory#digestEachSeat}
    */
   public void digest(StateDigest digest, BiFunction<LiveEvent, String, String> archivedHolder) {
     digest.add(events.size());
     for (var event : events.values()) {
       event.digest(digest);
-      event.seats.digest(digest, seatId -> archivedHolder.apply(event, seatId));
+      if (version.has(ClusterFeature.REVISION_RUNS)) {
+        event.seats.digest(digest);
+      } else {
+        event.seats.digestEachSeat(digest, seatId -> archivedHolder.apply(event, seatId));
+      }
     }
   }
 
@@ -497,8 +551,10 @@ public final class EventTable {
     }
 
     boolean isDefinedBy(CreateEvent command, boolean ignoresVenueDetails) {
-      var other = command.toBuilder().clearPlan().build();
-      return (planRevision() > 0 || plan.definition().equals(command.getPlan()))
+      var other = withoutPlan(command);
+      return (planRevision() > 0
+              || plan.id().equals(command.getPlanId())
+              || plan.definition().equals(command.getPlan()))
           && (ignoresVenueDetails
               ? EventRows.withoutVenueDetails(definition)
                   .equals(EventRows.withoutVenueDetails(other))
@@ -659,7 +715,8 @@ public final class EventTable {
             ByteString.copyFrom(seats.seatsOfArchivedBookings().toByteArray()));
       }
       return Stream.concat(
-          Stream.of(SeatSnapshotPiece.newBuilder().setEvent(event).build()), seats.snapshot());
+          Stream.of(SeatSnapshotPiece.newBuilder().setEvent(event).build()),
+          seats.snapshot(ClusterFeature.REVISION_RUNS.isOn(clusterVersion)));
     }
 
     void digest(StateDigest digest) {

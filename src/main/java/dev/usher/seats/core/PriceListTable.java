@@ -53,11 +53,17 @@ public final class PriceListTable {
       return invalid(
           "prices", "must be in " + event.currency() + ": an event's currency cannot change");
     }
-    return checkNext(event, next, event.plan().definition().getCategoriesList());
+    return checkNext(event, next, event.plan().definition().getCategoriesList(), room());
+  }
+
+  /** What is left of the table for the lists of one command. */
+  public RowTable.Room room() {
+    return rows.room();
   }
 
   /** Whether the event can get this list, for a plan with these categories. */
-  public Optional<Refusal> checkNext(LiveEvent event, PriceList next, List<String> categories) {
+  public Optional<Refusal> checkNext(
+      LiveEvent event, PriceList next, List<String> categories, RowTable.Room room) {
     if (next.getNumber() == event.priceList().getNumber()) {
       return Optional.empty();
     }
@@ -69,7 +75,7 @@ public final class PriceListTable {
               + " price lists");
     }
     var problem = check(next, categories);
-    return problem.isPresent() || rows.hasRoomFor(row(event, next, Long.MAX_VALUE))
+    return problem.isPresent() || room.take(row(event, next, Long.MAX_VALUE))
         ? problem
         : Optional.of(SeatResults.groupFull("changed price lists", rows.size()));
   }

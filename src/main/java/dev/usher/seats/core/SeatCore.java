@@ -4,7 +4,7 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.ledger.Ledger;
 import dev.usher.seats.ledger.ReceiptNumbers;
-import dev.usher.seats.plan.SeatPlan;
+import dev.usher.seats.plan.PlanTable;
 import dev.usher.seats.storage.ScratchFile;
 import dev.usher.seats.table.Tables;
 
@@ -15,7 +15,7 @@ public record SeatCore(
     GroupVersion version,
     Tables tables,
     SeatWatches watches,
-    SeatPlan.Plans plans,
+    PlanTable plans,
     EventTable events,
     BookingTable bookings,
     Ledger ledger,
@@ -28,7 +28,7 @@ public record SeatCore(
     var version = new GroupVersion();
     var tables = new Tables();
     var watches = new SeatWatches();
-    var plans = new SeatPlan.Plans();
+    var plans = new PlanTable();
     var events = new EventTable(plans, watches, tables, version);
     var ledger = new Ledger(files, ReceiptNumbers.firstSeries(group));
     var bookings = new BookingTable(events, files);

@@ -1,11 +1,14 @@
 package dev.usher.seats.core;
 
+import dev.usher.raft.Bytes;
+import dev.usher.replica.ClusterFeature;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.seats.Availability;
 import dev.usher.seats.EventSeatList;
 import dev.usher.seats.SeatGroupView.Seat;
 import dev.usher.seats.SeatGroupView.SeatMap;
 import dev.usher.seats.SeatGroupView.SeatState;
+import dev.usher.seats.plan.PositionMap;
 import dev.usher.seats.plan.SeatChooser;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.plan.SeatPlanGeometry;
@@ -15,8 +18,8 @@ import dev.usher.seats.proto.PlanStandingArea;
 import dev.usher.seats.proto.PriceRecord;
 import dev.usher.seats.proto.SeatSnapshotPiece;
 import dev.usher.seats.proto.SeatStates;
-import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  * inventory can be made <em>compact</em>: two bits for a seat, and one revision for all of them.
  */
 public final class SeatInventory {
-  private static final String NO_HOLDER = "";
+  private static final String NO_HOLDER = SeatPages.NO_HOLDER;
   private static final int MAX_SEATS_PER_PIECE = 4096;
 
   private final SeatPlan plan;
@@ -62,8 +65,7 @@ public final class SeatInventory {
   private long repricedRevision;
 
   // By position in the plan.
-  private String[] holders = {};
-  private long[] changedRevisions = {};
+  private SeatPages pages;
   private final BitSet booked = new BitSet();
   private final BitSet blocked = new BitSet();
 
@@ -99,30 +101,25 @@ public final class SeatInventory {
     this.priceByCategory = Map.copyOf(priceByCategory);
     this.changed = changed;
     this.free = plan.rows().all();
-    expand(revision);
+    this.pages = new SeatPages(plan.count(), revision);
   }
 
   /** The same states, holders and blocks in a corrected plan. No removed seat may have a holder. */
-  SeatInventory in(SeatPlan corrected, long revision) {
+  SeatInventory in(SeatPlan corrected, PositionMap positions, long revision) {
     var next =
         new SeatInventory(
             corrected, priceByCategory, revision, changed, followsPositions, bestSeatId);
-    var nextBlocks = new HashMap<String, BitSet>();
-    for (int to = 0; to < corrected.count(); to++) {
-      var seatId = corrected.seat(to).getSeatId();
-      var from = plan.position(seatId);
-      if (from == null) {
-        continue;
-      }
-      next.changedRevisions[to] = changedRevision(seatId);
-      if (hasHolder(from)) {
-        next.set(to, state(from), isCompact() ? NO_HOLDER : holders[from]);
-      }
-      if (!blockOf(from).isEmpty()) {
-        nextBlocks.computeIfAbsent(blockOf(from), label -> new BitSet()).set(to);
-      }
-    }
-    nextBlocks.forEach(next::replaceBlock);
+    var source = isCompact() ? new SeatPages(plan.count(), compactRevision) : pages;
+    positions.stretches().forEach(stretch -> next.pages.takeRevisions(source, stretch));
+    next.pages.trim();
+    source.withHolder().forEach(from -> next.pages.setHolder(positions.target(from), source.holder(from)));
+    next.booked.or(positions.targets(booked));
+    next.blocked.or(positions.targets(blocked));
+    positions.targets(taken()).stream().forEach(to -> next.setFree(to, false));
+    var nextBlocks = new HashMap<>(blocks);
+    nextBlocks.replaceAll((label, seats) -> positions.targets(seats));
+    nextBlocks.values().removeIf(BitSet::isEmpty);
+    next.blocks = Map.copyOf(nextBlocks);
     next.repricedRevision = repricedRevision;
     next.onFreed = onFreed;
     return next;
@@ -133,10 +130,7 @@ public final class SeatInventory {
   }
 
   private void expand(long revision) {
-    holders = new String[plan.count()];
-    changedRevisions = new long[plan.count()];
-    Arrays.fill(holders, NO_HOLDER);
-    Arrays.fill(changedRevisions, revision);
+    pages = new SeatPages(plan.count(), revision);
     compactRevision = 0;
   }
 
@@ -149,9 +143,9 @@ public final class SeatInventory {
     return plan.count();
   }
 
-  /** A reference and a revision for each seat unless compact, and two bits. Blocks take more. */
+  /** The pages, and two bits for each seat. Blocks take more. */
   long bytes() {
-    return 16L * holders.length + (blocks.isEmpty() ? 2L : 3L + blocks.size()) * plan.count() / 8;
+    return pages.bytes() + (blocks.isEmpty() ? 2L : 3L + blocks.size()) * plan.count() / 8;
   }
 
   public int freeCount() {
@@ -211,11 +205,18 @@ public final class SeatInventory {
   }
 
   public SeatMap map() {
-    var held = new BitSet(plan.count());
-    IntStream.range(0, plan.count())
-        .filter(position -> state(position) == SeatState.HELD)
-        .forEach(held::set);
+    var held = taken();
+    held.andNot(booked);
     return new SeatMap(plan.id(), held, (BitSet) booked.clone());
+  }
+
+  /** The seats that are held, booked or blocked, by position. */
+  private BitSet taken() {
+    var ranks = plan.rows().all();
+    ranks.andNot(free);
+    var positions = new BitSet();
+    ranks.stream().forEach(rank -> positions.set(plan.rows().position(rank)));
+    return positions;
   }
 
   private SeatState state(int position) {
@@ -317,6 +318,7 @@ public final class SeatInventory {
       expand(compactRevision);
     }
     moved.stream().forEach(position -> recordChange(position, revision));
+    pages.trim();
   }
 
   public void restoreBlock(String label, BitSet seats) {
@@ -343,16 +345,16 @@ public final class SeatInventory {
   }
 
   private boolean isHolderArchived(int position) {
-    return booked.get(position) && (isCompact() || holders[position].equals(NO_HOLDER));
+    return booked.get(position) && (isCompact() || pages.holder(position).equals(NO_HOLDER));
   }
 
   /** The id of the hold or booking that has a seat. It must not be archived. */
   public String holder(String seatId) {
-    return holders[plan.requirePosition(seatId)];
+    return pages.holder(plan.requirePosition(seatId));
   }
 
   public long changedRevision(String seatId) {
-    return isCompact() ? compactRevision : changedRevisions[plan.requirePosition(seatId)];
+    return isCompact() ? compactRevision : pages.revision(plan.requirePosition(seatId));
   }
 
   /** Whether the plan has a matching seat, free or not. */
@@ -433,7 +435,7 @@ public final class SeatInventory {
     if (isCompact()) {
       return compactRevision > revision ? all : IntStream.empty();
     }
-    return all.filter(i -> changedRevisions[i] > revision);
+    return all.filter(i -> pages.revision(i) > revision);
   }
 
   /** The seats stay booked, but their booking is archived now. */
@@ -441,14 +443,14 @@ public final class SeatInventory {
     for (var id : seatIds) {
       int position = plan.requirePosition(id);
       requireHolder(position, bookingId);
-      holders[position] = NO_HOLDER;
+      pages.setHolder(position, NO_HOLDER);
     }
   }
 
   /** Makes the inventory compact if every seat is free or belongs to an archived booking. */
   public void compactIfIdle() {
-    if (!isCompact() && Arrays.stream(holders).allMatch(NO_HOLDER::equals)) {
-      compact(Arrays.stream(changedRevisions).max().orElseThrow());
+    if (!isCompact() && pages.withHolder().findAny().isEmpty()) {
+      compact(Collections.max(pages.runs().getChangedRevisionsList()));
     }
   }
 
@@ -457,8 +459,7 @@ public final class SeatInventory {
    */
   void compact(long lastRevision) {
     compactRevision = lastRevision;
-    holders = new String[0];
-    changedRevisions = new long[0];
+    pages = new SeatPages(0, lastRevision);
   }
 
   boolean isCompact() {
@@ -501,21 +502,21 @@ public final class SeatInventory {
   }
 
   private void recordChange(int position, long revision) {
-    changedRevisions[position] = revision;
+    pages.setRevision(position, revision);
     changed.accept(position);
   }
 
   private void requireHolder(int position, String holder) {
-    if (!holders[position].equals(holder)) {
+    if (!pages.holder(position).equals(holder)) {
       throw new IllegalStateException(
           "seat %s is held by '%s', not by '%s'"
-              .formatted(plan.seat(position).getSeatId(), holders[position], holder));
+              .formatted(plan.seat(position).getSeatId(), pages.holder(position), holder));
     }
   }
 
   private void set(int i, SeatState state, String holder) {
     if (!isCompact()) {
-      holders[i] = holder;
+      pages.setHolder(i, holder);
     }
     booked.set(i, state == SeatState.BOOKED);
     if (state == SeatState.FREE) {
@@ -541,31 +542,45 @@ public final class SeatInventory {
     availability = null;
   }
 
-  /** Copies mutable state now; the pieces are serialized lazily. None if compact. */
-  Stream<SeatSnapshotPiece> snapshot() {
-    var revisionsNow = changedRevisions.clone();
-    int pieces = (revisionsNow.length + MAX_SEATS_PER_PIECE - 1) / MAX_SEATS_PER_PIECE;
-    return IntStream.range(0, pieces).mapToObj(i -> piece(i, revisionsNow));
+  /**
+   * Copies mutable state now; the pieces are serialized lazily. None if compact.
+   *
+   * @param inRuns false for the format that has a revision for each seat
+   */
+  Stream<SeatSnapshotPiece> snapshot(boolean inRuns) {
+    if (isCompact()) {
+      return Stream.empty();
+    }
+    var now = pages.copyRevisions();
+    var states =
+        inRuns
+            ? Stream.of(now).map(SeatPages::runs)
+            : IntStream.range(0, Math.ceilDiv(now.count(), MAX_SEATS_PER_PIECE))
+                .mapToObj(number -> eachSeat(number * MAX_SEATS_PER_PIECE, now));
+    return states.map(seats -> SeatSnapshotPiece.newBuilder().setSeats(seats).build());
   }
 
-  private static SeatSnapshotPiece piece(int number, long[] revisions) {
-    int from = number * MAX_SEATS_PER_PIECE;
-    int to = Math.min(revisions.length, from + MAX_SEATS_PER_PIECE);
+  private static SeatStates eachSeat(int from, SeatPages pages) {
     var seats = SeatStates.newBuilder();
-    Arrays.stream(revisions, from, to).forEach(seats::addChangedRevisions);
-    return SeatSnapshotPiece.newBuilder().setSeats(seats).build();
+    IntStream.range(from, Math.min(pages.count(), from + MAX_SEATS_PER_PIECE))
+        .forEach(position -> seats.addChangedRevisions(pages.revision(position)));
+    return seats.build();
   }
 
-  /** Sets the last changes of the seats from position {@code from} on. */
-  void restore(int from, SeatStates states) {
-    int count = states.getChangedRevisionsCount();
-    if (count > changedRevisions.length - from) {
-      throw new IllegalArgumentException(
-          count + " seat states from position " + from + " of " + changedRevisions.length);
+  /** Sets the last changes of the seats from position {@code from} on, and returns the next one. */
+  int restore(int from, SeatStates states) {
+    int position = from;
+    for (int i = 0; i < states.getChangedRevisionsCount(); i++) {
+      int length = i < states.getRunLengthsCount() ? states.getRunLengths(i) : 1;
+      if (length < 1 || length > pages.count() - position) {
+        throw new IllegalArgumentException(
+            length + " seat states from position " + position + " of " + pages.count());
+      }
+      pages.setRevisions(position, position + length, states.getChangedRevisions(i));
+      position += length;
     }
-    for (int i = 0; i < count; i++) {
-      changedRevisions[from + i] = states.getChangedRevisions(i);
-    }
+    pages.trim();
+    return position;
   }
 
   /** Gives the seats to a restored hold or booking. */
@@ -582,9 +597,7 @@ public final class SeatInventory {
   /** By position. */
   BitSet seatsOfArchivedBookings() {
     var archived = (BitSet) booked.clone();
-    for (int i = 0; i < holders.length; i++) {
-      archived.set(i, isHolderArchived(i));
-    }
+    pages.withHolder().forEach(archived::clear);
     return archived;
   }
 
@@ -601,18 +614,28 @@ public final class SeatInventory {
     seatIds.forEach(id -> set(plan.requirePosition(id), SeatState.FREE, NO_HOLDER));
   }
 
+  /** The cost follows the seats that have changed. Blocks are part of their table's digest. */
+  void digest(StateDigest digest) {
+    digest.add(compactRevision).add(pages.runs());
+    digest.add(Bytes.wrap(free.toByteArray())).add(Bytes.wrap(booked.toByteArray()));
+    pages.withHolder().forEach(position -> digest.add(position).add(pages.holder(position)));
+    digest.add(-1);
+  }
+
   /**
+   * The digest below {@link ClusterFeature#REVISION_RUNS}.
+   *
    * @param archivedHolder what to add for the seat with this id, if its booking is archived
    */
-  void digest(StateDigest digest, UnaryOperator<String> archivedHolder) {
+  void digestEachSeat(StateDigest digest, UnaryOperator<String> archivedHolder) {
     if (isCompact()) {
       digest.add(compactRevision).add(booked.cardinality());
       booked.stream().forEach(digest::add);
     }
-    for (int i = 0; i < holders.length; i++) {
+    for (int i = 0; i < pages.count(); i++) {
       var holder =
-          isHolderArchived(i) ? archivedHolder.apply(plan.seat(i).getSeatId()) : holders[i];
-      digest.add(state(i).name()).add(holder).add(changedRevisions[i]);
+          isHolderArchived(i) ? archivedHolder.apply(plan.seat(i).getSeatId()) : pages.holder(i);
+      digest.add(state(i).name()).add(holder).add(pages.revision(i));
     }
   }
 }

@@ -26,8 +26,12 @@ public final class SeatWatches {
   private final Map<String, CopyOnWriteArrayList<Watch>> watches = new ConcurrentHashMap<>();
   private final TreeMap<String, TreeSet<Integer>> changedPositions = new TreeMap<>();
 
+  boolean isWatched(String eventId) {
+    return watches.containsKey(eventId);
+  }
+
   void recordChange(String eventId, int position) {
-    if (watches.containsKey(eventId)) {
+    if (isWatched(eventId)) {
       changedPositions.computeIfAbsent(eventId, id -> new TreeSet<>()).add(position);
     }
   }

@@ -4,6 +4,7 @@ import dev.usher.seats.proto.CorrectPlan;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PlanSeat;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -11,8 +12,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Computes corrected plans. A seat keeps its id, but not always its position in the plan. */
 public final class PlanCorrections {
@@ -39,6 +40,13 @@ public final class PlanCorrections {
     var seats = new LinkedHashMap<String, PlanSeat>();
     numberedSeats(plan).forEach(seat -> seats.put(seat.getSeatId(), seat));
     return seats;
+  }
+
+  /** The events that a command corrects, each once. */
+  public static List<String> eventIds(CorrectPlan command) {
+    return Stream.concat(Stream.of(command.getId()), command.getOtherEventIdsList().stream())
+        .distinct()
+        .toList();
   }
 
   /** The command that gives a plan these numbered seats. */
@@ -106,16 +114,16 @@ public final class PlanCorrections {
     return List.of(seat.getSection(), seat.getRow());
   }
 
-  /** How many of the seats at some positions get another name. */
-  public static int countRenamed(SeatPlan plan, IntPredicate among, CorrectPlan command) {
-    int count = 0;
+  /** The positions of the seats that get another name. */
+  public static BitSet renamed(SeatPlan plan, CorrectPlan command) {
+    var positions = new BitSet();
     for (var seat : command.getSeatsList()) {
       var position = plan.position(seat.getSeatId());
-      if (position != null && among.test(position) && !haveSameName(plan.seat(position), seat)) {
-        count++;
+      if (position != null && !haveSameName(plan.seat(position), seat)) {
+        positions.set(position);
       }
     }
-    return count;
+    return positions;
   }
 
   /** Includes removed seats of an event that come back in another category. */

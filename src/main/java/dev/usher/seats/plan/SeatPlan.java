@@ -46,10 +46,10 @@ public final class SeatPlan {
   private final Set<String> categoriesSoldAlone;
   private final Map<String, Set<String>> rowsBySection;
 
-  private SeatPlan(Plan definition) {
+  SeatPlan(Plan definition) {
     this.definition = definition;
     this.digest = new StateDigest().add(definition).finish();
-    this.id = "p" + HexFormat.of().formatHex(digest.unsafeArray(), 0, ID_BYTES);
+    this.id = idOf(digest);
     this.positions = HashMap.newHashMap(definition.getSeatsCount());
     for (int i = 0; i < definition.getSeatsCount(); i++) {
       positions.put(definition.getSeats(i).getSeatId(), i);
@@ -90,6 +90,15 @@ public final class SeatPlan {
   /** Derived from the content. */
   public String id() {
     return id;
+  }
+
+  /** The {@link #id} of a plan with this definition. */
+  public static String idOf(Plan definition) {
+    return idOf(new StateDigest().add(definition).finish());
+  }
+
+  private static String idOf(Bytes digest) {
+    return "p" + HexFormat.of().formatHex(digest.unsafeArray(), 0, ID_BYTES);
   }
 
   public Bytes digest() {
@@ -195,41 +204,5 @@ public final class SeatPlan {
       throw new IllegalStateException("no seat " + seatId);
     }
     return position;
-  }
-
-  /** The plans of a seat group. A plan is kept while a venue or event has it. */
-  public static final class Plans {
-    /** For a seat of a plan with its indexes. */
-    private static final long SEAT_BYTES = 500;
-
-    private final Map<Plan, SeatPlan> plans = new HashMap<>();
-
-    public SeatPlan share(Plan definition) {
-      return plans.computeIfAbsent(definition, SeatPlan::new);
-    }
-
-    /** For a plan that no venue or event has any more. */
-    public void remove(Plan definition) {
-      plans.remove(definition);
-    }
-
-    public Optional<Plan> find(String id) {
-      return plans.values().stream()
-          .filter(plan -> plan.id().equals(id))
-          .map(SeatPlan::definition)
-          .findFirst();
-    }
-
-    public int size() {
-      return plans.size();
-    }
-
-    public long bytes() {
-      return SEAT_BYTES * plans.values().stream().mapToLong(SeatPlan::count).sum();
-    }
-
-    public void clear() {
-      plans.clear();
-    }
   }
 }

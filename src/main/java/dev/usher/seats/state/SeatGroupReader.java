@@ -18,6 +18,7 @@ import dev.usher.seats.core.EventTable;
 import dev.usher.seats.core.SeatCore;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.ledger.LedgerView;
+import dev.usher.seats.plan.PlanChange;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
@@ -95,8 +96,8 @@ final class SeatGroupReader implements SeatGroupView {
   }
 
   @Override
-  public Optional<Refusal> previewCorrection(CorrectPlan command) {
-    return modules.catalog.corrections().preview(timeMs(), command);
+  public Map<String, Refusal> previewCorrections(Map<CorrectPlan, PlanChange> changes) {
+    return modules.catalog.corrections().preview(timeMs(), changes);
   }
 
   @Override
@@ -176,7 +177,7 @@ final class SeatGroupReader implements SeatGroupView {
 
   @Override
   public Optional<Plan> seatingPlan(String planId) {
-    return core.plans().find(planId);
+    return core.plans().find(planId).map(SeatPlan::definition);
   }
 
   @Override

@@ -201,6 +201,7 @@ public final class SeatGroupState implements StateMachine<SeatGroupView> {
     revision = 0;
     timeMs = 0;
     FirstReleaseSnapshots.seats(pieces).forEachRemaining(piece -> restore(piece, parse(piece)));
+    core.events().finishRestore();
     core.bookings().rebuildIndexes();
     core.events().endOutdatedWatches(before, revision);
     core.events().markChangedAfter(before);

@@ -136,6 +136,32 @@ public final class RowTable<K extends Comparable<? super K>, R extends Message> 
         : encodedBytes + row.getSerializedSize() - replaced.getSerializedSize() <= limit.bytes();
   }
 
+  /** Returns what is left of the limit, for a command that adds several rows or none. */
+  public Room room() {
+    return new Room(limit.rows() - rows.size(), limit.bytes() - encodedBytes);
+  }
+
+  /** Counts down what is left of a table's limit. The table itself does not change. */
+  public static final class Room {
+    private int rows;
+    private long bytes;
+
+    private Room(int rows, long bytes) {
+      this.rows = rows;
+      this.bytes = bytes;
+    }
+
+    /** Takes the room for a new row, or returns false if it does not fit. */
+    public boolean take(Message row) {
+      if (rows <= 0 || bytes < row.getSerializedSize()) {
+        return false;
+      }
+      rows--;
+      bytes -= row.getSerializedSize();
+      return true;
+    }
+  }
+
   /** Whether the table has reached its limit, in rows or in bytes. */
   public boolean isFull() {
     return percent() >= 100;

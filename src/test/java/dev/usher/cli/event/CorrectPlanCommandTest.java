@@ -187,8 +187,18 @@ class CorrectPlanCommandTest {
                     .toList()),
             SeatWatch.WatchSettings.DEFAULT);
 
-    assertThat(correct(3, "--seats A1 --remove"))
-        .containsPattern("(?s)-a +corrected.*-b +corrected.*-c +refused.*-d +ready");
+    var output = correct(3, "--seats A1 --remove");
+
+    // The events of a group change together, and the first event's group comes first.
+    var first = edge.seats.groupOf(events.getFirst());
+    var refusing = edge.seats.groupOf(events.get(2));
+    for (var id : events) {
+      var group = edge.seats.groupOf(id);
+      boolean isCorrected = group.equals(first) && !group.equals(refusing);
+      var state = id.equals(events.get(2)) ? "refused" : isCorrected ? "corrected" : "ready";
+      assertThat(output).containsPattern(id + " +" + state);
+      assertThat(seats(id)).hasSize(isCorrected ? 7 : 8);
+    }
     server = edge.server;
     correct(0, "");
     assertThat(events).allMatch(id -> seats(id).size() == 8);

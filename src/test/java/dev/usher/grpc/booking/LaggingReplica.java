@@ -16,6 +16,7 @@ import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.WaitlistView;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.ledger.LedgerView;
+import dev.usher.seats.plan.PlanChange;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
@@ -93,8 +94,8 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     }
 
     @Override
-    public Optional<Refusal> previewCorrection(CorrectPlan command) {
-      return now.previewCorrection(command);
+    public Map<String, Refusal> previewCorrections(Map<CorrectPlan, PlanChange> changes) {
+      return now.previewCorrections(changes);
     }
 
     @Override

@@ -131,10 +131,8 @@ final class RandomCommands {
                       .setDetails(city().setRevision(random.nextInt(4))));
       case DELETE_VENUE ->
           always(TestCatalog.deleteVenue("annex", choose.oneIn(3) ? 0 : view.revision()));
-      case CREATE_EVENT -> always(SeatGroupStateFixture.event("side"));
-      case CORRECT_EVENT_PLAN ->
-          always(
-              c -> c.setCorrectEventPlan(correction(EVENT, view.planOfEvent(EVENT).orElseThrow())));
+      case CREATE_EVENT -> always(createEvent());
+      case CORRECT_EVENT_PLAN -> always(c -> c.setCorrectEventPlan(correctionOfEvents()));
       case CORRECT_VENUE_PLAN ->
           view.planOfVenue("annex")
               .map(plan -> command(c -> c.setCorrectVenuePlan(correction("annex", plan))));
@@ -387,6 +385,23 @@ final class RandomCommands {
     var command = SeatCommand.newBuilder();
     fill.accept(command);
     return command;
+  }
+
+  /** The event names or carries its plan. The group may lack a named plan. */
+  private SeatCommand.Builder createEvent() {
+    var command = SeatGroupStateFixture.event("side");
+    if (view.revision() % 2 == 0) {
+      var planId = SeatPlan.idOf(SeatGroupStateFixture.plan());
+      command.getCreateEventBuilder().clearPlan().setPlanId(planId);
+    }
+    return command;
+  }
+
+  private CorrectPlan.Builder correctionOfEvents() {
+    var correction = correction(EVENT, view.planOfEvent(EVENT).orElseThrow());
+    return view.event("side").isPresent() && view.revision() % 2 == 0
+        ? correction.addOtherEventIds("side")
+        : correction;
   }
 
   /** Removes one of the fixture's seats, or changes it, or adds it again. */

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.replica.ClusterVersion;
 import dev.usher.seats.SeatGroupView.Seat;
-import dev.usher.seats.plan.SeatPlan;
+import dev.usher.seats.plan.PlanTable;
 import dev.usher.seats.proto.BestSeats;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -64,7 +64,7 @@ class SeatChooserProperties {
     var plan = SeatPlanFixture.of(rows);
     var view = plan.group.view();
     var planId = view.seatMap(SeatGroupStateFixture.EVENT).orElseThrow().planId();
-    var layout = new SeatPlan.Plans().share(view.seatingPlan(planId).orElseThrow()).layout();
+    var layout = new PlanTable().acquire(view.seatingPlan(planId).orElseThrow()).layout();
 
     assertBestIsChosen(
         plan,

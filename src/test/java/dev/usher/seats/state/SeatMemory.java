@@ -111,7 +111,7 @@ record SeatMemory(long perSeat, long perBooking) {
     return index + 1;
   }
 
-  private static long usedHeap() {
+  static long usedHeap() {
     System.gc();
     return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
   }

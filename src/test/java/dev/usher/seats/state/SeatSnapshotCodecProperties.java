@@ -22,6 +22,8 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A model restored from a snapshot behaves like the original. */
 @Tag("slow")
@@ -88,9 +90,10 @@ class SeatSnapshotCodecProperties {
     }
   }
 
-  @Test
-  void aLargePlanIsSplitIntoBoundedPieces() {
-    var group = new SeatGroupStateFixture();
+  @ParameterizedTest
+  @CsvSource({"11, 6", "12, 4"})
+  void aLargePlanIsSplitIntoBoundedPieces(int clusterVersion, int pieceCount) {
+    var group = new SeatGroupStateFixture(clusterVersion);
     var plan = SeatGroupStateFixture.plan().toBuilder();
     var template = plan.getSeats(0);
     for (int i = 0; i < 10_000; i++) {
@@ -102,7 +105,7 @@ class SeatSnapshotCodecProperties {
 
     var pieces = drain(group.model.snapshot());
 
-    assertThat(pieces).hasSizeGreaterThan(4);
+    assertThat(pieces).hasSize(pieceCount);
     assertThat(pieces)
         .allSatisfy(
             piece -> assertThat(piece.size()).isLessThanOrEqualTo(StateMachine.MAX_PIECE_BYTES));
