@@ -57,7 +57,11 @@ final class BenchReplica {
 
   /** The replica as a node's sagas use it. A refused command throws. */
   SeatGroups groups() {
-    return new SeatGroups(List.of(new DirectReplica<>("seats-0", host.view(), this::apply)));
+    return new SeatGroups(List.of(direct()));
+  }
+
+  DirectReplica<SeatGroupView> direct() {
+    return new DirectReplica<>("seats-0", host.view(), this::apply);
   }
 
   void countBookings(int count) {

@@ -3,7 +3,6 @@ package dev.usher.tools.statebench;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.NodeId;
 import dev.usher.replica.ClusterVersion;
-import dev.usher.replica.GroupUnavailableException;
 import dev.usher.replica.Proposal;
 import dev.usher.replica.ProposalOutcome;
 import dev.usher.replica.Replica;
@@ -12,24 +11,19 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Supplier;
 
 /**
  * A replica without Raft. It runs one query or proposal at a time on the caller's thread, and
- * measures the longest query. It leads nothing, so a node does no background work for it.
+ * measures the longest one. It leads nothing, so a node does no background work for it.
  */
 final class DirectReplica<V> implements Replica<V> {
   private final GroupId group;
   private final V view;
-  private final @Nullable Function<Proposal, ProposalOutcome> log;
+  private final Function<Proposal, ProposalOutcome> log;
   private long longestQueryNanos;
 
-  /** Makes a replica that can only be read. */
-  DirectReplica(String group, V view) {
-    this(group, view, null);
-  }
-
-  DirectReplica(String group, V view, @Nullable Function<Proposal, ProposalOutcome> log) {
+  DirectReplica(String group, V view, Function<Proposal, ProposalOutcome> log) {
     this.log = log;
     this.group = new GroupId(group);
     this.view = view;
@@ -53,9 +47,7 @@ final class DirectReplica<V> implements Replica<V> {
   @Override
   public synchronized CompletionStage<ProposalOutcome> propose(
       Proposal proposal, Duration timeout) {
-    return log == null
-        ? CompletableFuture.failedStage(new GroupUnavailableException(group))
-        : CompletableFuture.completedStage(log.apply(proposal));
+    return timed(() -> log.apply(proposal));
   }
 
   @Override
@@ -65,8 +57,12 @@ final class DirectReplica<V> implements Replica<V> {
 
   @Override
   public synchronized <R> CompletionStage<R> readStale(Function<V, R> query) {
+    return timed(() -> query.apply(view));
+  }
+
+  private <R> CompletionStage<R> timed(Supplier<R> work) {
     long startNanos = System.nanoTime();
-    var result = query.apply(view);
+    var result = work.get();
     longestQueryNanos = Math.max(longestQueryNanos, System.nanoTime() - startNanos);
     return CompletableFuture.completedStage(result);
   }

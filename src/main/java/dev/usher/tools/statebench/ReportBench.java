@@ -38,8 +38,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 /**
- * Times what the pages of office, counter, gate and shop call, on the state that a {@link
- * BenchReplica} has built.
+ * Times what the pages of office, counter, gate and shop call, and an organizer's changes, on the
+ * state that a {@link BenchReplica} has built.
  */
 final class ReportBench {
   private static final List<String> GIVEN_NAMES =
@@ -124,7 +124,7 @@ final class ReportBench {
   /** Saves a customer for each buyer. */
   ReportBench(BenchReplica replica) {
     this.replica = replica;
-    this.seats = new DirectReplica<>("seats-0", replica.host().view());
+    this.seats = replica.direct();
     long nowMs = replica.host().view().timeMs();
     var users = users(replica.buyerCount(), nowMs);
     // The first call that signs a link makes the key.
@@ -243,16 +243,42 @@ final class ReportBench {
       throws IOException {
     var runs = new ArrayList<Timing>();
     for (int run = 0; run <= REPETITIONS; run++) {
-      var before = cpuNanosByThread();
-      int rows = rowsOf(node.call(method, request));
-      var used = cpuNanosByThread();
-      used.replaceAll((thread, nanos) -> nanos - before.getOrDefault(thread, 0L));
-      var cpu = Duration.ofNanos(used.values().stream().mapToLong(Long::longValue).sum());
-      var pause =
-          Collections.max(List.of(seats.resetLongestQuery(), directory.resetLongestQuery()));
-      runs.add(new Timing(what, rows, run == 0 ? cpu : runs.getFirst().cpu(), cpu, pause));
+      var timing = timeOnce(node, what, method, List.of(request));
+      var first = run == 0 ? timing : runs.getFirst();
+      runs.add(new Timing(what, timing.rows(), first.cpu(), timing.cpu(), timing.longestQuery()));
     }
     return runs.stream().skip(1).min(Comparator.comparing(Timing::cpu)).orElseThrow();
+  }
+
+  private Timing timeOnce(BenchNode node, String what, String method, List<String> requests)
+      throws IOException {
+    var before = cpuNanosByThread();
+    int rows = 0;
+    for (var request : requests) {
+      rows += rowsOf(node.call(method, request));
+    }
+    var used = cpuNanosByThread();
+    used.replaceAll((thread, nanos) -> nanos - before.getOrDefault(thread, 0L));
+    var cpu = Duration.ofNanos(used.values().stream().mapToLong(Long::longValue).sum());
+    var pause = Collections.max(List.of(seats.resetLongestQuery(), directory.resetLongestQuery()));
+    return new Timing(what, rows, cpu, cpu, pause);
+  }
+
+  /** Times the {@link OrganizerChanges}. They are made twice, and the first pass only warms up. */
+  List<Timing> measureChanges(OrganizerChanges.Size size) throws IOException {
+    var now = Instant.ofEpochMilli(replica.host().view().timeMs());
+    var firstDay = LocalDate.ofInstant(now, ZoneOffset.UTC).plusMonths(1);
+    var timings = new ArrayList<Timing>();
+    try (var node = new BenchNode(seats, directory, now)) {
+      for (int pass = 0; pass < 2; pass++) {
+        timings.clear();
+        var id = "run-" + replica.host().view().revision();
+        for (var change : new OrganizerChanges(id, size, firstDay).calls()) {
+          timings.add(timeOnce(node, change.what(), change.method(), change.requests()));
+        }
+      }
+    }
+    return timings;
   }
 
   /**

@@ -34,12 +34,13 @@ import picocli.CommandLine.Option;
       "Applies the log of a theatre with 250 events of 1,500 seats a year to one replica in this"
           + " process, which has the heap of a node. The log has subscriptions, orders, vouchers,"
           + " reservations, invoices and exchanges. Then writes a snapshot and restores it, as a"
-          + " node does when it starts, and times the calls of the pages. Needs about 1,500 bytes"
-          + " per booking in the temporary directory.",
+          + " node does when it starts, and times the calls of the pages. Last come an organizer's"
+          + " changes to a run of 30 dates with 900 seats, and to one of 300 dates with 9,000"
+          + " seats. Needs about 1,500 bytes per booking in the temporary directory.",
     })
 public final class StateBenchCommand implements Callable<Integer> {
-  /** More would exceed the events that a group can have. */
-  private static final int MAX_YEARS = 39;
+  /** More would exceed the events that a group can have, with the organizer's run. */
+  private static final int MAX_YEARS = 38;
 
   private static final int MAX_HOURS = 85;
   private static final int MIN_BOOKINGS_AN_EVENT = 80;
@@ -81,6 +82,9 @@ public final class StateBenchCommand implements Callable<Integer> {
 
   /** A snapshot, and the CPU time for writing and restoring it. */
   private record Restart(long snapshotBytes, Duration write, Duration restore) {}
+
+  /** The same changes of an organizer at two sizes. */
+  private record Changes(List<ReportBench.Timing> usual, List<ReportBench.Timing> tenfold) {}
 
   private final CliContext cli;
 
@@ -133,12 +137,23 @@ public final class StateBenchCommand implements Callable<Integer> {
             ? young
             : new ReportBench(replica).measure(periods * workload.eventsPerPeriod() - 1);
     progress.done("Timed searches and reports");
+    progress.begin("Making an organizer's changes");
+    var bench = new ReportBench(replica);
+    var changes =
+        new Changes(
+            bench.measureChanges(OrganizerChanges.Size.USUAL),
+            bench.measureChanges(OrganizerChanges.Size.TENFOLD));
+    progress.done("Timed an organizer's changes");
     cli.terminal()
         .out()
         .print(
             common.json()
-                ? json(unit, measured, restart, young, reports)
-                : text(unit, measured, restart) + "\n" + text(unit, young, reports));
+                ? json(unit, measured, restart, young, reports, changes)
+                : String.join(
+                    "\n",
+                    text(unit, measured, restart),
+                    text(unit, young, reports),
+                    text(changes)));
     return ExitCode.OK;
   }
 
@@ -241,12 +256,27 @@ public final class StateBenchCommand implements Callable<Integer> {
     return table.render();
   }
 
+  private static String text(Changes changes) {
+    var table =
+        Table.of("CHANGE", "CPU (ms)", "CPU AT TEN TIMES (ms)", "LONGEST PAUSE OF THE SALE (ms)");
+    for (int i = 0; i < changes.usual().size(); i++) {
+      var large = changes.tenfold().get(i);
+      table.row(
+          large.what(),
+          changes.usual().get(i).cpu().toMillis(),
+          large.cpu().toMillis(),
+          large.longestQuery().toMillis());
+    }
+    return table.render();
+  }
+
   private static String json(
       String unit,
       List<Measurement> measured,
       Restart restart,
       List<ReportBench.Timing> young,
-      List<ReportBench.Timing> reports) {
+      List<ReportBench.Timing> reports,
+      Changes changes) {
     var root = new ObjectMapper().createObjectNode();
     var all = root.putArray(unit + "s");
     for (var row : measured) {
@@ -273,6 +303,16 @@ public final class StateBenchCommand implements Callable<Integer> {
           .put("firstCallCpuMillis", timing.first().toMillis())
           .put("firstPeriodCpuMillis", young.get(i).cpu().toMillis())
           .put("longestQueryMicros", timing.longestQuery().toNanos() / 1_000);
+    }
+    var changed = root.putArray("changes");
+    for (int i = 0; i < changes.usual().size(); i++) {
+      var large = changes.tenfold().get(i);
+      changed
+          .addObject()
+          .put("change", large.what())
+          .put("cpuMillis", changes.usual().get(i).cpu().toMillis())
+          .put("tenfoldCpuMillis", large.cpu().toMillis())
+          .put("longestPauseMicros", large.longestQuery().toNanos() / 1_000);
     }
     return root.toPrettyString() + "\n";
   }

@@ -12,6 +12,7 @@ import dev.usher.seats.booking.VoucherStatus;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.LedgerRecord.Type;
 import java.io.IOException;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -75,8 +76,16 @@ class WorkloadTest {
   void everyTimedCallIsAnsweredWithWhatTheSaleHasLeft() throws IOException {
     play(8);
 
-    var timings = new ReportBench(replica).measure(7);
+    var bench = new ReportBench(replica);
+    var timings = bench.measure(7);
+    int events = replica.host().view().events().size();
+    var changes = bench.measureChanges(OrganizerChanges.Size.USUAL);
 
+    assertThat(changes)
+        .filteredOn(timing -> List.of("create a run", "rename the row").contains(timing.what()))
+        .extracting(ReportBench.Timing::rows)
+        .containsExactly(30, 30);
+    assertThat(replica.host().view().events()).hasSize(events);
     assertThat(timings).extracting(ReportBench.Timing::what).contains("a subscription");
     assertThat(timings)
         .filteredOn(timing -> timing.rows() == 0)
