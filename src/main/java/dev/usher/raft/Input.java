@@ -76,6 +76,12 @@ public sealed interface Input {
    */
   record ShortenRestart() implements Input {}
 
+  /**
+   * Frees the memory of applied entries, with a snapshot if they are worth one. The node sends it
+   * when its heap is full.
+   */
+  record ReleaseLog() implements Input {}
+
   // ---- nodes ----
 
   /**

@@ -6,7 +6,7 @@ package dev.usher.raft;
  * @param wallMs its wall clock, milliseconds since 1970; 0 if unknown
  * @param isDiskFull it takes no new entries, and should not lead while another node can
  * @param isBehind it takes no new entries until its state machine has applied more committed
- *     entries
+ *     entries, or until a snapshot has compacted its log
  * @param logTimeMs log time as far as it knows it; 0 if unknown
  */
 public record NodeCondition(long wallMs, boolean isDiskFull, boolean isBehind, long logTimeMs) {

@@ -78,7 +78,7 @@ public sealed interface Output {
 
   enum RejectReason {
     NOT_LEADER,
-    /** Too many proposals or bytes are in flight. */
+    /** Too many proposals or bytes are in flight, or the log waits for a snapshot. */
     OVERLOADED,
     /** Too few voters have space on their disks. */
     DISK_FULL,

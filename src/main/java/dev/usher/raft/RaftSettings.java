@@ -40,16 +40,23 @@ public record RaftSettings(
    * @param intervalBytes take a snapshot after this much applied log (payload plus 64 bytes per
    *     entry); {@code Long.MAX_VALUE} for snapshots on request only
    * @param trailingEntries entries before a snapshot that stay in memory for slow followers
+   * @param trailingBytes the same limit in bytes, counted like {@code intervalBytes}
    * @param chunkBytes snapshot data in one message, at most 128 KiB
    */
-  public record SnapshotSettings(long intervalBytes, int trailingEntries, int chunkBytes) {
+  public record SnapshotSettings(
+      long intervalBytes, int trailingEntries, long trailingBytes, int chunkBytes) {
     public static final int MAX_CHUNK_BYTES = 128 << 10;
+
+    /** The limit for the trailing entries of all groups of a node together. */
+    public static final long MAX_TRAILING_BYTES = 32L << 20;
+
     public static final SnapshotSettings ON_REQUEST =
         new SnapshotSettings(Long.MAX_VALUE, 4096, MAX_CHUNK_BYTES);
 
     public SnapshotSettings {
       if (intervalBytes < 1
           || trailingEntries < 0
+          || trailingBytes < 0
           || chunkBytes < 1
           || chunkBytes > MAX_CHUNK_BYTES) {
         throw new IllegalArgumentException(
@@ -57,12 +64,25 @@ public record RaftSettings(
                 + intervalBytes
                 + " (at least 1) trailingEntries="
                 + trailingEntries
+                + " (at least 0) trailingBytes="
+                + trailingBytes
                 + " (at least 0) chunkBytes="
                 + chunkBytes
                 + " (1 to "
                 + MAX_CHUNK_BYTES
                 + ")");
       }
+    }
+
+    /** Keeps trailing entries of at most {@link #MAX_TRAILING_BYTES}. */
+    public SnapshotSettings(long intervalBytes, int trailingEntries, int chunkBytes) {
+      this(intervalBytes, trailingEntries, MAX_TRAILING_BYTES, chunkBytes);
+    }
+
+    /** Returns the settings for one of a node's groups, which share the trailing bytes equally. */
+    public SnapshotSettings sharedBy(int groups) {
+      return new SnapshotSettings(
+          intervalBytes, trailingEntries, trailingBytes / groups, chunkBytes);
     }
   }
 

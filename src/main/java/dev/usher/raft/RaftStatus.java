@@ -6,7 +6,7 @@ import java.util.Optional;
  * The state of one group as one node sees it.
  *
  * @param shouldLead false if another node should lead: this one's disk is full, hung or failed, its
- *     log is damaged, its state machine lags, or it is not a voter
+ *     log is damaged or cannot be compacted, its state machine lags, or it is not a voter
  */
 public record RaftStatus(
     Role role,

@@ -115,6 +115,9 @@ final class SimulatedFaults {
 
   private boolean snapshot(SimulatedNode node) {
     sim.step(node, new Input.TakeSnapshot());
+    if (node.up && sim.nowUs % 4 == 0) {
+      sim.step(node, new Input.ReleaseLog());
+    }
     return false; // counted when it succeeds
   }
 

@@ -207,7 +207,8 @@ final class SimulatedNode {
 
   /** What this node tells with its responses, and with its requests as the leader. */
   NodeCondition condition(long timeUs) {
-    return new NodeCondition(now(timeUs).wallMs(), disk.isFull, false, engine.logTimeMs());
+    return new NodeCondition(
+        now(timeUs).wallMs(), disk.isFull, engine.core().isLogFull(), engine.logTimeMs());
   }
 
   /** True if this leader must advance log time, because a hold has ended. As in RaftActor. */

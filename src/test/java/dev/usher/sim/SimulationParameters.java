@@ -52,28 +52,42 @@ record SimulationParameters(
     }
     BASIC_WEIGHTS.forEach((kind, weight) -> weights.merge(kind, weight, Integer::sum));
     return new SimulationParameters(
-        sizes[random.nextInt(sizes.length)],
-        random.nextInt(3),
-        new Net(
-            random.nextBoolean() ? 0 : random.nextDouble(0.3),
-            random.nextBoolean() ? 0 : random.nextDouble(0.5),
-            between(random, 100, 30_000),
-            random.nextBoolean() ? 0 : random.nextDouble(0.3)),
-        between(random, 50, 20_000),
-        random.nextDouble(0.05),
-        (long) between(random, 100_000, 2_000_000),
-        weights,
-        new Load(random.nextInt(1, 8), (long) between(random, 500, 50_000), random.nextDouble(0.8)),
-        new Limits(
-            random.nextInt(2, 200),
-            random.nextInt(1, 50),
-            random.nextInt(1, 2000),
-            random.nextInt(1, 10)),
+            sizes[random.nextInt(sizes.length)],
+            random.nextInt(3),
+            new Net(
+                random.nextBoolean() ? 0 : random.nextDouble(0.3),
+                random.nextBoolean() ? 0 : random.nextDouble(0.5),
+                between(random, 100, 30_000),
+                random.nextBoolean() ? 0 : random.nextDouble(0.3)),
+            between(random, 50, 20_000),
+            random.nextDouble(0.05),
+            (long) between(random, 100_000, 2_000_000),
+            weights,
+            new Load(
+                random.nextInt(1, 8), (long) between(random, 500, 50_000), random.nextDouble(0.8)),
+            new Limits(
+                random.nextInt(2, 200),
+                random.nextInt(1, 50),
+                random.nextInt(1, 2000),
+                random.nextInt(1, 10)),
+            new RaftSettings.SnapshotSettings(
+                random.nextInt(4) == 0 ? Long.MAX_VALUE : (long) between(random, 200, 100_000),
+                random.nextInt(100),
+                random.nextInt(100, 3000)),
+            random.nextLong(3_000_000, 8_000_000))
+        .withTrailingBytes();
+  }
+
+  /**
+   * Limits the trailing entries in bytes in half of the runs. The limit comes from a number that is
+   * drawn anyway, since one more draw would change the runs of all seeds that tests name.
+   */
+  private SimulationParameters withTrailingBytes() {
+    long bytes = faultyUs % 2 == 0 ? snapshots.trailingBytes() : faultyUs % 4000;
+    var limited =
         new RaftSettings.SnapshotSettings(
-            random.nextInt(4) == 0 ? Long.MAX_VALUE : (long) between(random, 200, 100_000),
-            random.nextInt(100),
-            random.nextInt(100, 3000)),
-        random.nextLong(3_000_000, 8_000_000));
+            snapshots.intervalBytes(), snapshots.trailingEntries(), bytes, snapshots.chunkBytes());
+    return with(nodes, spares, net, drift, faultWeights, limited);
   }
 
   /** Without the features that src/test/tla does not specify. */
@@ -102,7 +116,10 @@ record SimulationParameters(
     RaftSettings.SnapshotSettings fewer =
         kind == FaultKind.SNAPSHOT
             ? new RaftSettings.SnapshotSettings(
-                Long.MAX_VALUE, snapshots.trailingEntries(), snapshots.chunkBytes())
+                Long.MAX_VALUE,
+                snapshots.trailingEntries(),
+                snapshots.trailingBytes(),
+                snapshots.chunkBytes())
             : snapshots;
     return with(nodes, spares, calmer, kind == FaultKind.DRIFT ? 0 : drift, less, fewer);
   }

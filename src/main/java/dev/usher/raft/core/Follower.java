@@ -89,7 +89,7 @@ final class Follower extends RoleState {
         heardLeader(from);
         if (append.entries().isEmpty()) {
           state.logRepair.heartbeat(from);
-        } else if (!state.takesEntries(state.self())) {
+        } else if (!state.takesEntries(state.self()) || state.snapshotter.isLogFull()) {
           return;
         }
         appendHandler.append(from, append);

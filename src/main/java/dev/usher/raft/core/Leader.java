@@ -29,8 +29,11 @@ final class Leader extends RoleState {
   private final Replicator replicator;
   private final ReadIndex reads;
   private final LeadershipTransfer transfer;
-  private final ProposalLimit proposalLimit;
   private final Reconfiguration reconfiguration;
+
+  /** The index of this term's no-op. */
+  private final long noOpIndex;
+
   private long heartbeatDueMs;
 
   /** The last write that another voter had on disk before this node, and after how long. */
@@ -44,7 +47,7 @@ final class Leader extends RoleState {
     reads = new ReadIndex(state, replicator);
     transfer = new LeadershipTransfer(state, replicator);
     reconfiguration = new Reconfiguration(this, replicator);
-    proposalLimit = new ProposalLimit(state);
+    noOpIndex = state.log.lastIndex() + 1;
   }
 
   @Override
@@ -89,7 +92,7 @@ final class Leader extends RoleState {
     replicator.heartbeat();
     replicator.resendChunks();
     transfer.sendTimeoutNow();
-    transfer.startIfDiskFull();
+    transfer.startIfFull();
     reconfiguration.recordDirectories(transfer.isPending());
   }
 
@@ -139,12 +142,26 @@ final class Leader extends RoleState {
       reject(proposal, Output.RejectReason.DISK_FULL);
     } else if (transfer.isPending() || state.isDiskFull(state.self())) {
       reject(proposal, Output.RejectReason.TRANSFERRING);
-    } else if (!proposalLimit.accepts(proposal.payload())) {
+    } else if (state.snapshotter.isLogFull() || !fitsInFlight(proposal.payload())) {
       reject(proposal, Output.RejectReason.OVERLOADED);
     } else {
       LogEntry entry = append(LogEntry.Kind.COMMAND, proposal.payload());
       state.emit(new Output.ProposalAccepted(proposal.proposalId(), entry.term(), entry.index()));
     }
+  }
+
+  /**
+   * The count is that of this term's uncommitted proposals. The bytes also include uncommitted
+   * entries of earlier terms, and committed entries that this node's disk has not confirmed. The
+   * only uncommitted proposal may have any size.
+   */
+  private boolean fitsInFlight(Bytes payload) {
+    RaftLog log = state.log;
+    long entries = log.lastIndex() - Math.max(state.commitIndex(), noOpIndex);
+    long settled = Math.min(state.knownCommitIndex(), state.durability.durableIndex());
+    long bytes = log.bytes(Math.max(settled, log.baseIndex()) + 1, log.lastIndex());
+    return entries < state.settings.maxInFlightProposals()
+        && bytes + (entries == 0 ? 0 : payload.size()) <= state.settings.maxInFlightBytes();
   }
 
   private void reject(Input.Propose proposal, Output.RejectReason reason) {
@@ -157,7 +174,6 @@ final class Leader extends RoleState {
     LogEntry entry =
         new LogEntry(state.term(), log.lastIndex() + 1, state.logClock.timeMs(), kind, payload);
     state.append(entry);
-    proposalLimit.accepted(payload);
     return entry;
   }
 
@@ -225,7 +241,6 @@ final class Leader extends RoleState {
     long reached = replicator.quorumMatch();
     if (reached > state.commitIndex() && state.log.term(reached) == state.term()) {
       state.commitTo(reached);
-      proposalLimit.committed();
       reads.committedInTerm();
       reconfiguration.committed();
     }
@@ -317,47 +332,6 @@ final class Leader extends RoleState {
     return follower == null ? null : follower.sender();
   }
 
-  /** Limits the proposals that this leader has accepted and not committed yet. */
-  private static final class ProposalLimit {
-    private final RaftState state;
-
-    /** The index of the term's no-op. Only later entries count. */
-    private final long noOpIndex;
-
-    private long countedIndex;
-    private long bytes;
-
-    ProposalLimit(RaftState state) {
-      this.state = state;
-      noOpIndex = state.log.lastIndex() + 1;
-      countedIndex = noOpIndex;
-    }
-
-    /** A proposal of any size is accepted if no other is in flight. */
-    boolean accepts(Bytes payload) {
-      long entries = state.log.lastIndex() - Math.max(state.commitIndex(), noOpIndex);
-      if (entries == 0) {
-        return true;
-      }
-      return entries < state.settings.maxInFlightProposals()
-          && bytes + payload.size() <= state.settings.maxInFlightBytes();
-    }
-
-    void accepted(Bytes payload) {
-      bytes += payload.size();
-    }
-
-    /** The commit index advanced. */
-    void committed() {
-      while (countedIndex < state.commitIndex()) {
-        countedIndex++;
-        bytes -= state.log.get(countedIndex).payload().size();
-      }
-      Invariant.check(
-          bytes >= 0, "bytes in flight are not negative (bytes, counted)", bytes, countedIndex);
-    }
-  }
-
   /**
    * Leadership transfer (thesis §3.10). Proposals are rejected until the target has the whole log;
    * then it gets a TimeoutNow. If it does not take over within an election timeout, this node
@@ -403,16 +377,18 @@ final class Leader extends RoleState {
     }
 
     /**
-     * Hands over to a voter whose disk has space, as soon as one has the whole log. Meanwhile this
-     * node accepts no proposals, so that a voter soon catches up.
+     * Hands over if this node's disk is full, or its log is full and no snapshot can be written.
+     * The successor must have room and the whole log. Meanwhile this node accepts no proposals, so
+     * that a voter soon catches up.
      */
-    void startIfDiskFull() {
-      if (target != null || !state.isDiskFull(state.self())) {
+    void startIfFull() {
+      boolean isDiskFull = state.isDiskFull(state.self());
+      if (target != null || !(isDiskFull || state.snapshotter.isStuck())) {
         return;
       }
       FollowerProgress successor = bestFollower();
       if (successor != null
-          && !state.isDiskFull(successor.peer)
+          && (isDiskFull ? !state.isDiskFull(successor.peer) : state.takesEntries(successor.peer))
           && successor.match() == state.log.lastIndex()
           && replicator.isResponsive(successor)) {
         start(Optional.of(successor.peer));

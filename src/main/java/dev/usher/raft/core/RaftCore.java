@@ -149,6 +149,11 @@ public final class RaftCore {
     return Optional.ofNullable(state.snapshotter.current());
   }
 
+  /** True while this node accepts no entries, because its log must be compacted first. */
+  public boolean isLogFull() {
+    return state.snapshotter.isLogFull();
+  }
+
   public boolean isTakingSnapshot() {
     return state.snapshotter.isTaking();
   }
@@ -185,6 +190,7 @@ public final class RaftCore {
       }
       case Input.TakeSnapshot ignored -> state.snapshotter.request();
       case Input.ShortenRestart ignored -> state.snapshotter.shortenRestart();
+      case Input.ReleaseLog ignored -> state.snapshotter.releaseLog();
       case Input.SnapshotTaken taken -> state.snapshotter.taken(taken.snapshot());
       case Input.SnapshotFailed ignored -> state.snapshotter.takeFailed();
       case Input.ChunkRead chunk -> state.role().chunkRead(chunk);

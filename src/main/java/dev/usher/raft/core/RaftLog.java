@@ -25,11 +25,20 @@ import java.util.List;
  * </ul>
  */
 final class RaftLog {
+  /** Approximate size of an entry without its payload. */
+  static final int ENTRY_OVERHEAD_BYTES = 64;
+
   private long baseIndex;
   private long baseTerm;
   private long baseTimeMs;
   private LogEntry[] entries;
   private int size;
+
+  /**
+   * Running totals of the payloads, so that the size of a range needs no scan. Element 0 is the
+   * total up to the base, and element n the total up to the n-th entry.
+   */
+  private long[] totalBytes;
 
   RaftLog(List<LogEntry> recovered) {
     this(0, 0, 0, recovered);
@@ -40,6 +49,7 @@ final class RaftLog {
     this.baseTerm = baseTerm;
     this.baseTimeMs = baseTimeMs;
     entries = new LogEntry[Math.max(16, recovered.size() * 2)];
+    totalBytes = new long[entries.length + 1];
     for (LogEntry entry : recovered) {
       append(entry);
     }
@@ -118,7 +128,9 @@ final class RaftLog {
         lastTimeMs());
     if (size == entries.length) {
       entries = Arrays.copyOf(entries, size * 2);
+      totalBytes = Arrays.copyOf(totalBytes, entries.length + 1);
     }
+    totalBytes[size + 1] = totalBytes[size] + entry.payload().size();
     entries[size++] = entry;
   }
 
@@ -144,6 +156,7 @@ final class RaftLog {
     LogEntry[] kept = new LogEntry[Math.max(16, left * 2)];
     System.arraycopy(entries, size - left, kept, 0, left);
     entries = kept;
+    totalBytes = Arrays.copyOfRange(totalBytes, size - left, size - left + kept.length + 1);
     size = left;
     baseIndex = index;
     baseTerm = last.term();
@@ -153,6 +166,7 @@ final class RaftLog {
   /** Removes all entries. The log continues after the snapshot (§7). */
   void resetTo(SnapshotMeta snapshot) {
     entries = new LogEntry[16];
+    totalBytes = new long[entries.length + 1];
     size = 0;
     baseIndex = snapshot.lastIndex();
     baseTerm = snapshot.lastTerm();
@@ -205,11 +219,20 @@ final class RaftLog {
 
   /** The size of the payloads from {@code from} to {@code to}, both inclusive. */
   long bytes(long from, long to) {
-    long sum = 0;
-    for (long index = from; index <= to; index++) {
-      sum += get(index).payload().size();
+    if (from > to) {
+      return 0;
     }
-    return sum;
+    Invariant.check(
+        from > baseIndex && to <= lastIndex(),
+        "sizes are of ranges within the log (from, to)",
+        from,
+        to);
+    return totalBytes[slot(to) + 1] - totalBytes[slot(from)];
+  }
+
+  /** The approximate memory of the entries after index {@code after}, up to {@code to}. */
+  long memoryBytes(long after, long to) {
+    return bytes(after + 1, to) + (to - after) * ENTRY_OVERHEAD_BYTES;
   }
 
   private int slot(long index) {

@@ -328,7 +328,7 @@ final class RaftState {
 
   /** True if this node could lead, but would keep callers waiting. */
   boolean prefersOtherLeader() {
-    return isLagging || isDiskFull(self());
+    return isLagging || isDiskFull(self()) || snapshotter.isStuck();
   }
 
   // ---- log ----
@@ -375,7 +375,7 @@ final class RaftState {
       long end = Math.min(limit, appliedIndex + MAX_APPLY_ENTRIES);
       List<LogEntry> entries = log.slice(appliedIndex + 1, end);
       emit(new Output.Apply(entries));
-      snapshotter.applied(entries);
+      snapshotter.applied(appliedIndex, end);
       appliedIndex = end;
     }
   }

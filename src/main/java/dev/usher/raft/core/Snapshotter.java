@@ -2,10 +2,10 @@ package dev.usher.raft.core;
 
 import dev.usher.raft.Bytes;
 import dev.usher.raft.Input;
-import dev.usher.raft.LogEntry;
 import dev.usher.raft.Message;
 import dev.usher.raft.NodeId;
 import dev.usher.raft.Output;
+import dev.usher.raft.RaftSettings;
 import dev.usher.raft.RaftStatus;
 import dev.usher.raft.SnapshotMeta;
 import java.util.List;
@@ -20,11 +20,13 @@ import org.jspecify.annotations.Nullable;
  * during an install, and one that was started before it is discarded.
  */
 final class Snapshotter {
-  /** Approximate size of an entry without its payload. */
-  private static final int ENTRY_OVERHEAD_BYTES = 64;
-
   /** A transfer delays the next snapshot until the log has grown to this many intervals. */
   private static final int MAX_DELAYED_INTERVALS = 2;
+
+  /**
+   * While a delayed snapshot is written, the log may grow by this many times the bytes in flight.
+   */
+  private static final int MAX_WINDOWS_WHILE_TAKING = 4;
 
   /** Pause after a snapshot that failed or had to replace a damaged one. */
   private static final long RETRY_DELAY_MS = 10_000;
@@ -41,17 +43,17 @@ final class Snapshotter {
   private boolean taking;
   private boolean requested;
 
+  /** The last attempt to take a snapshot has failed. */
+  private boolean hasFailed;
+
+  /** The snapshot that is being taken keeps no trailing entries, because memory is short. */
+  private boolean isReleasing;
+
   /** The file of {@link #current} cannot be read. */
   private boolean damaged;
 
   private long notBeforeMs;
   private long bytesSinceLast;
-
-  /**
-   * The applied log after the latest snapshot. Unlike {@link #bytesSinceLast}, it has no head
-   * start.
-   */
-  private long bytesToReplay;
 
   Snapshotter(RaftState state, @Nullable SnapshotMeta recovered) {
     this.state = state;
@@ -91,11 +93,30 @@ final class Snapshotter {
     return taking;
   }
 
-  void applied(List<LogEntry> entries) {
-    for (LogEntry entry : entries) {
-      bytesSinceLast += entry.payload().size() + ENTRY_OVERHEAD_BYTES;
-      bytesToReplay += entry.payload().size() + ENTRY_OVERHEAD_BYTES;
-    }
+  /**
+   * True if the log has outgrown its limit, so that this node accepts no entries until it has a new
+   * snapshot. Only committed entries count, because this node can compact them without help.
+   * Uncommitted entries could need one more entry, a new leader's no-op, to be committed.
+   */
+  boolean isLogFull() {
+    long beyondWindows =
+        state.log.memoryBytes(coveredIndex(), state.commitIndex())
+            - MAX_WINDOWS_WHILE_TAKING * state.settings.maxInFlightBytes();
+    return beyondWindows / MAX_DELAYED_INTERVALS >= state.settings.snapshots().intervalBytes();
+  }
+
+  /** True if the log is full, and may stay so because this node cannot write a snapshot. */
+  boolean isStuck() {
+    return hasFailed && isLogFull();
+  }
+
+  private long coveredIndex() {
+    return current == null ? 0 : current.lastIndex();
+  }
+
+  /** The entries after index {@code after}, up to {@code to}, were applied. */
+  void applied(long after, long to) {
+    bytesSinceLast += state.log.memoryBytes(after, to);
   }
 
   // ---- taking a snapshot ----
@@ -107,12 +128,27 @@ final class Snapshotter {
 
   /** Starts a snapshot if writing it costs less than the replay that it saves. */
   void shortenRestart() {
+    if (!state.role().isSendingSnapshot()) {
+      startIfWorthIt();
+    }
+  }
+
+  /**
+   * Frees memory: removes the trailing entries, and starts a snapshot that keeps none. A short log
+   * stays, so that a node whose heap remains full does not write its state again and again.
+   */
+  void releaseLog() {
+    state.log.compactTo(coveredIndex());
+    startIfWorthIt();
+    isReleasing = taking;
+  }
+
+  private void startIfWorthIt() {
     long worthBytes =
         Math.max(MIN_SAVED_BYTES, current == null ? 0 : current.bytes() / REPLAY_COST);
-    if (bytesToReplay >= worthBytes
-        && !taking
+    if (!taking
         && !isInstalling()
-        && !state.role().isSendingSnapshot()) {
+        && state.log.memoryBytes(coveredIndex(), state.appliedIndex()) >= worthBytes) {
       start();
       // All nodes of a quiet cluster do this at the same entry, so they need their distance again.
       bytesSinceLast = headStartBytes(null);
@@ -130,7 +166,8 @@ final class Snapshotter {
 
   /** Called at the end of every step, after {@link RaftState#applyCommitted}. */
   void startIfDue() {
-    boolean due = requested || bytesSinceLast >= state.settings.snapshots().intervalBytes();
+    boolean due =
+        requested || bytesSinceLast >= state.settings.snapshots().intervalBytes() || isLogFull();
     if (!due
         || taking
         || isInstalling()
@@ -140,7 +177,7 @@ final class Snapshotter {
     }
     requested = false;
     long index = state.appliedIndex();
-    long covered = current == null ? 0 : current.lastIndex();
+    long covered = coveredIndex();
     if (index < covered || (index == covered && !damaged)) {
       return;
     }
@@ -150,9 +187,9 @@ final class Snapshotter {
   private void start() {
     long index = state.appliedIndex();
     taking = true;
+    isReleasing = false;
     notBeforeMs = damaged ? state.timeoutClockMs() + RETRY_DELAY_MS : 0;
     bytesSinceLast = 0;
-    bytesToReplay = 0;
     state.emit(
         new Output.StartSnapshot(
             index, state.log.term(index), state.log.timeMs(index), state.configurations.at(index)));
@@ -164,13 +201,15 @@ final class Snapshotter {
    */
   private boolean isDelayedByTransfer() {
     return !requested
+        && !isLogFull()
         && state.role().isSendingSnapshot()
         && bytesSinceLast / MAX_DELAYED_INTERVALS < state.settings.snapshots().intervalBytes();
   }
 
-  /** Tries again after a while: the log keeps growing until then. */
+  /** Tries again after a while. The log grows meanwhile, until it is full. */
   void takeFailed() {
     taking = false;
+    hasFailed = true;
     requested = true;
     notBeforeMs = state.timeoutClockMs() + RETRY_DELAY_MS;
   }
@@ -178,7 +217,7 @@ final class Snapshotter {
   /** The snapshot is durable. Compacts the log, but keeps some entries for slow followers. */
   void taken(SnapshotMeta snapshot) {
     taking = false;
-    long covered = current == null ? 0 : current.lastIndex();
+    long covered = coveredIndex();
     if (snapshot.lastIndex() < covered || isInstalling()) {
       // A replacement has the same file name as the current snapshot, so it must stay.
       if (snapshot.lastIndex() != covered) {
@@ -233,7 +272,6 @@ final class Snapshotter {
     compactTo(snapshot);
     state.resetTo(snapshot);
     bytesSinceLast = headStartBytes(state.role().leader());
-    bytesToReplay = 0;
     return true;
   }
 
@@ -246,9 +284,21 @@ final class Snapshotter {
   private void compactTo(SnapshotMeta snapshot) {
     current = snapshot;
     damaged = false;
-    state.log.compactTo(snapshot.lastIndex() - state.settings.snapshots().trailingEntries());
+    hasFailed = false;
+    state.log.compactTo(isReleasing ? snapshot.lastIndex() : baseOfTrailingEntries(snapshot));
     state.configurations.resetTo(snapshot);
     state.durability.compacted(snapshot);
+  }
+
+  /** The index after which the snapshot's last entries are within both limits, count and bytes. */
+  private long baseOfTrailingEntries(SnapshotMeta snapshot) {
+    RaftSettings.SnapshotSettings limits = state.settings.snapshots();
+    long last = snapshot.lastIndex();
+    long base = Math.max(state.log.baseIndex(), last - limits.trailingEntries());
+    while (state.log.memoryBytes(base, last) > limits.trailingBytes()) {
+      base++;
+    }
+    return base;
   }
 
   /**
