@@ -33,7 +33,11 @@ public interface Replica<V> {
    */
   <R> CompletionStage<R> read(Function<V, R> query, Duration timeout);
 
-  /** Reads this node's state, which may lag behind the leader's. Needs no quorum. */
+  /**
+   * Reads this node's state, which may lag behind the leader's. Needs no quorum.
+   *
+   * @return fails with {@link GroupUnavailableException} when too many of these reads wait
+   */
   <R> CompletionStage<R> readStale(Function<V, R> query);
 
   /**

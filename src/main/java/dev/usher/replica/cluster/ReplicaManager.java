@@ -52,6 +52,7 @@ import org.jspecify.annotations.Nullable;
 /** Hosts all groups of one node and answers requests about them, here or through the peers. */
 final class ReplicaManager {
   private static final Duration STATUS_TIMEOUT = Duration.ofMillis(500);
+  private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(2);
 
   private final ReplicaSettings settings;
   private final KnownNodes knownNodes;
@@ -90,7 +91,10 @@ final class ReplicaManager {
     this.frames = new FrameRouter(this, transport, forwarder);
     NodeContext node =
         new NodeContext(
-            settings.raft().withDirectory(directoryId),
+            settings
+                .raft()
+                .withDirectory(directoryId)
+                .withSnapshots(settings.raft().snapshots().sharedBy(specs.size())),
             storage,
             LogWriterActor.start(context, storage.log(), settings.diskTimeout(), onFatal),
             new NodeContext.Peers(knownNodes, transport, forwarder),
@@ -254,6 +258,14 @@ final class ReplicaManager {
       all.add(done);
     }
     return CompletableFuture.allOf(all.toArray(CompletableFuture[]::new));
+  }
+
+  /** See {@link ReplicaNode#releaseMemory}. */
+  CompletableFuture<Void> releaseMemory() {
+    return CompletableFuture.allOf(
+        groups.values().stream()
+            .map(group -> group.releaseMemory(RELEASE_TIMEOUT))
+            .toArray(CompletableFuture[]::new));
   }
 
   /** The groups that this node leads. */

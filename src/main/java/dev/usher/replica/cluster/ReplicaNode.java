@@ -328,6 +328,14 @@ public final class ReplicaNode implements ClusterControl {
     return replicas.shortenRestart();
   }
 
+  /**
+   * Has each group free its applied log, and what has expired since its last entry. Does not block.
+   * The stage of the latest call completes when the snapshots for that are durable or have failed.
+   */
+  public CompletionStage<Void> releaseMemory() {
+    return replicas.releaseMemory();
+  }
+
   /** Memory that each group needs for the results of earlier requests. */
   public SortedMap<GroupId, Long> requestTableBytes() {
     return replicas.requestTableBytes();

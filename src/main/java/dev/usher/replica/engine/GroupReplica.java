@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -39,6 +40,7 @@ public final class GroupReplica<V> implements Replica<V> {
    * @param progress of the state machine
    * @param callbacks completes the callers' futures
    * @param maxInFlight limit for proposals, and separately for reads
+   * @param maxProposalBytes limit for the commands of all proposals. One command may exceed it
    */
   record Dependencies(
       GroupId group,
@@ -48,7 +50,8 @@ public final class GroupReplica<V> implements Replica<V> {
       ActorRef<StateMachineActor.Command> stateMachine,
       Supplier<StateMachineActor.AppliedProgress> progress,
       Executor callbacks,
-      int maxInFlight) {}
+      int maxInFlight,
+      long maxProposalBytes) {}
 
   /**
    * The leader of a group as far as this node knows.
@@ -64,11 +67,16 @@ public final class GroupReplica<V> implements Replica<V> {
 
   private static final Duration MAX_TIMEOUT = Duration.ofDays(1);
 
+  /** Stale reads have no deadline, so they would pile up while the state machine is blocked. */
+  static final int MAX_STALE_READS = 1 << 16;
+
   private final Dependencies dependencies;
   private final CompletableFuture<Actors> actors = new CompletableFuture<>();
   private final Set<ReplicaCall> pendingCalls = ConcurrentHashMap.newKeySet();
   private final AtomicInteger proposals = new AtomicInteger();
+  private final AtomicLong proposalBytes = new AtomicLong();
   private final AtomicInteger reads = new AtomicInteger();
+  private final AtomicInteger staleReads = new AtomicInteger();
   private volatile KnownLeader knownLeader = KnownLeader.UNKNOWN;
   private @Nullable CompletableFuture<Boolean> caughtUp;
 
@@ -143,8 +151,11 @@ public final class GroupReplica<V> implements Replica<V> {
 
   private CompletionStage<ProposalOutcome> startProposal(
       Proposal proposal, Duration timeout, @Nullable LogLine line) {
-    if (proposals.incrementAndGet() > dependencies.maxInFlight()) {
-      proposals.decrementAndGet();
+    int bytes = proposal.command().size();
+    long bytesBefore = proposalBytes.getAndAdd(bytes);
+    if (proposals.incrementAndGet() > dependencies.maxInFlight()
+        || bytesBefore >= dependencies.maxProposalBytes()) {
+      proposalEnded(bytes);
       return CompletableFuture.completedFuture(
           new ProposalOutcome.Rejected(ProposalOutcome.Reason.OVERLOADED));
     }
@@ -157,9 +168,14 @@ public final class GroupReplica<V> implements Replica<V> {
             ? call.outcome()
             : call.outcome().thenApply(outcome -> logEntry(line, call, outcome)),
         () -> {
-          proposals.decrementAndGet();
+          proposalEnded(bytes);
           cancelForward(call);
         });
+  }
+
+  private void proposalEnded(int bytes) {
+    proposals.decrementAndGet();
+    proposalBytes.addAndGet(-bytes);
   }
 
   /** The term is that of the leader that answered. A repeated request has its first index. */
@@ -193,7 +209,18 @@ public final class GroupReplica<V> implements Replica<V> {
   }
 
   private <R> CompletionStage<R> startStaleRead(Function<V, R> query) {
-    ReadCall<V, R> call = readCall(query, Long.MAX_VALUE);
+    if (staleReads.incrementAndGet() > MAX_STALE_READS) {
+      staleReads.decrementAndGet();
+      return CompletableFuture.failedFuture(
+          GroupUnavailableException.overloaded(dependencies.group()));
+    }
+    ReadCall<V, R> call =
+        readCall(
+            view -> {
+              staleReads.decrementAndGet();
+              return query.apply(view);
+            },
+            Long.MAX_VALUE);
     dependencies.stateMachine().tell(new StateMachineActor.Read(0, call));
     return call.result();
   }

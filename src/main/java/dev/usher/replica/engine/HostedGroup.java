@@ -8,6 +8,7 @@ import dev.usher.raft.log.SnapshotReader;
 import dev.usher.raft.log.SnapshotStore;
 import dev.usher.raft.log.UnsupportedFormatException;
 import dev.usher.replica.GroupUnavailableException;
+import dev.usher.replica.Proposal;
 import dev.usher.replica.statemachine.SnapshotContent;
 import dev.usher.replica.statemachine.StateExport;
 import dev.usher.replica.statemachine.StateMachineHost;
@@ -64,7 +65,8 @@ public record HostedGroup<V>(
                 stateMachine,
                 progress::get,
                 environment.callbacks(),
-                settings.maxInFlightProposals()));
+                settings.maxInFlightProposals(),
+                2 * settings.maxInFlightBytes()));
     ActorRef<RaftActor.Command> raft =
         context.spawn(
             RaftActor.create(
@@ -136,6 +138,19 @@ public record HostedGroup<V>(
                   Optional.empty(), timeout.toMillis(), TimeUnit.MILLISECONDS);
             })
         .thenApply(state -> state.orElseThrow(() -> new GroupUnavailableException(spec.id())));
+  }
+
+  /**
+   * Frees the memory that only further entries would free: the applied log, and whatever expires
+   * with log time, such as the results of earlier requests.
+   *
+   * @param timeout for the empty entry that advances log time. The log is released without it too
+   */
+  public CompletableFuture<Void> releaseMemory(Duration timeout) {
+    var released = new CompletableFuture<Void>();
+    raft.tell(new RaftActor.ReleaseLog(() -> released.complete(null)));
+    return CompletableFuture.allOf(
+        released, replica.propose(Proposal.idempotent(Bytes.EMPTY), timeout).toCompletableFuture());
   }
 
   /** The digest of the state right after this entry; empty if a later one is applied already. */

@@ -22,9 +22,11 @@ import dev.usher.replica.peer.ProposalAttemptResult;
 import dev.usher.replica.statemachine.EnvelopeCodec;
 import dev.usher.replica.statemachine.StateExport;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -60,6 +62,7 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
           GetStatus,
           Export,
           ShortenRestart,
+          ReleaseLog,
           EngineInput,
           LogWriterActor.Reply,
           StateMachineActor.Installed {}
@@ -118,6 +121,13 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
    */
   public record ShortenRestart(Runnable done) implements Command {}
 
+  /**
+   * {@linkplain Input.ReleaseLog Frees the memory} of applied entries.
+   *
+   * @param done runs once no snapshot is being taken. A later message replaces it.
+   */
+  record ReleaseLog(Runnable done) implements Command {}
+
   /** An input that is passed to the core unchanged. */
   public record EngineInput(Input input) implements Command {}
 
@@ -167,6 +177,7 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
   private long tickDueMs = Long.MAX_VALUE;
   private Output.@Nullable Persist lastCompaction;
   private Runnable afterSnapshot = NOTHING;
+  private Runnable afterRelease = NOTHING;
   private long nextId;
   private long timeAdvancedMs;
   private long versionCheckedMs;
@@ -178,6 +189,7 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
   private NodeCondition reported = NodeCondition.UNKNOWN;
 
   private boolean isLagging;
+  private boolean isLogFull;
   private boolean isBusy;
 
   private RaftActor(
@@ -242,10 +254,13 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
   }
 
   static Behavior<Command> create(Dependencies dependencies, RecoveredState recovered) {
+    // Pekko keeps this behavior as long as the actor runs, so it must not keep the recovered log.
+    var untilStart = new AtomicReference<@Nullable RecoveredState>(recovered);
     return Behaviors.setup(
         context -> {
           context.setLoggerName(RaftActor.class);
-          return new RaftActor(context, dependencies, recovered);
+          return new RaftActor(
+              context, dependencies, Objects.requireNonNull(untilStart.getAndSet(null)));
         });
   }
 
@@ -285,6 +300,10 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
         step(new Input.ShortenRestart());
         afterSnapshot = shorten.done();
       }
+      case ReleaseLog release -> {
+        step(new Input.ReleaseLog());
+        afterRelease = release.done();
+      }
       case EngineInput input -> step(input.input());
       case LogWriterActor.Persisted persisted -> {
         reportCondition();
@@ -322,11 +341,19 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
     }
   }
 
+  private void warnOfFullLog() {
+    if (core.isLogFull() && !isLogFull) {
+      LOG.warn("log full: group={}; accepting no entries until a snapshot is written", group);
+    }
+    isLogFull = core.isLogFull();
+  }
+
   private void tick() {
     tickDueMs = Long.MAX_VALUE;
     reportCondition();
     reportLag();
     reportLoad();
+    warnOfFullLog();
     long nowMs = step(new Input.Tick()).monotonicMs();
     publishClusterVersion();
     if (core.status().commitIndex() != publishedCommitIndex) {
@@ -336,6 +363,8 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
     if (!core.isTakingSnapshot() && lastCompaction == null) {
       afterSnapshot.run();
       afterSnapshot = NOTHING;
+      afterRelease.run();
+      afterRelease = NOTHING;
     }
     if (core.status().role() == RaftStatus.Role.LEADER) {
       leaderTick(nowMs);
@@ -410,7 +439,7 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
     return new NodeCondition(
         node.environment().clock().now().wallMs(),
         node.logWriter().isDiskFull().getAsBoolean(),
-        pendingProposals.isBehind(),
+        pendingProposals.isBehind() || core.isLogFull(),
         core.logTimeMs());
   }
 

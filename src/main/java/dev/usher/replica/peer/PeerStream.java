@@ -21,11 +21,14 @@ import org.jspecify.annotations.Nullable;
  * One connection to a peer. Keep-alives have a stream of frames, and each group has its own: HTTP/2
  * interleaves them, so the large entries of one group do not delay the heartbeats of another.
  * {@link #send} writes on the caller's thread; frames that the connection does not accept yet are
- * queued, and beyond {@link #MAX_QUEUED_FRAMES} the group's oldest are dropped. Safe for any
- * thread; never blocks.
+ * queued, and beyond {@link #MAX_QUEUED_FRAMES} or {@link #MAX_QUEUED_BYTES} the group's oldest are
+ * dropped. Safe for any thread; never blocks.
  */
 final class PeerStream {
   private static final int MAX_QUEUED_FRAMES = 2048;
+
+  /** More than a leader's window, or a node's forwarded proposals, with the default settings. */
+  static final long MAX_QUEUED_BYTES = 40L << 20;
 
   /** Bytes that the connection buffers for a group before its frames are queued here. */
   private static final int MAX_BUFFERED_BYTES = 1 << 20;
@@ -116,6 +119,7 @@ final class PeerStream {
   /** One stream of frames. Guarded by the {@link PeerStream}. */
   private final class Frames implements ClientResponseObserver<ExchangeRequest, ExchangeResponse> {
     private final ArrayDeque<ExchangeRequest> queue = new ArrayDeque<>();
+    private long queuedBytes;
     private @Nullable ClientCallStreamObserver<ExchangeRequest> call;
 
     void start() {
@@ -132,16 +136,24 @@ final class PeerStream {
         call.onNext(frame);
         return;
       }
-      if (queue.size() == MAX_QUEUED_FRAMES) {
-        queue.removeFirst();
+      queuedBytes += frame.getSerializedSize();
+      while (queue.size() == MAX_QUEUED_FRAMES
+          || (queuedBytes > MAX_QUEUED_BYTES && !queue.isEmpty())) {
+        removeOldest();
       }
       queue.addLast(frame);
+    }
+
+    private ExchangeRequest removeOldest() {
+      ExchangeRequest oldest = queue.removeFirst();
+      queuedBytes -= oldest.getSerializedSize();
+      return oldest;
     }
 
     private void flush() {
       synchronized (PeerStream.this) {
         while (!closed && call != null && call.isReady() && !queue.isEmpty()) {
-          call.onNext(queue.removeFirst());
+          call.onNext(removeOldest());
         }
       }
     }

@@ -36,6 +36,7 @@ class GroupReplicaTest {
   private static final NodeId PEER = new NodeId("node-2");
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
   private static final long ATTEMPT_TIMEOUT_MS = 1_000;
+  private static final int MAX_PROPOSAL_BYTES = 1 << 20;
   private static final ProposalOutcome DONE = new ProposalOutcome.Done(5, Bytes.EMPTY);
 
   private final TestPeerNetwork network = new TestPeerNetwork();
@@ -54,7 +55,8 @@ class GroupReplicaTest {
               stateMachine.getRef(),
               () -> new StateMachineActor.AppliedProgress(appliedIndex, 1, OptionalLong.empty()),
               Runnable::run,
-              2));
+              2,
+              MAX_PROPOSAL_BYTES));
   private final BehaviorTestKit<RetryActor.Command> retryActor =
       BehaviorTestKit.create(RetryActor.create(replica, this::now, ATTEMPT_TIMEOUT_MS));
 
@@ -248,6 +250,32 @@ class GroupReplicaTest {
 
     assertThat(result).isCompleted();
     assertThat(seen).containsExactly("line");
+  }
+
+  @Test
+  void theLargestProposalFitsAndOverloadsOthersUntilItIsAnswered() {
+    leaderIs(SELF, 1);
+    var largest = Proposal.idempotent(Bytes.wrap(new byte[Proposal.MAX_COMMAND_BYTES]));
+    assertThat(replica.propose(largest, TIMEOUT).toCompletableFuture()).isNotDone();
+
+    assertThat(propose("a"))
+        .isCompletedWithValue(new ProposalOutcome.Rejected(ProposalOutcome.Reason.OVERLOADED));
+    nextAttempt().reply().accept(new ProposalAttemptResult.Completed(DONE));
+    assertThat(propose("b")).isNotDone();
+  }
+
+  @Test
+  @SuppressWarnings("unchecked") // the replica reads only its own view
+  void oneStaleReadTooManyFailsUntilAnotherHasRun() {
+    for (int i = 0; i < GroupReplica.MAX_STALE_READS; i++) {
+      var unused = replica.readStale(List::size);
+    }
+    assertThat(replica.readStale(List::size).toCompletableFuture()).isCompletedExceptionally();
+
+    var oldest = ((StateMachineActor.Read) stateMachine.receiveMessage()).call();
+    ((ReplicaCall.ReadCall<List<String>, ?>) oldest).run(List.of());
+
+    assertThat(replica.readStale(List::size).toCompletableFuture()).isNotDone();
   }
 
   @Test

@@ -85,6 +85,24 @@ class PeerStreamTest {
   }
 
   @Test
+  void aQueueOfLargeFramesKeepsOnlyTheNewestThatFitItsBytes() throws Exception {
+    var envelope = Bytes.wrap(new byte[2 << 20]);
+    long fitting = PeerStream.MAX_QUEUED_BYTES / envelope.size();
+    long last = 5 * fitting;
+    for (long id = 0; id <= last; id++) {
+      stream.send(SYSTEM, PeerCodec.encode(new Frame.ForwardedProposal(SYSTEM, id, envelope)));
+    }
+    started.take().request(Integer.MAX_VALUE);
+
+    long count = 1;
+    while (received.take().getProposal().getId() != last) {
+      count++;
+    }
+    // The connection itself has accepted a few frames.
+    assertThat(count).isBetween(fitting - 1, fitting + 4);
+  }
+
+  @Test
   void aFrameDoesNotWaitForThoseOfAnotherGroup() throws Exception {
     for (long id = 0; id < 100; id++) {
       stream.send(SEATS, frame(SEATS, id));
