@@ -55,6 +55,10 @@ public final class DrainControl {
     return activeCalls.get();
   }
 
+  HeapPressureGuard heapLimit() {
+    return heapLimit;
+  }
+
   public boolean isOpen() {
     return state == State.OPEN;
   }
@@ -108,8 +112,8 @@ public final class DrainControl {
   private static ApiErrors.CallException heapFull() {
     return ApiErrors.of(
         ErrorReason.OVERLOADED,
-        "The memory of this node is full, so nothing can be added. The operator has to raise the"
-            + " heap (-Xmx) of all nodes.");
+        "The memory of this node is full, so nothing can be added. Try again in a minute. If it"
+            + " stays full, the operator has to raise the heap (-Xmx) of all nodes.");
   }
 
   private static ApiErrors.CallException shutdownError() {

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -61,6 +62,16 @@ public final class EdgeServer {
    */
   public void setDraining(boolean on) {
     drainControl.setDraining(on);
+  }
+
+  /** Sets what frees memory while calls are refused for a full heap. It must not block. */
+  public void onHeapFull(Supplier<CompletionStage<?>> release) {
+    drainControl.heapLimit().setRelease(release);
+  }
+
+  /** Checks the heap as a call would, so that a refusal also ends while nobody calls. */
+  public void checkHeap() {
+    var unused = drainControl.heapLimit().isFull();
   }
 
   /** Prepares what later calls will need. It blocks a pool's thread, and ends early in a rush. */

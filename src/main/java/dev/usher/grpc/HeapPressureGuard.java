@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -17,7 +18,9 @@ import java.util.function.Supplier;
  * Redemptions, cancellations and settlements continue.
  *
  * <p>A high figure may be garbage, so calls are refused only after a collection has confirmed it.
- * Thread-safe.
+ * Refused calls add no entries and allocate little, so nothing would be compacted or collected by
+ * itself. While the heap is full, the guard therefore has the node release memory and collects
+ * again, once in each interval. Thread-safe.
  */
 public final class HeapPressureGuard {
   /** The rest is for requests, snapshots and the collector. */
@@ -27,6 +30,16 @@ public final class HeapPressureGuard {
 
   /** For a JVM whose explicit collections stop it, which can cost a leader its term. */
   private static final Duration PAUSING_INTERVAL = Duration.ofMinutes(10);
+
+  /**
+   * A full heap has at most a quarter for young objects, so this causes eight collections or more.
+   */
+  private static final int MAX_GARBAGE_HEAPS = 2;
+
+  private static final int GARBAGE_ARRAY_BYTES = 64 << 10;
+
+  /** Keeps the compiler from removing the allocation of garbage. */
+  private static final AtomicReference<byte[]> GARBAGE = new AtomicReference<>();
 
   private static final List<MemoryPoolMXBean> OLD_GENERATION =
       ManagementFactory.getMemoryPoolMXBeans().stream()
@@ -38,6 +51,7 @@ public final class HeapPressureGuard {
   private final Supplier<CompletionStage<?>> collect;
   private final Duration interval;
   private final LongSupplier nanoTime;
+  private Supplier<CompletionStage<?>> release = () -> CompletableFuture.completedStage(true);
   private long nextCollectionNanos;
   private boolean isConfirmed;
 
@@ -61,18 +75,34 @@ public final class HeapPressureGuard {
   }
 
   static HeapPressureGuard ofProcess() {
+    boolean isConcurrent =
+        ManagementFactory.getRuntimeMXBean()
+            .getInputArguments()
+            .contains("-XX:+ExplicitGCInvokesConcurrent");
     return new HeapPressureGuard(
         HeapPressureGuard::oldGenerationBytes,
         Runtime.getRuntime().maxMemory(),
         () ->
             CompletableFuture.runAsync(
-                System::gc, Thread.ofPlatform().daemon().name("heap-check")::start),
-        ManagementFactory.getRuntimeMXBean()
-                .getInputArguments()
-                .contains("-XX:+ExplicitGCInvokesConcurrent")
-            ? CONCURRENT_INTERVAL
-            : PAUSING_INTERVAL,
+                isConcurrent ? HeapPressureGuard::collectAndCompact : System::gc,
+                Thread.ofPlatform().daemon().name("heap-check")::start),
+        isConcurrent ? CONCURRENT_INTERVAL : PAUSING_INTERVAL,
         System::nanoTime);
+  }
+
+  /**
+   * A concurrent cycle of G1 frees only regions without live objects. The others are compacted by
+   * the young collections that follow, and only allocation starts those. A full collection would
+   * compact them too, but stops the node.
+   */
+  private static void collectAndCompact() {
+    System.gc();
+    long maxHeapBytes = Runtime.getRuntime().maxMemory();
+    for (long left = MAX_GARBAGE_HEAPS * maxHeapBytes;
+        left > 0 && isAboveLimit(oldGenerationBytes(), maxHeapBytes);
+        left -= GARBAGE_ARRAY_BYTES) {
+      GARBAGE.set(new byte[GARBAGE_ARRAY_BYTES]);
+    }
   }
 
   /** How much of this process's heap was in use after the last collection. */
@@ -103,21 +133,45 @@ public final class HeapPressureGuard {
         && isFull();
   }
 
-  private synchronized boolean isFull() {
+  /**
+   * @param newRelease frees what the node can do without, and must not block
+   */
+  synchronized void setRelease(Supplier<CompletionStage<?>> newRelease) {
+    release = newRelease;
+  }
+
+  /** Whether a collection has confirmed a full heap. Starts the next one if it is due. */
+  synchronized boolean isFull() {
     if (!looksFull()) {
       isConfirmed = false;
     } else if (nanoTime.getAsLong() - nextCollectionNanos >= 0) {
       nextCollectionNanos = nanoTime.getAsLong() + interval.toNanos();
-      collect.get().thenRun(this::collected);
+      if (isConfirmed) {
+        releaseAndCollect();
+      } else {
+        collect.get().thenRun(this::collected);
+      }
     }
     return isConfirmed;
   }
 
+  private void releaseAndCollect() {
+    release.get().thenCompose(released -> collect.get()).thenRun(this::collected);
+  }
+
   private synchronized void collected() {
+    boolean wasConfirmed = isConfirmed;
     isConfirmed = looksFull();
+    if (isConfirmed && !wasConfirmed) {
+      releaseAndCollect();
+    }
   }
 
   private boolean looksFull() {
-    return usedBytes.getAsLong() > maxHeapBytes / 100 * MAX_PERCENT;
+    return isAboveLimit(usedBytes.getAsLong(), maxHeapBytes);
+  }
+
+  private static boolean isAboveLimit(long usedBytes, long maxHeapBytes) {
+    return usedBytes > maxHeapBytes / 100 * MAX_PERCENT;
   }
 }

@@ -40,14 +40,19 @@ final class HeapShrinker {
   private long quietChecks;
   private int collectingChecksLeft;
 
-  /** Returns what stops it. */
-  static Runnable start(Environment environment) {
+  /**
+   * Returns what stops it.
+   *
+   * @param checkFullHeap runs with every check
+   */
+  static Runnable start(Environment environment, Runnable checkFullHeap) {
     var threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
     var machine = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
     var shrinker = new HeapShrinker();
     var loop = new BackgroundLoop(environment, "heap");
     loop.start(
         () -> {
+          checkFullHeap.run();
           shrinker.check(
               threads.getTotalThreadAllocatedBytes(),
               machine.getCpuLoad(),

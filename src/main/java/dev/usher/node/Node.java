@@ -129,7 +129,9 @@ public final class Node {
     var node = start(settings, Node::halt);
     node.stopIfItFails(
         () -> {
-          node.stops.addLast(HeapShrinker.start(node.environment));
+          node.stops.addLast(
+              HeapShrinker.start(
+                  node.environment, Objects.requireNonNull(node.clientPort)::checkHeap));
           node.stops.addLast(
               proxies.start(node.environment, Objects.requireNonNull(node.clientPort)::trust));
           if (settings.rehearses()) {
@@ -272,6 +274,7 @@ public final class Node {
     stops.push(() -> closeEdge(edge));
     clientPort = edge;
     services.giveWayTo(edge.lines());
+    edge.onHeapFull(replication.node()::releaseMemory);
     replication.node().setBusy(edge.lines()::isRush);
     replication.setActiveCalls(edge::activeCalls);
     replication.drainStatus().subscribe(edge::setDraining);

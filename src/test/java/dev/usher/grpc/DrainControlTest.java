@@ -115,7 +115,43 @@ class DrainControlTest {
     assertThat(isServed(limited, "CreateBooking")).as("nothing was freed").isFalse();
     heap.set(700);
     assertThat(isServed(limited, "CreateBooking")).isTrue();
-    assertThat(collections).hasSize(2);
+    assertThat(collections).as("one more follows the release of memory").hasSize(3);
+  }
+
+  @Test
+  void aFullHeapIsReleasedAndMeasuredAgainInEveryIntervalUntilItHasRoom() {
+    var live = new AtomicLong(900);
+    var measured = new AtomicLong(900);
+    var nanos = new AtomicLong();
+    var releases = new ArrayList<CompletableFuture<Boolean>>();
+    var guard =
+        new HeapPressureGuard(
+            measured::get,
+            1_000,
+            () -> {
+              measured.set(live.get());
+              return done();
+            },
+            Duration.ofNanos(30),
+            nanos::get);
+    guard.setRelease(
+        () -> {
+          releases.add(new CompletableFuture<>());
+          return releases.getLast();
+        });
+
+    assertThat(guard.isFull()).isTrue();
+    releases.getLast().complete(true);
+    assertThat(guard.isFull()).as("nothing was freed").isTrue();
+    assertThat(releases).hasSize(1);
+
+    nanos.set(30);
+    assertThat(guard.isFull()).isTrue();
+    live.set(100);
+    releases.getLast().complete(true);
+
+    assertThat(guard.isFull()).isFalse();
+    assertThat(releases).hasSize(2);
   }
 
   private static boolean isServed(DrainControl control, String method) throws Exception {
