@@ -7,6 +7,7 @@ import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.event.EventRows;
 import dev.usher.seats.ledger.LedgerView;
 import dev.usher.seats.plan.PlanChange;
+import dev.usher.seats.plan.PlanTable;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
@@ -121,6 +122,9 @@ public interface SeatGroupView {
 
   /** The plan with this {@link SeatMap#planId}. */
   Optional<Plan> seatingPlan(String planId);
+
+  /** The group's different plans, by their ids. */
+  Map<String, PlanTable.Use> planUses();
 
   /** The plan of an event, with its look-ups. Immutable. */
   Optional<SeatPlan> planOfEvent(String eventId);

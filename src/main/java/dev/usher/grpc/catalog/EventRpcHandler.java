@@ -137,6 +137,9 @@ final class EventRpcHandler {
         if (!NEEDS_PLAN.contains(error.reason())) {
           throw error;
         }
+        if (error.reason() == ErrorReason.RESOURCE_NOT_FOUND) {
+          PlanBudget.read(call).require(plan.getSeatsCount());
+        }
       }
     }
     propose(definition.setPlan(plan), call);

@@ -194,9 +194,29 @@ final class PlanRpcHandler {
                 .setStartTime(Timestamps.fromMillis(event.startTimeMs()))
                 .setState(State.STATE_CORRECTED));
       }
+      requireRoom(batches);
       return batches.entrySet().stream()
           .flatMap(batch -> steps(batch.getKey(), batch.getValue()))
           .toList();
+    }
+
+    /**
+     * A corrected plan replaces the old one, unless other events or a venue have that too. So only
+     * those batches need room, and the venue.
+     */
+    private void requireRoom(Map<Batch, List<Show>> batches) {
+      if (isEmpty(ofVenue)) {
+        return;
+      }
+      var budget = PlanBudget.read(call);
+      long added =
+          batches.entrySet().stream()
+              .filter(
+                  each ->
+                      budget.users(each.getKey().group(), each.getKey().planId())
+                          > each.getValue().size())
+              .count();
+      budget.require((added + 1) * plan.getSeatsCount());
     }
 
     private Stream<Step> steps(Batch batch, List<Show> shows) {

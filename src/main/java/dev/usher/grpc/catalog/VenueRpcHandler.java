@@ -101,6 +101,9 @@ final class VenueRpcHandler {
     if (!venue.getBestSeatId().isEmpty()) {
       requireVersionEverywhere(command, call);
     }
+    if (find(venue.getVenueId(), call).isEmpty()) {
+      PlanBudget.read(call).require(venue.getPlan().getSeatsCount());
+    }
     CatalogProposer.propose(command, call);
     var created = ApiErrors.readBack(() -> read(venue.getVenueId(), call));
     return created.toBuilder().addAllFindings(imported.findings()).build();

@@ -15,6 +15,11 @@ public final class PlanTable {
   /** The estimated heap for one seat of a plan with its indexes. */
   private static final long SEAT_BYTES = 500;
 
+  /**
+   * @param users the venues and events that have the plan
+   */
+  public record Use(int seats, int users) {}
+
   private final Map<Plan, SeatPlan> byDefinition = new HashMap<>();
   private final Map<String, SeatPlan> byId = new HashMap<>();
   private final IdentityHashMap<SeatPlan, Integer> users = new IdentityHashMap<>();
@@ -43,6 +48,13 @@ public final class PlanTable {
 
   public Optional<SeatPlan> find(String id) {
     return Optional.ofNullable(byId.get(id));
+  }
+
+  /** All plans by their ids. */
+  public Map<String, Use> uses() {
+    var uses = new HashMap<String, Use>();
+    users.forEach((plan, count) -> uses.put(plan.id(), new Use(plan.count(), count)));
+    return uses;
   }
 
   public int size() {

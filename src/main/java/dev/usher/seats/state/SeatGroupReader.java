@@ -19,6 +19,7 @@ import dev.usher.seats.core.SeatCore;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.ledger.LedgerView;
 import dev.usher.seats.plan.PlanChange;
+import dev.usher.seats.plan.PlanTable;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
@@ -178,6 +179,11 @@ final class SeatGroupReader implements SeatGroupView {
   @Override
   public Optional<Plan> seatingPlan(String planId) {
     return core.plans().find(planId).map(SeatPlan::definition);
+  }
+
+  @Override
+  public Map<String, PlanTable.Use> planUses() {
+    return core.plans().uses();
   }
 
   @Override

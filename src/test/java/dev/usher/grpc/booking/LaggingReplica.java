@@ -17,6 +17,7 @@ import dev.usher.seats.WaitlistView;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.ledger.LedgerView;
 import dev.usher.seats.plan.PlanChange;
+import dev.usher.seats.plan.PlanTable;
 import dev.usher.seats.plan.SeatPlan;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
@@ -91,6 +92,11 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     @Override
     public Optional<SeatPlan> planOfVenue(String venueId) {
       return now.planOfVenue(venueId);
+    }
+
+    @Override
+    public Map<String, PlanTable.Use> planUses() {
+      return now.planUses();
     }
 
     @Override

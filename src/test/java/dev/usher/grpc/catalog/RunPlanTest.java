@@ -117,6 +117,15 @@ class RunPlanTest {
   }
 
   @Test
+  void theSeatsOfAllPlansAreLimitedByTheHeap() {
+    PlanBudget.require(20_000, 780_000, 1L << 30);
+    PlanBudget.require(20_000, 800_000, 2L << 30);
+
+    assertThatThrownBy(() -> PlanBudget.require(20_000, 780_001, 1L << 30))
+        .hasMessageContainingAll("800,000 seats", "Deleting venues");
+  }
+
+  @Test
   void besideThePreviousReleaseEveryDateCarriesThePlanAndIsCorrected() {
     createRun();
 
