@@ -27,6 +27,7 @@ import dev.usher.house.model.ModelPayer;
 import dev.usher.house.model.ModelShow;
 import dev.usher.house.model.ModelShow.Deadline;
 import dev.usher.house.model.ModelShow.Kind;
+import dev.usher.house.model.ModelSubscribers;
 import dev.usher.house.model.ModelTicket;
 import dev.usher.house.world.Excuse;
 import dev.usher.house.world.SeatHistory;
@@ -415,6 +416,7 @@ final class Circumstances {
                         : each.ticketsLeft().size())
             .sum();
     return booked
+        + users.stream().mapToInt(user -> seatsOfUnknownRenewal(call, show, user)).sum()
         + Stream.concat(
                 others(call, WISHES),
                 today(call, ONLINE + "SendMessage ExchangeTickets ChangeSubscription"))
@@ -425,6 +427,26 @@ final class Circumstances {
                         || booking(other).anyMatch(old -> users.contains(old.user())))
             .mapToInt(Call::seatCount)
             .sum();
+  }
+
+  /** A renewal reserves a subscriber's seats before its answer lets the model enter them. */
+  private int seatsOfUnknownRenewal(Call call, ModelShow show, String user) {
+    boolean mayBeInvited =
+        today(call, "RenewSeries")
+            .filter(other -> other.has("reserve") && !other.hasFailed())
+            .anyMatch(other -> List.of("", user).contains(other.text("subscriber")));
+    if (!mayBeInvited) {
+      return 0;
+    }
+    var next = subscribersOf(SeriesBuyers.NEXT);
+    boolean isEntered = !next.invitationsOf(user).stream().allMatch(ModelBooking::hasLapsed);
+    return isEntered || !next.shows().contains(show)
+        ? 0
+        : subscribersOf(SeriesBuyers.FIRST).toRenew(user, any -> true).size();
+  }
+
+  private ModelSubscribers subscribersOf(String series) {
+    return new ModelSubscribers(model, series, SeriesBuyers.showsOf(house, series));
   }
 
   /** A reservation keeps its code. */
