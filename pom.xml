@@ -5,7 +5,7 @@
 
   <groupId>dev.usher</groupId>
   <artifactId>usher</artifactId>
-  <version>0.9.0</version>
+  <version>0.10.0</version>
   <packaging>jar</packaging>
   <name>Usher</name>
   <description>A box office that cannot oversell: one JVM binary, three nodes, no external database.</description>

@@ -19,4 +19,4 @@ configMapGenerator:
 images:
   - name: usher
     newName: registry.example.org/usher
-    newTag: 0.9.0
+    newTag: 0.10.0

@@ -14,7 +14,7 @@
     <dependency>
       <groupId>dev.usher</groupId>
       <artifactId>usher-api</artifactId>
-      <version>0.9.0</version>
+      <version>0.10.0</version>
     </dependency>
     <dependency>
       <groupId>io.grpc</groupId>

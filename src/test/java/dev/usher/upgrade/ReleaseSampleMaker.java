@@ -58,21 +58,25 @@ class ReleaseSampleMaker {
       SampleSeason.openHouse(sale, LONG_AGO);
       autumn.begin(sale, LONG_AGO);
     }
+    var debugger = new NodeDebugger();
+    Path java = debugger.writeJava(directory);
     var unfinished = report.putArray("unfinished");
-    try (LocalCluster running = cluster.start(ReleaseCluster.JAVA, jar);
+    try (LocalCluster running = cluster.start(java, jar);
         var sale = new SampleSale(running.layout())) {
+      autumn.breakOffAReturn(sale, running, debugger);
       unfinished.add(sale.leaveUnfinished());
       autumn.finish(sale, Duration.ofMinutes(7));
     }
     // The same again, for the log after the last snapshots and for the copy after its base.
     cluster.configure(hasCopy ? mail + initCopy(cli) : mail);
-    try (LocalCluster running = cluster.start(ReleaseCluster.JAVA, jar);
+    try (LocalCluster running = cluster.start(java, jar);
         var sale = new SampleSale(running.layout())) {
       if (hasCopy) {
         awaitBase();
       }
-      unfinished.add(sale.leaveUnfinished());
       var spring = new SampleSeason("spring", report);
+      spring.breakOffAReturn(sale, running, debugger);
+      unfinished.add(sale.leaveUnfinished());
       spring.begin(sale, Duration.ZERO);
       spring.finish(sale, Duration.ofDays(89));
       report.set("settled", sale.settled());

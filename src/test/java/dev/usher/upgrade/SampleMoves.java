@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.usher.grpc.testing.TextClient;
+import dev.usher.replica.ClusterVersion;
 import dev.usher.tools.scenario.Poll;
 import java.util.List;
 
@@ -45,6 +46,9 @@ final class SampleMoves {
     correctAPurchase(cash);
     correctAReceiver();
     reissue(cash);
+    if (sale.hasVersion(ClusterVersion.V11)) {
+      moveAGuest(cash);
+    }
     told.required("tickets").properties().forEach(each -> record(each.getKey()));
   }
 
@@ -138,6 +142,36 @@ final class SampleMoves {
         seat(event, "c-2"));
   }
 
+  /** Uma has neither an account nor a saved profile. */
+  private void moveAGuest(String cash) {
+    var sold =
+        manager.call(
+            "SellTickets",
+            "parent: '%s' choice { %s } customer { display_name: 'Uma' email: '%s' } %s",
+            event,
+            seat(event, "c-3"),
+            email("una"),
+            cash);
+    remember("guests", sold.required("name").asText());
+    told.set("guest", sold.required("user"));
+    manager.call(
+        "UpdateContact",
+        "name: %s email: '%s' move { replace_codes: true }",
+        told.get("guest"),
+        email("uma"));
+    orders.read(told, "GetCustomer", "name: " + told.get("guest"), "/customer");
+    assertGuestRemembers();
+  }
+
+  private void assertGuestRemembers() {
+    var guest = manager.call("GetCustomer", "name: %s", told.get("guest")).required("customer");
+    assertThat(guest.path("email").asText()).isEqualTo(email("uma"));
+    assertThat(guest.path("formerEmails")).map(JsonNode::asText).containsExactly(email("una"));
+    assertThat(manager.call("SearchCustomers", "query: '%s'", email("una")).path("customers"))
+        .map(found -> found.get("name"))
+        .containsExactly(told.get("guest"));
+  }
+
   private void record(String key) {
     var request = "name: " + ticket(key).required("booking");
     var code = orders.read(told, "GetBooking", request, "").requiredAt("/tickets/0/code");
@@ -150,6 +184,9 @@ final class SampleMoves {
 
   /** Only the new codes admit. Giving Ivy's account back moves what it has taken along. */
   void assertUsable() {
+    if (told.has("guest")) {
+      assertGuestRemembers();
+    }
     for (var each : told.required("tickets").properties()) {
       var key = each.getKey();
       if (!STAYING.contains(key)) {

@@ -196,7 +196,7 @@ final class SampleOrders {
   }
 
   private TextClient readerOf(String method) {
-    return method.equals("ListLedgerRecords") ? operator : clerk;
+    return List.of("ListLedgerRecords", "GetVenuePlan").contains(method) ? operator : clerk;
   }
 
   /**

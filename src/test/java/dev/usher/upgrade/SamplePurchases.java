@@ -52,6 +52,9 @@ final class SamplePurchases {
     editTerms();
     giveOrderNumbers();
     namePayers(cash);
+    if (sale.hasVersion(ClusterVersion.V11)) {
+      nameAWrongPayer(cash);
+    }
     payOut(cash, shift);
     forgiveARest();
     for (var event : List.of(farce, opera)) {
@@ -123,6 +126,41 @@ final class SamplePurchases {
     namePayer("namedAccount", quin, "b-2", cash);
   }
 
+  /** Ria is named by mistake. Sam replaces her, and the ticket gets a new code. */
+  private void nameAWrongPayer(String cash) {
+    var save = "customer { display_name: '%s' email: '%s' }";
+    var ria = manager.make("SaveCustomer", save, "Ria", email("ria"));
+    var sam = manager.make("SaveCustomer", save, "Sam", email("sam"));
+    var dearer = exchange(sell(farce, "b-3", cash), opera, "b-3", "pay_later: true");
+    manager.call("UpdatePurchase", "name: '%s' customer: '%s'", dearer, ria);
+    manager.call(
+        "UpdatePurchase",
+        "name: '%s' customer: '%s' replace_customer: true replace_codes: true",
+        dearer,
+        sam);
+
+    told.put("wrongPayer", ria).put("replacedPayer", sam);
+    record("replaced", dearer);
+    orders.read(told, "GetBookingHistory", "name: '" + dearer + "'", "/buyer");
+    orders.read(told, "GetCustomer", "name: '" + sam + "'", "");
+    assertPayersHaveStandIns();
+  }
+
+  /** Each payer has the purchase and its debt, but no duplicate. The wrong payer has nothing. */
+  private void assertPayersHaveStandIns() {
+    for (var key : List.of("namedCustomer", "namedAccount", "replaced")) {
+      var file = manager.call("GetCustomer", "name: '%s'", name(key + "Payer"));
+      assertThat(file.path("bookings"))
+          .as(key)
+          .map(each -> each.at("/booking/name").asText())
+          .contains(name(key));
+      assertThat(file.at("/unpaid/0/units").asInt()).as(key).isEqualTo(40 - 25);
+      assertThat(file.path("merged")).as(key).isEmpty();
+    }
+    var wrong = manager.call("GetCustomer", "name: '%s'", name("wrongPayer"));
+    assertThat(wrong.fieldNames()).toIterable().doesNotContain("bookings", "unpaid", "merged");
+  }
+
   /** A ticket that was sold to nobody is exchanged, and the customer has 15 euros to pay. */
   private void namePayer(String key, String customer, String seatId, String cash) {
     var dearer = exchange(sell(farce, seatId, cash), opera, seatId, "pay_later: true");
@@ -157,6 +195,12 @@ final class SamplePurchases {
 
   /** Mails the named payers their invoices, and settles what is open. Nothing is owed twice. */
   void assertUsable() {
+    if (told.has("replaced")) {
+      assertPayersHaveStandIns();
+      assertThat(manager.call("SendInvoice", "name: '%s'", name("replaced")).path("email").asText())
+          .isEqualTo(email("sam"));
+      settle(name("replaced"), 40 - 25, "");
+    }
     assertThat(List.of("namedCustomer", "namedAccount"))
         .map(key -> manager.call("SendInvoice", "name: '%s'", name(key)).path("email").asText())
         .containsExactly(email("pam"), email("quin"));

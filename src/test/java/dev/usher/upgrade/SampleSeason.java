@@ -1,6 +1,7 @@
 package dev.usher.upgrade;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.usher.cli.local.LocalCluster;
 import dev.usher.replica.ClusterVersion;
 import java.io.IOException;
 import java.time.Duration;
@@ -40,6 +41,9 @@ final class SampleSeason {
     if (sale.hasVersion(ClusterVersion.V7)) {
       SampleCustomers.prepare(sale);
     }
+    if (sale.hasVersion(ClusterVersion.V11)) {
+      SampleRuns.prepare(sale);
+    }
   }
 
   /** Plays the part that may be long ago when the season is finished. */
@@ -53,6 +57,10 @@ final class SampleSeason {
    * @param timeToPay the time until the season's open order expires
    */
   void finish(SampleSale sale, Duration timeToPay) {
+    if (sale.hasVersion(ClusterVersion.V11)) {
+      new SampleRuns(sale, part("runs")).make();
+      new SampleWholeNights(sale, part("wholeNights")).make();
+    }
     if (sale.hasVersion(ClusterVersion.V10)) {
       new SamplePurchases(sale, part("purchases")).make();
       new SampleMoves(sale, part("moves")).make();
@@ -74,6 +82,14 @@ final class SampleSeason {
       report.withArray("orders").add(new SampleOrders(sale).sell(id, timeToPay));
     }
     sale.settleBookings();
+  }
+
+  /** Leaves a return half done. Only version 11 returns a night in steps. */
+  void breakOffAReturn(SampleSale sale, LocalCluster cluster, NodeDebugger debugger)
+      throws IOException, InterruptedException {
+    if (sale.hasVersion(ClusterVersion.V11) && !sale.hasVersion(ClusterVersion.V11 + 1)) {
+      new SampleBrokenReturn(sale, part("brokenReturns")).make(cluster, debugger);
+    }
   }
 
   private ObjectNode part(String key) {

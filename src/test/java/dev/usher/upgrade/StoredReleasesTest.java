@@ -27,6 +27,9 @@ import dev.usher.replica.statemachine.StateMachineHost;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.proto.HoldLock;
+import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.proto.ReturnTickets;
+import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.state.SeatGroupState;
 import dev.usher.tools.scenario.Buyer;
 import java.io.IOException;
@@ -35,17 +38,23 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** What each release stored opens, and has what the release reported about it. */
 class StoredReleasesTest {
   private static final String SAMPLES = "dev.usher.upgrade.ReleaseSample#all";
+
+  /** Release 0.9, which has cluster version 11. */
+  private static final ReleaseSample WITH_STEPS = new ReleaseSample("8e4a039ff");
 
   @TempDir Path directory;
 
@@ -140,7 +149,15 @@ class StoredReleasesTest {
               .path("subscriptions")
               .forEach(told -> orders.assertSameAnswers(SampleSubscriptions.asAgreed(told)));
           for (var part :
-              List.of("corrections", "balances", "nights", "contacts", "purchases", "moves")) {
+              List.of(
+                  "corrections",
+                  "balances",
+                  "nights",
+                  "contacts",
+                  "purchases",
+                  "moves",
+                  "runs",
+                  "wholeNights")) {
             reported.path(part).forEach(orders::assertSameAnswers);
           }
           reported.path("orders").forEach(orders::assertUsable);
@@ -166,6 +183,15 @@ class StoredReleasesTest {
         }
         for (var told : reported.path("moves")) {
           new SampleMoves(sale, (ObjectNode) told).assertUsable();
+        }
+        for (var told : reported.path("runs")) {
+          new SampleRuns(sale, (ObjectNode) told).assertUsable();
+        }
+        for (var told : reported.path("wholeNights")) {
+          new SampleWholeNights(sale, (ObjectNode) told).assertUsable();
+        }
+        for (var told : reported.path("brokenReturns")) {
+          new SampleBrokenReturn(sale, (ObjectNode) told).assertUsable();
         }
         String card = reported.at("/unfinished/0/paymentMethod").asText();
         Buyer bo = sale.buyer(sale.logIn(SampleSale.BO), card);
@@ -207,6 +233,61 @@ class StoredReleasesTest {
         restored.restore(SnapshotContent.readPieces(content));
       }
       assertThat(upgradedDigest(replayed)).as(group).isEqualTo(upgradedDigest(restored));
+    }
+  }
+
+  /** The autumn is in the snapshot. The spring's entries must still be replayed. */
+  @Test
+  void theLogOfVersion11HasRunsCorrectionsAndStepsOfNights() throws IOException {
+    var commands = new ArrayList<SeatCommand>();
+    for (var entry : ReleaseSample.read(WITH_STEPS.unpack(directory), "seats-0").entries()) {
+      var proposal =
+          entry.kind() == LogEntry.Kind.COMMAND
+              ? EnvelopeCodec.decode(entry.payload()).orElse(null)
+              : null;
+      if (proposal != null) {
+        commands.add(SeatCommand.parseFrom(proposal.command().unsafeArray()));
+      }
+    }
+
+    assertThat(commands)
+        .map(command -> command.getCreateEvent().getEventId())
+        .filteredOn(id -> id.startsWith("fidelio-") || id.startsWith("circus-"))
+        .hasSize(4)
+        .allMatch(id -> id.startsWith("fidelio-spring-"));
+    assertThat(commands)
+        .filteredOn(SeatCommand::hasCorrectEventPlan)
+        .map(command -> command.getCorrectEventPlan().getId().replaceFirst("-2099.*", ""))
+        .containsExactly("fidelio-spring", "fidelio-spring", "circus", "circus");
+    assertThat(commands)
+        .filteredOn(SeatCommand::hasCorrectVenuePlan)
+        .map(command -> command.getCorrectVenuePlan().getId())
+        .containsExactly("annex-spring", "tent");
+    assertThat(commands)
+        .map(SeatCommand::getReturnTickets)
+        .filteredOn(ReturnTickets::hasAct)
+        .map(ReturnTickets::getEventId)
+        .containsOnly("ballet-spring", "pageant-spring");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"wholeNights, 2", "brokenReturns, 1"})
+  void version11StoredReturnsOfTwoSteps(String part, int stepsMade) throws IOException {
+    var seats = ReleaseSample.open(WITH_STEPS.unpack(directory), "seats-0", new SeatGroupState());
+
+    assertThat(WITH_STEPS.report().path(part)).as("in the snapshot and in the log").hasSize(2);
+    for (JsonNode told : WITH_STEPS.report().path(part)) {
+      var event = lastPart(told.required("event").asText());
+      var returns =
+          told.required("returned")
+              .valueStream()
+              .flatMap(name -> seats.ledger().ofBooking(event, lastPart(name.asText())).stream())
+              .filter(record -> record.getType() == LedgerRecord.Type.TYPE_RETURN)
+              .toList();
+      assertThat(returns).hasSize(stepsMade);
+      assertThat(returns.stream().map(LedgerRecord::getAct).distinct())
+          .singleElement()
+          .matches(act -> act.getStepsCount() == 2);
     }
   }
 
