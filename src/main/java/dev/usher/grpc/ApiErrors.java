@@ -11,6 +11,7 @@ import com.google.rpc.Status;
 import dev.usher.backup.SalesClosure;
 import dev.usher.directory.AccountDirectoryOutcome;
 import dev.usher.error.ErrorReason;
+import dev.usher.error.LimitAdvice;
 import dev.usher.error.RefusalCodes;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.limit.CallLimiter;
@@ -38,6 +39,9 @@ public final class ApiErrors {
 
   /** The key of a refusal's detail that says when to try again. */
   private static final String RETRY_AFTER_SECONDS = "retryAfterSeconds";
+
+  /** The metadata that says which limit is reached: a {@link LimitAdvice#key}. */
+  public static final String FULL = "full";
 
   /** Default retry delay of retriable errors. */
   public static final Duration RETRY_DELAY = Duration.ofMillis(200);
@@ -262,8 +266,20 @@ public final class ApiErrors {
         coded.put("violation", RefusalCodes.of(message).name());
         yield build(ErrorReason.FIELD_INVALID, message, coded, retryAfter);
       }
+      // The directory's limit on accounts arrives as OVERLOADED.
+      case GROUP_FULL, DIRECTORY_FULL, OVERLOADED ->
+          withAdvice(reason.get(), message, metadata, retryAfter);
       default -> build(reason.get(), message, metadata, retryAfter);
     };
+  }
+
+  private static CallException withAdvice(
+      ErrorReason reason, String message, Map<String, String> metadata, Duration retryAfter) {
+    var limit = LimitAdvice.of(message);
+    var named = new LinkedHashMap<>(metadata);
+    limit.ifPresent(found -> named.put(FULL, found.key()));
+    var advice = limit.map(found -> " " + found.advice()).orElse("");
+    return build(reason, message + advice, named, retryAfter);
   }
 
   static CallException badRequest(
