@@ -206,7 +206,7 @@ public final class CallAuthorizer {
           CallContext.CallDeadline.of(metadata, CallContext.CallDeadline.WRITE_TIMEOUT, nanoTime);
       case EFFECT_LONG_WRITE ->
           CallContext.CallDeadline.ofLongRunning(
-              metadata, CallContext.CallDeadline.WRITE_TIMEOUT, nanoTime);
+              metadata, CallContext.CallDeadline.LONG_WRITE_TIMEOUT, nanoTime);
       case EFFECT_READ, EFFECT_UNSPECIFIED, UNRECOGNIZED ->
           CallContext.CallDeadline.of(metadata, CallContext.CallDeadline.READ_TIMEOUT, nanoTime);
     };

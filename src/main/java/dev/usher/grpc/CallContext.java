@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -57,6 +58,7 @@ public final class CallContext {
    *
    * @param random cryptographically strong
    * @param sales whether this node is open, or why it is closed
+   * @param requireHeap see {@link DrainControl#requireHeap}
    */
   public record Backend(
       SeatGroups seats,
@@ -64,7 +66,8 @@ public final class CallContext {
       RandomGenerator random,
       ExpensiveCalls turns,
       CallThreads threads,
-      Supplier<SalesClosure.State> sales) {}
+      Supplier<SalesClosure.State> sales,
+      Consumer<String> requireHeap) {}
 
   private final @Nullable Backend backend;
   private final Message request;
@@ -237,6 +240,11 @@ public final class CallContext {
   /** Whether the client has given up. */
   public boolean isExpired() {
     return deadline.isExpired();
+  }
+
+  /** Throws OVERLOADED if the heap has become full. A call asks between the dates that it adds. */
+  public void requireHeap() {
+    backend().requireHeap().accept(MethodPolicy.ofRequest(request, false).name());
   }
 
   /** Checks the request's fields and collects their violations. */
@@ -415,10 +423,12 @@ public final class CallContext {
    * or the method's default.
    *
    * @param atNanos on the clock {@code nanoTime}
+   * @param maxStep the longest wait for one read or proposal
    */
-  record CallDeadline(long atNanos, LongSupplier nanoTime) {
+  record CallDeadline(long atNanos, LongSupplier nanoTime, Duration maxStep) {
     static final Duration READ_TIMEOUT = Duration.ofSeconds(5);
     static final Duration WRITE_TIMEOUT = Duration.ofSeconds(10);
+    static final Duration LONG_WRITE_TIMEOUT = Duration.ofMinutes(10);
 
     /** Upper limit for a unary call and for opening a stream, whatever the client's timeout. */
     static final Duration MAX_TIMEOUT = Duration.ofSeconds(60);
@@ -436,17 +446,24 @@ public final class CallContext {
     private static final long MAX_VALUE = 99_999_999;
     private static final Pattern FORMAT = Pattern.compile("([0-9]{1,8})([HMSmun])");
 
+    CallDeadline(long atNanos, LongSupplier nanoTime) {
+      this(atNanos, nanoTime, MAX_TIMEOUT);
+    }
+
     /** The deadline of a call that starts now. A malformed header is INVALID_ARGUMENT. */
     static CallDeadline of(Metadata metadata, Duration defaultTimeout, LongSupplier nanoTime) {
       var timeout = parseTimeout(metadata.getText(HEADER), defaultTimeout);
       return new CallDeadline(nanoTime.getAsLong() + timeout.toNanos(), nanoTime);
     }
 
-    /** As {@link #of}, but up to a day. */
+    /**
+     * As {@link #of}, but up to a day. A step has only the time of an ordinary write, so that a
+     * node without a leader does not keep the client from trying another one.
+     */
     static CallDeadline ofLongRunning(
         Metadata metadata, Duration defaultTimeout, LongSupplier nanoTime) {
       var timeout = parseTimeout(metadata.getText(HEADER), defaultTimeout, MAX_LONG_TIMEOUT);
-      return new CallDeadline(nanoTime.getAsLong() + timeout.toNanos(), nanoTime);
+      return new CallDeadline(nanoTime.getAsLong() + timeout.toNanos(), nanoTime, WRITE_TIMEOUT);
     }
 
     /** At most {@link #MAX_TIMEOUT}. A malformed header is INVALID_ARGUMENT. */
@@ -481,12 +498,13 @@ public final class CallContext {
     }
 
     /**
-     * The remaining time minus a margin for the response (a tenth, at most 100 ms); at least 1 ms.
+     * The remaining time minus a margin for the response (a tenth, at most 100 ms); at least 1 ms,
+     * and at most {@link #maxStep}.
      */
     Duration stepTimeout() {
       long remainingMs = remaining().toMillis();
       long marginMs = Math.min(remainingMs / 10, MAX_RESPONSE_MARGIN.toMillis());
-      return Duration.ofMillis(Math.max(1, remainingMs - marginMs));
+      return Duration.ofMillis(Math.clamp(remainingMs - marginMs, 1, maxStep.toMillis()));
     }
 
     boolean isExpired() {

@@ -109,6 +109,17 @@ public final class DrainControl {
     };
   }
 
+  /**
+   * Throws the OVERLOADED that a new call would get if the heap is full.
+   *
+   * @param method {@code package.Service/Method}
+   */
+  public void requireHeap(String method) {
+    if (heapLimit.refuses("/" + method)) {
+      throw heapFull();
+    }
+  }
+
   private static ApiErrors.CallException heapFull() {
     return ApiErrors.of(
         ErrorReason.OVERLOADED,

@@ -47,6 +47,15 @@ class CallDeadlineTest {
         .isEqualTo(Duration.ofDays(1));
   }
 
+  @Test
+  void aStepOfALongRunningCallWaitsNoLongerThanAnOrdinaryWrite() {
+    Metadata metadata = new MetadataBuilder().addText("grpc-timeout", "1H").build();
+
+    var deadline = CallContext.CallDeadline.ofLongRunning(metadata, Duration.ZERO, nanos::get);
+
+    assertThat(deadline.stepTimeout()).isEqualTo(CallContext.CallDeadline.WRITE_TIMEOUT);
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"5x", "", "S", "-1S", "1.5S", "123456789S", "5"})
   void aMalformedTimeoutIsAViolation(String header) {

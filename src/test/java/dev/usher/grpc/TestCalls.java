@@ -56,7 +56,8 @@ public final class TestCalls {
             new Random(1),
             new ExpensiveCalls(limits, system.executionContext()),
             new CallThreads(TestRandom.environment("api")),
-            () -> SalesClosure.State.OPEN);
+            () -> SalesClosure.State.OPEN,
+            method -> {});
     return new CallAuthorizer(
         system,
         system.ignoreRef(),
