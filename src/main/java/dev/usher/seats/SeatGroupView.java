@@ -31,6 +31,7 @@ import dev.usher.seats.proto.SalesCount;
 import dev.usher.seats.proto.SeatAccess;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.SeatSelection;
 import dev.usher.seats.proto.TransferTickets;
 import dev.usher.seats.proto.UpdateEvent;
 import dev.usher.seats.proto.VenueDetails;
@@ -111,6 +112,12 @@ public interface SeatGroupView {
 
   /** The seats of a block by position, also those that are held or sold. */
   BitSet seatsOfBlock(String eventId, String label);
+
+  /** The seats that a selection would add to a block, by position. Empty if it is invalid. */
+  BitSet seatsToBlock(String eventId, SeatSelection selection);
+
+  /** Whether the event exists, and is neither cancelled nor due to be archived. */
+  boolean isChangeable(String eventId);
 
   /** The promo codes of an event, by key. */
   List<PromoCodeStatus> promoCodes(String eventId);
@@ -297,6 +304,9 @@ public interface SeatGroupView {
 
   /** How much of its limit each table uses. */
   Map<String, Integer> tablePercents();
+
+  /** The content and the limit of each table that has one. */
+  Map<String, TableUsage> tableUsage();
 
   /** Estimated heap of each table in bytes, for metrics. */
   Map<String, Long> tableBytes();

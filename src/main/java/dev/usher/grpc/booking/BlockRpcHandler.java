@@ -22,6 +22,7 @@ import dev.usher.seats.proto.SeatSelection;
 import dev.usher.seats.proto.UnblockSeats;
 import dev.usher.text.InvalidTextException;
 import dev.usher.text.Names;
+import java.util.Map;
 
 /** Blocks and unblocks seats, and lists the blocks. */
 final class BlockRpcHandler {
@@ -51,6 +52,17 @@ final class BlockRpcHandler {
     command.setEtag(call.etag(in.getEtag(), call.seats().groupOf(eventId)));
 
     command.setSelection(spelled(command.getSelection(), eventId, call));
+    if (in.getLaterEventsCount() > 0) {
+      var selection = command.getSelection();
+      CapacityCheck.require(
+          eventId,
+          in.getLaterEventsList(),
+          call,
+          (check, id) -> {
+            var seats = call.readStale(id, view -> view.seatsToBlock(id, selection));
+            check.addBlocks(id, Map.of(command.getLabel(), seats));
+          });
+    }
     return propose(eventId, SeatCommand.newBuilder().setBlockSeats(command).build(), call);
   }
 

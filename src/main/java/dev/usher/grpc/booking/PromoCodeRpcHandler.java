@@ -74,16 +74,22 @@ public final class PromoCodeRpcHandler {
   }
 
   PromoCode create(CreatePromoCodeRequest in, CallContext call) {
-    return set(in.getParent(), in.getPromoCode(), false, "", call);
+    return set(in.getParent(), in.getPromoCode(), false, "", in.getLaterEventsList(), call);
   }
 
   PromoCode update(UpdatePromoCodeRequest in, CallContext call) {
-    return set(in.getParent(), in.getPromoCode(), true, in.getEtag(), call);
+    return set(
+        in.getParent(), in.getPromoCode(), true, in.getEtag(), in.getLaterEventsList(), call);
   }
 
   /** Each field is read by itself; the log checks the code as a whole. */
   private PromoCode set(
-      String parent, PromoCode in, boolean replace, String etag, CallContext call) {
+      String parent,
+      PromoCode in,
+      boolean replace,
+      String etag,
+      List<String> laterEvents,
+      CallContext call) {
     var eventId = ResourceNames.parse(parent, "events", "parent", call.fields());
     var spelling =
         call.fields().name("promo_code.code", in.getCode(), PromoCodeRules.MAX_SPELLING_LENGTH);
@@ -102,6 +108,10 @@ public final class PromoCodeRpcHandler {
     command.getCodeBuilder().getTermsBuilder().setKey(key).setSpelling(spelling);
     call.checkWithRequestId();
     command.setEtag(call.etag(etag, call.seats().groupOf(eventId)));
+    if (!laterEvents.isEmpty()) {
+      var codes = List.of(command.getCode());
+      CapacityCheck.require(eventId, laterEvents, call, (check, id) -> check.addCodes(id, codes));
+    }
     return propose(eventId, SeatCommand.newBuilder().setSetPromoCode(command).build(), call);
   }
 

@@ -39,6 +39,6 @@ public final class CatalogGrpcService {
     rpcs.unary(CatalogServiceGrpc.getListEventsMethod(), events::list);
     rpcs.unary(CatalogServiceGrpc.getCancelEventMethod(), cancellations::cancel);
     rpcs.unary(CatalogServiceGrpc.getPublishEventMethod(), events::publish);
-    rpcs.unary(CatalogServiceGrpc.getUpdateEventMethod(), events::update);
+    rpcs.unary(CatalogServiceGrpc.getUpdateEventMethod(), runs::update);
   }
 }

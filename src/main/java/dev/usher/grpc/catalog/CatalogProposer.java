@@ -2,6 +2,7 @@ package dev.usher.grpc.catalog;
 
 import static dev.usher.environment.Waiting.await;
 
+import com.google.common.collect.Lists;
 import dev.usher.error.ErrorReason;
 import dev.usher.error.RefusalCodes;
 import dev.usher.grpc.ApiErrors;
@@ -11,10 +12,18 @@ import dev.usher.seats.SeatGroups;
 import dev.usher.seats.SeatOutcome;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.SeatCommand;
+import java.util.List;
 
 /** Proposes the commands of CatalogService, unless some node is too old to apply them. */
 final class CatalogProposer {
+  private static final int PROPOSALS_AT_ONCE = 50;
+
   private CatalogProposer() {}
+
+  /** Proposes many commands that may be applied again, and in any order. */
+  static void proposeMany(List<SeatCommand> commands, CallContext call) {
+    Lists.partition(commands, PROPOSALS_AT_ONCE).forEach(call::proposeAll);
+  }
 
   /** As {@link CallContext#propose(SeatCommand)}, with errors that name the field. */
   static SeatOutcome.Applied propose(SeatCommand command, CallContext call) {

@@ -1,6 +1,5 @@
 package dev.usher.grpc.catalog;
 
-import com.google.common.collect.Lists;
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.booking.v1.ImportPromoCodesRequest;
 import dev.usher.api.booking.v1.ImportPromoCodesResponse;
@@ -8,9 +7,11 @@ import dev.usher.api.booking.v1.ImportPromoCodesResponse.Code;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.booking.CapacityCheck;
 import dev.usher.grpc.booking.PromoCodeRpcHandler;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.promo.PromoCodeTable;
+import dev.usher.seats.proto.PromoCodeRecord;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SetPromoCode;
 import dev.usher.text.PromoCodeKeys;
@@ -22,13 +23,10 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Gives an event the promo codes of a file. A repeated call adds those that are missing. */
 record CodeImportRpcHandler(UploadCalls uploads, Clock clock) {
-  private static final int PROPOSALS_AT_ONCE = 50;
-
   ImportPromoCodesResponse importCodes(ImportPromoCodesRequest in, CallContext call) {
     var eventId = ResourceNames.parse(in.getParent(), "events", "parent", call.fields());
     var terms = PromoCodeRpcHandler.parseTerms(eventId, in.getPromoCode(), call).build();
@@ -65,8 +63,7 @@ record CodeImportRpcHandler(UploadCalls uploads, Clock clock) {
       file.addAllUnusedColumns(read.getUnusedColumnsList());
     }
     // A further cell is no fault here: the reader has asked about its column.
-    return add(
-        file.setMapping(mapping.clearOverlongLines()), keys, terms, in.getValidateOnly(), call);
+    return add(file.setMapping(mapping.clearOverlongLines()), keys, terms, in, call);
   }
 
   /** The file's limit comes before the request's, and the earlier end counts. */
@@ -91,32 +88,29 @@ record CodeImportRpcHandler(UploadCalls uploads, Clock clock) {
   }
 
   private static Optional<Set<String>> keys(SeatGroupView view, String eventId) {
-    return view.event(eventId)
-        .map(
-            event ->
-                view.promoCodes(eventId).stream()
-                    .map(each -> each.getCode().getTerms().getKey())
-                    .collect(Collectors.toSet()));
+    return view.event(eventId).map(event -> CapacityCheck.keysOf(view, eventId));
   }
 
   private static ImportPromoCodesResponse add(
       ImportPromoCodesResponse.Builder file,
       Set<String> keys,
       SetPromoCode terms,
-      boolean validateOnly,
+      ImportPromoCodesRequest in,
       CallContext call) {
+    var all = new ArrayList<PromoCodeRecord>();
     var commands = new ArrayList<SeatCommand>();
     for (var code : file.getCodesBuilderList()) {
       var key = PromoCodeKeys.of(code.getCode());
+      var set = terms.toBuilder();
+      set.getCodeBuilder()
+          .setTicketLimit(code.getTicketLimit())
+          .setEndTimeMillis(Timestamps.toMillis(code.getEndTime()))
+          .getTermsBuilder()
+          .setKey(key)
+          .setSpelling(code.getCode());
+      all.add(set.getCode());
       code.setExisted(keys.contains(key));
       if (!code.getExisted()) {
-        var set = terms.toBuilder();
-        set.getCodeBuilder()
-            .setTicketLimit(code.getTicketLimit())
-            .setEndTimeMillis(Timestamps.toMillis(code.getEndTime()))
-            .getTermsBuilder()
-            .setKey(key)
-            .setSpelling(code.getCode());
         commands.add(SeatCommand.newBuilder().setSetPromoCode(set).build());
       }
     }
@@ -129,8 +123,13 @@ record CodeImportRpcHandler(UploadCalls uploads, Clock clock) {
                   .formatted(commands.size(), room));
     }
     call.check();
-    if (!validateOnly) {
-      Lists.partition(commands, PROPOSALS_AT_ONCE).forEach(call::proposeAll);
+    CapacityCheck.require(
+        terms.getCode().getEventId(),
+        in.getLaterEventsList(),
+        call,
+        (check, id) -> check.addCodes(id, all));
+    if (!in.getValidateOnly()) {
+      CatalogProposer.proposeMany(commands, call);
     }
     return file.build();
   }

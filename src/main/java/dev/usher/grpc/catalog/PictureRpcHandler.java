@@ -5,6 +5,7 @@ import dev.usher.api.catalog.v1.SetEventPictureRequest;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
+import dev.usher.grpc.booking.CapacityCheck;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SetEventPicture;
 import dev.usher.upload.picture.PictureUse;
@@ -29,6 +30,10 @@ final class PictureRpcHandler {
             .setStaffUserId(call.userId());
     call.checkWithRequestId();
     var picture = uploads.picture("content", in.getContent(), PictureUse.EVENT);
+    if (in.getLaterEventsCount() > 0 && !picture.getPictureId().isEmpty()) {
+      CapacityCheck.require(
+          eventId, in.getLaterEventsList(), call, (check, id) -> check.addPicture(id, picture));
+    }
     boolean isStored = call.read(eventId, view -> view.picture(picture.getPictureId()).isPresent());
     // The events of a run share a picture, and the log need not have it for each.
     if (!picture.getPictureId().isEmpty()) {

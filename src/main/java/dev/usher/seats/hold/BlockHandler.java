@@ -107,6 +107,13 @@ public final class BlockHandler {
     return done(event, added, companions, skipped);
   }
 
+  /** The selected seats, without companions. Empty if the selection is invalid. */
+  public static BitSet seatsToBlock(LiveEvent event, SeatSelection selection) {
+    return isEmpty(selection) || check(event, selection).isPresent()
+        ? new BitSet()
+        : select(event, selection, event.seats().freeSeats());
+  }
+
   private BlockRecord changedRow(long timeMs, BlockSeats command, boolean addsSeats) {
     var row =
         blocks

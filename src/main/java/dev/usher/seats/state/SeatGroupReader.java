@@ -11,12 +11,14 @@ import dev.usher.seats.RestoreView;
 import dev.usher.seats.ScanView;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatLimits;
+import dev.usher.seats.TableUsage;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.WaitlistView;
 import dev.usher.seats.booking.BookingStatus;
 import dev.usher.seats.core.EventTable;
 import dev.usher.seats.core.SeatCore;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
+import dev.usher.seats.hold.BlockHandler;
 import dev.usher.seats.ledger.LedgerView;
 import dev.usher.seats.plan.PlanChange;
 import dev.usher.seats.plan.PlanTable;
@@ -36,6 +38,7 @@ import dev.usher.seats.proto.ReissueTickets;
 import dev.usher.seats.proto.SalesCount;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.SeatSelection;
 import dev.usher.seats.proto.TransferTickets;
 import dev.usher.seats.proto.UpdateEvent;
 import dev.usher.seats.proto.WebhookCursor;
@@ -159,6 +162,19 @@ final class SeatGroupReader implements SeatGroupView {
         .find(eventId)
         .map(event -> event.seats().seatsOfBlock(label))
         .orElseGet(BitSet::new);
+  }
+
+  @Override
+  public BitSet seatsToBlock(String eventId, SeatSelection selection) {
+    return core.events()
+        .find(eventId)
+        .map(event -> BlockHandler.seatsToBlock(event, selection))
+        .orElseGet(BitSet::new);
+  }
+
+  @Override
+  public boolean isChangeable(String eventId) {
+    return modules.catalog.updates().checkChangeable(eventId, 0, timeMs()).isEmpty();
   }
 
   @Override
@@ -454,6 +470,14 @@ final class SeatGroupReader implements SeatGroupView {
   public Map<String, Integer> tablePercents() {
     int events = 100 * core.events().all().size() / SeatLimits.MAX_EVENTS_PER_GROUP;
     return joined(core.tables().percents(), Map.of("events", events));
+  }
+
+  @Override
+  public Map<String, TableUsage> tableUsage() {
+    var events =
+        new TableUsage(
+            core.events().all().size(), 0, SeatLimits.MAX_EVENTS_PER_GROUP, Long.MAX_VALUE);
+    return joined(core.tables().usage(), Map.of("events", events));
   }
 
   @Override

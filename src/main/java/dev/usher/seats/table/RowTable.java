@@ -7,6 +7,7 @@ import com.google.protobuf.Parser;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.statemachine.TimedQueue;
 import dev.usher.replica.statemachine.UnknownFieldCheck;
+import dev.usher.seats.TableUsage;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -196,6 +197,10 @@ public final class RowTable<K extends Comparable<? super K>, R extends Message> 
   /** How much of its limit is used, in rows or in bytes. */
   int percent() {
     return (int) Math.max(100L * rows.size() / limit.rows(), 100 * encodedBytes / limit.bytes());
+  }
+
+  TableUsage usage() {
+    return new TableUsage(rows.size(), encodedBytes, limit.rows(), limit.bytes());
   }
 
   long heapBytes() {

@@ -3,6 +3,7 @@ package dev.usher.seats.table;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import dev.usher.replica.statemachine.StateDigest;
+import dev.usher.seats.TableUsage;
 import dev.usher.seats.proto.SeatSnapshotPiece;
 import dev.usher.seats.proto.TableRows;
 import java.util.ArrayList;
@@ -138,6 +139,11 @@ payouts_due shift_totals
   /** How much of its limit each table uses. */
   public Map<String, Integer> percents() {
     return tables.values().stream().collect(Collectors.toMap(RowTable::name, RowTable::percent));
+  }
+
+  /** The content and the limit of each table. */
+  public Map<String, TableUsage> usage() {
+    return tables.values().stream().collect(Collectors.toMap(RowTable::name, RowTable::usage));
   }
 
   /** Estimated heap by table. */

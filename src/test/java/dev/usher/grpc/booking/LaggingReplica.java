@@ -12,6 +12,7 @@ import dev.usher.seats.OrderView;
 import dev.usher.seats.RestoreView;
 import dev.usher.seats.ScanView;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.TableUsage;
 import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.WaitlistView;
 import dev.usher.seats.booking.BookingStatus;
@@ -34,6 +35,7 @@ import dev.usher.seats.proto.ReissueTickets;
 import dev.usher.seats.proto.SalesCount;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.SeatResult;
+import dev.usher.seats.proto.SeatSelection;
 import dev.usher.seats.proto.TransferTickets;
 import dev.usher.seats.proto.UpdateEvent;
 import dev.usher.seats.proto.WebhookCursor;
@@ -423,6 +425,21 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     @Override
     public Map<String, Integer> tablePercents() {
       return empty ? Map.of() : now.tablePercents();
+    }
+
+    @Override
+    public Map<String, TableUsage> tableUsage() {
+      return now.tableUsage();
+    }
+
+    @Override
+    public BitSet seatsToBlock(String eventId, SeatSelection selection) {
+      return now.seatsToBlock(eventId, selection);
+    }
+
+    @Override
+    public boolean isChangeable(String eventId) {
+      return now.isChangeable(eventId);
     }
 
     @Override
