@@ -46,6 +46,8 @@ public final class CallFailedException extends RuntimeException {
   static final String TLS_NOT_SUPPORTED = "TLS_NOT_SUPPORTED";
   static final String TLS_REQUIRED = "TLS_REQUIRED";
 
+  private static final String PROGRESS = "progress";
+
   /** How Netty reports a TLS alert where it expected HTTP/2. */
   private static final String TLS_RECORD = "Hex dump for first 5 bytes: 1503";
 
@@ -206,6 +208,23 @@ public final class CallFailedException extends RuntimeException {
         List.of(),
         last.retryDelay,
         diagnosis);
+  }
+
+  /**
+   * The same error for an act on many events that has broken off.
+   *
+   * @param progress says what is done and what is not
+   */
+  public CallFailedException withProgress(String progress) {
+    var all = new TreeMap<>(metadata);
+    all.put(PROGRESS, progress);
+    return new CallFailedException(
+        code, reason, String.valueOf(getMessage()), all, violations, retryDelay, diagnosis);
+  }
+
+  /** See {@link #withProgress}. */
+  public Optional<String> progress() {
+    return Optional.ofNullable(metadata.get(PROGRESS));
   }
 
   /** The state of the nodes when the deadline passed, if the client has asked them. */

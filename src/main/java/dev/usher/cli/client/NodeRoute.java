@@ -13,8 +13,10 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
@@ -116,16 +118,28 @@ final class NodeRoute {
    * @param isWatch the attempt is a stream that stays open, and has keep-alives
    */
   <T> T unlessSilent(boolean isWatch, Supplier<T> attempt) {
+    return watched(isWatch, Runnable::run, attempt);
+  }
+
+  /** As {@link #unlessSilent(Supplier)}, but the node is not judged while a request is sent. */
+  <T> T unlessSilentAfter(Duration transfer, Supplier<T> attempt) {
+    var later =
+        CompletableFuture.delayedExecutor(
+            transfer.toMillis(), TimeUnit.MILLISECONDS, Runnable::run);
+    return watched(false, later, attempt);
+  }
+
+  private <T> T watched(boolean isWatch, Executor beginWatch, Supplier<T> attempt) {
     var context = Context.current().withCancellation();
     IntConsumer leave = places -> context.cancel(new Silence(places));
     var outer = context.attach();
-    watch.add(leave, isWatch);
+    var added = CompletableFuture.runAsync(() -> watch.add(leave, isWatch), beginWatch);
     try {
       return attempt.get();
     } catch (StatusRuntimeException e) {
       throw context.cancellationCause() instanceof Silence silence ? silence : e;
     } finally {
-      watch.remove(leave);
+      var unused = added.thenRun(() -> watch.remove(leave));
       context.detach(outer);
       context.cancel(null);
     }

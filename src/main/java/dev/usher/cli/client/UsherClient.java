@@ -83,6 +83,9 @@ public final class UsherClient {
   /** A larger request can keep a slow connection so busy that its node seems silent. */
   private static final int LARGE_REQUEST_BYTES = 16 << 10;
 
+  /** The speed of a slow connection. A long call's node is watched once it has the request. */
+  private static final int SLOW_BYTES_PER_MS = 16;
+
   private static final Backoff BACKOFF = new Backoff(Duration.ofMillis(20), Duration.ofSeconds(2));
 
   private final NodeChannels channels;
@@ -91,6 +94,7 @@ public final class UsherClient {
   private final Duration deadline;
   private final Duration attemptTimeout;
   private final Optional<String> token;
+  private final boolean waitsAtRateLimit;
   private final AtomicReference<NodeRoute> lastResponsive;
 
   private UsherClient(
@@ -100,6 +104,7 @@ public final class UsherClient {
       Duration deadline,
       Duration attemptTimeout,
       Optional<String> token,
+      boolean waitsAtRateLimit,
       NodeRoute first) {
     this.channels = channels;
     this.clock = clock;
@@ -107,6 +112,7 @@ public final class UsherClient {
     this.deadline = deadline;
     this.attemptTimeout = attemptTimeout;
     this.token = token;
+    this.waitsAtRateLimit = waitsAtRateLimit;
     this.lastResponsive = new AtomicReference<>(first);
   }
 
@@ -127,6 +133,7 @@ public final class UsherClient {
         deadline,
         ATTEMPT_TIMEOUT,
         Optional.empty(),
+        false,
         channels.route(0));
   }
 
@@ -145,13 +152,21 @@ public final class UsherClient {
         deadline,
         attemptTimeout,
         token,
+        waitsAtRateLimit,
         lastResponsive.get());
   }
 
   /** Returns a client without a session that shares the connections. */
   public UsherClient withoutToken() {
     return new UsherClient(
-        channels, clock, notices, deadline, attemptTimeout, Optional.empty(), lastResponsive.get());
+        channels,
+        clock,
+        notices,
+        deadline,
+        attemptTimeout,
+        Optional.empty(),
+        waitsAtRateLimit,
+        lastResponsive.get());
   }
 
   /** A client for this session that shares the connections. */
@@ -163,29 +178,57 @@ public final class UsherClient {
         deadline,
         attemptTimeout,
         Optional.of(sessionToken),
+        waitsAtRateLimit,
         lastResponsive.get());
   }
 
   /** The same client starting at another node: an index from 0, modulo the number of nodes. */
   public UsherClient startingAt(int node) {
     return new UsherClient(
-        channels, clock, notices, deadline, attemptTimeout, token, channels.route(node));
+        channels,
+        clock,
+        notices,
+        deadline,
+        attemptTimeout,
+        token,
+        waitsAtRateLimit,
+        channels.route(node));
   }
 
   public UsherClient withDeadline(Duration newDeadline) {
     return new UsherClient(
-        channels, clock, notices, newDeadline, attemptTimeout, token, lastResponsive.get());
+        channels,
+        clock,
+        notices,
+        newDeadline,
+        attemptTimeout,
+        token,
+        waitsAtRateLimit,
+        lastResponsive.get());
   }
 
   /** The same client with another limit for a single node's answer. */
   public UsherClient withAttemptTimeout(Duration newTimeout) {
     return new UsherClient(
-        channels, clock, notices, deadline, newTimeout, token, lastResponsive.get());
+        channels,
+        clock,
+        notices,
+        deadline,
+        newTimeout,
+        token,
+        waitsAtRateLimit,
+        lastResponsive.get());
   }
 
   /** A node may read a file for longer than the usual attempt lasts, and so would the next. */
   public UsherClient forUploads() {
     return withAttemptTimeout(deadline);
+  }
+
+  /** The same client for many calls in a row: at a rate limit it waits, until the deadline. */
+  public UsherClient waitingAtRateLimit() {
+    return new UsherClient(
+        channels, clock, notices, deadline, attemptTimeout, token, true, lastResponsive.get());
   }
 
   /** The node that answered last, or the first one to call. */
@@ -234,9 +277,13 @@ public final class UsherClient {
                   : Math.clamp(watch.remaining().toNanos(), 1, attemptTimeout.toNanos());
           var options = route.options().withDeadlineAfter(nanos, TimeUnit.NANOSECONDS);
           Supplier<A> call = () -> ClientCalls.blockingUnaryCall(channel, rpc, options, request);
-          return request.getSerializedSize() > LARGE_REQUEST_BYTES
-              ? call.get()
-              : route.unlessSilent(call);
+          int bytes = request.getSerializedSize();
+          if (bytes <= LARGE_REQUEST_BYTES) {
+            return route.unlessSilent(call);
+          }
+          return attemptTimeout.equals(WHILE_IT_WORKS)
+              ? route.unlessSilentAfter(Duration.ofMillis(bytes / SLOW_BYTES_PER_MS), call)
+              : call.get();
         });
   }
 
@@ -310,6 +357,14 @@ public final class UsherClient {
       } catch (StatusRuntimeException e) {
         failure = CallFailedException.of(e);
         places = e instanceof NodeRoute.Silence silence ? silence.places : 1;
+      }
+      var wait = failure.retryDelay().orElse(Duration.ofSeconds(1));
+      if (waitsAtRateLimit
+          && failure.reason().equals("RATE_LIMITED")
+          && watch.remaining().compareTo(wait) > 0
+          && !Thread.currentThread().isInterrupted()) {
+        clock.sleep(wait);
+        continue;
       }
       if (!failure.isRetriable() || (failure.isTlsProblem() && attempts >= nodes)) {
         lastResponsive.set(route);

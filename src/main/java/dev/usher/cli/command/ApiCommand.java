@@ -55,6 +55,11 @@ public abstract class ApiCommand implements Callable<Integer> {
   /** Executes the command and returns its exit code. */
   protected abstract int run(UsherClient client);
 
+  /** Whether the command makes calls for each date of a run, which may reach a rate limit. */
+  protected boolean actsOnRun() {
+    return false;
+  }
+
   public final void setContext(CliContext context) {
     cli = context;
   }
@@ -75,7 +80,7 @@ public abstract class ApiCommand implements Callable<Integer> {
               .map(client::withToken)
               .orElse(client);
       try {
-        return run(loggedIn);
+        return run(actsOnRun() ? loggedIn.waitingAtRateLimit() : loggedIn);
       } catch (CallFailedException e) {
         throw CatalogLookup.withExisting(loggedIn, e);
       }
@@ -83,8 +88,8 @@ public abstract class ApiCommand implements Callable<Integer> {
   }
 
   /**
-   * For a call that reads the provider's payments. Another node would start again, so the first one
-   * gets all of --timeout, or a day if that is not given.
+   * For a method with {@code EFFECT_LONG_WRITE}. Another node would start again, so the first one
+   * gets all of --timeout, or a day if that is not given. A dead or silent node is still left.
    */
   protected UsherClient forLongCall(UsherClient client) {
     boolean isGiven =

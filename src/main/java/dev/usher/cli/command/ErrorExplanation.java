@@ -22,6 +22,10 @@ import java.util.regex.Pattern;
 public record ErrorExplanation(
     int exitCode, String reason, String message, List<String> details, String nextStep) {
 
+  /** The node's message says what makes room. */
+  private static final String AT_A_LIMIT =
+      "Repeat the command when there is room. All limits: docs/reference/limits.md";
+
   private static final Map<String, String> NEXT_STEPS =
       Map.ofEntries(
           Map.entry("SEAT_UNAVAILABLE", "Choose another seat: usher seats EVENT"),
@@ -201,9 +205,9 @@ public record ErrorExplanation(
               "TRANSFER_ABORTED", "Repeat it when the node has caught up: usher cluster status"),
           Map.entry("JOURNAL_CONFLICT", "Repeat the command"),
           Map.entry("MESSAGE_TOO_LARGE", "Send less at a time"),
-          Map.entry("GROUP_FULL", "Ask the operator: a limit of the cluster is reached"),
-          Map.entry("JOURNAL_FULL", "Try again later, or ask the operator"),
-          Map.entry("DIRECTORY_FULL", "Ask the operator: a limit of the cluster is reached"),
+          Map.entry("GROUP_FULL", AT_A_LIMIT),
+          Map.entry("JOURNAL_FULL", "Try again later: the journal's entries expire"),
+          Map.entry("DIRECTORY_FULL", AT_A_LIMIT),
           Map.entry("OVERLOADED", "Try again in a moment"),
           Map.entry("RATE_LIMITED", "Wait, or ask the operator to raise usher.limits"),
           Map.entry("MEMBER_NOT_YET", "Repeat the command; it continues where it stopped"),
@@ -243,6 +247,7 @@ public record ErrorExplanation(
                 details.add(
                     v.field().isEmpty() ? v.description() : v.field() + ": " + v.description()));
     raceReport(e).ifPresent(details::add);
+    e.progress().ifPresent(details::add);
     e.diagnosis().map(ClusterDiagnosis::lines).ifPresent(details::addAll);
     return new ErrorExplanation(
         exitCode(e), e.reason(), String.valueOf(e.getMessage()), List.copyOf(details), nextStep(e));
@@ -297,6 +302,9 @@ public record ErrorExplanation(
   }
 
   private static String nextStepForCall(CallFailedException e) {
+    if (e.progress().isPresent() && e.reason().equals("OUTCOME_UNKNOWN")) {
+      return "Repeat the command to do the rest";
+    }
     if (e.reason().equals("NOT_ENOUGH_ADJACENT_SEATS") && e.metadata().containsKey("area")) {
       return "Ask for fewer places, or choose seats: usher seats EVENT";
     }

@@ -38,6 +38,11 @@ final class AddDatesCommand extends ApiCommand {
   @Mixin final RunDates dates = new RunDates();
 
   @Override
+  protected boolean actsOnRun() {
+    return true;
+  }
+
+  @Override
   protected int run(UsherClient client) {
     var catalog = new CatalogCalls(client);
     var events = catalog.run(run);
@@ -46,7 +51,7 @@ final class AddDatesCommand extends ApiCommand {
     var template = like.map(catalog::event).or(() -> lastOther(events, starts)).orElse(last);
     var request = CreateRunRequest.newBuilder().setRunId(last.getRun()).setLike(template.getName());
     var progress = new RunProgress(cli);
-    var drafts = catalog.createRun(request, starts, progress);
+    var drafts = new CatalogCalls(forLongCall(client)).createRun(request, starts, progress);
     HallOverlaps.warn(cli, catalog, drafts);
     var next =
         "Copied from %s.%n→ Put them on sale: usher event publish %s --run"

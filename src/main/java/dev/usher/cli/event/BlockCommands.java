@@ -53,23 +53,40 @@ final class BlockCommands {
 
     /**
      * @param id of the request for this event
+     * @param later see {@link RunProgress#each}
      */
-    abstract Outcome change(UsherClient client, Event found, String id);
+    abstract Outcome change(UsherClient client, Event found, String id, List<String> later);
+
+    @Override
+    protected boolean actsOnRun() {
+      return isRun;
+    }
 
     @Override
     protected final int run(UsherClient client) {
       checkOptions();
       var catalog = new CatalogCalls(client);
       if (!isRun) {
-        var done = change(client, catalog.event(event), requestId.id());
+        var done = change(client, catalog.event(event), requestId.id(), List.of());
         return print(done.change(), () -> done.summary() + table(client, done.event()));
       }
       var progress = new RunProgress(cli);
-      var all =
-          progress.each(
-              "Changed",
-              catalog.run(event),
-              each -> change(client, each, requestId.id() + "/" + ShortNames.id(each.getName())));
+      var events = catalog.run(event);
+      List<Outcome> all;
+      try {
+        all =
+            progress.each(
+                "Changed",
+                events,
+                (each, later) ->
+                    change(
+                        client, each, requestId.id() + "/" + ShortNames.id(each.getName()), later));
+      } catch (CallFailedException e) {
+        // Without the id, a repetition would block further standing places on the first dates.
+        throw e.progress()
+            .map(done -> e.withProgress(done + " Add --request-id " + requestId.id()))
+            .orElse(e);
+      }
       var texts =
           all.stream()
               .map(
@@ -139,10 +156,11 @@ final class BlockCommands {
     }
 
     @Override
-    Outcome change(UsherClient client, Event found, String id) {
+    Outcome change(UsherClient client, Event found, String id, List<String> later) {
       var lookup = new SeatLookup(client, found.getName());
       var request =
           BlockSeatsRequest.newBuilder()
+              .addAllLaterEvents(later)
               .setParent(found.getName())
               .setLabel(knownLabel(list(client, found), label).orElse(Characters.trim(label)))
               .setSelector(seats.resolve(lookup))
@@ -201,7 +219,7 @@ final class BlockCommands {
     }
 
     @Override
-    Outcome change(UsherClient client, Event found, String id) {
+    Outcome change(UsherClient client, Event found, String id, List<String> later) {
       var lookup = new SeatLookup(client, found.getName());
       var request =
           UnblockSeatsRequest.newBuilder()

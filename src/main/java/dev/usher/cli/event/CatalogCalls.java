@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.FieldMask;
 import dev.usher.api.catalog.v1.CatalogServiceGrpc;
 import dev.usher.api.catalog.v1.CreateRunRequest;
+import dev.usher.api.catalog.v1.CreateRunResponse;
 import dev.usher.api.catalog.v1.Event;
 import dev.usher.api.catalog.v1.GetEventRequest;
 import dev.usher.api.catalog.v1.GetVenueRequest;
@@ -14,6 +15,7 @@ import dev.usher.api.catalog.v1.PublishEventRequest;
 import dev.usher.api.catalog.v1.SetEventPictureRequest;
 import dev.usher.api.catalog.v1.UpdateEventRequest;
 import dev.usher.api.catalog.v1.Venue;
+import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.PageFetcher;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.CliException;
@@ -25,12 +27,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 
-/** The calls of CatalogService that several commands make. */
-record CatalogCalls(UsherClient client) {
+/**
+ * The calls of CatalogService that several commands make.
+ *
+ * @param laterEvents the events that get the same change next; see {@link RunProgress#each}
+ */
+record CatalogCalls(UsherClient client, List<String> laterEvents) {
   private static final int PAGE_SIZE = 200;
 
-  /** Few enough for one call to end within its time limit. */
+  /** A run is created in parts, so that the command can show its progress. */
   private static final int DATES_PER_CALL = 10;
+
+  CatalogCalls(UsherClient client) {
+    this(client, List.of());
+  }
+
+  CatalogCalls followedBy(List<String> later) {
+    return new CatalogCalls(client, later);
+  }
 
   Event event(String name) {
     return client.call(
@@ -76,14 +90,25 @@ record CatalogCalls(UsherClient client) {
     return EventText.byStart(events);
   }
 
-  /** Returns the events that exist as requested. */
+  /** Returns the events that exist as requested. The client must be one for long calls. */
   List<Event> createRun(
       CreateRunRequest.Builder request, List<ZonedDateTime> starts, RunProgress progress) {
     var created = new ArrayList<String>();
-    for (var some : Lists.partition(starts, request.getLike().isEmpty() ? DATES_PER_CALL : 1)) {
-      request.clearLocalStartTimes();
-      some.forEach(start -> request.addLocalStartTimes(start.toOffsetDateTime().toString()));
-      var response = client.call(CatalogServiceGrpc.getCreateRunMethod(), request.build());
+    var times = starts.stream().map(start -> start.toOffsetDateTime().toString()).toList();
+    int perCall = request.getLike().isEmpty() ? DATES_PER_CALL : 1;
+    request.addAllLaterStartTimes(RunProgress.later(times, Math.min(perCall, times.size())));
+    for (var some : Lists.partition(times, perCall)) {
+      progress.begin("Creating " + some.getFirst());
+      CreateRunResponse response;
+      try {
+        response =
+            client.call(
+                CatalogServiceGrpc.getCreateRunMethod(),
+                request.clearLocalStartTimes().addAllLocalStartTimes(some).build());
+      } catch (CallFailedException e) {
+        throw progress.brokenOff(e, created.size(), times.size(), some.getFirst());
+      }
+      request.clearLaterStartTimes();
       for (var result : response.getResultsList()) {
         if (result.getErrorReason().isEmpty()) {
           created.add(result.getName());
@@ -111,6 +136,7 @@ record CatalogCalls(UsherClient client) {
             .setEvent(event)
             .setUpdateMask(FieldMask.newBuilder().addAllPaths(paths))
             .setValidateOnly(validateOnly)
+            .addAllLaterEvents(laterEvents)
             .setRequestId(requestId())
             .build());
   }
@@ -125,6 +151,7 @@ record CatalogCalls(UsherClient client) {
                 .setName(event.getName())
                 .setEtag(event.getEtag())
                 .setContent(content)
+                .addAllLaterEvents(laterEvents)
                 .setRequestId(requestId())
                 .build());
   }

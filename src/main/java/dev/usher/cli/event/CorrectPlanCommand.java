@@ -7,17 +7,20 @@ import dev.usher.api.catalog.v1.CorrectVenuePlanResponse.EventResult;
 import dev.usher.api.catalog.v1.GetVenuePlanRequest;
 import dev.usher.api.catalog.v1.GetVenueRequest;
 import dev.usher.api.catalog.v1.SeatingPlan;
+import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.ExitCode;
 import dev.usher.cli.command.NameResolver;
 import dev.usher.cli.command.SeatLookup;
+import dev.usher.cli.term.ProgressDisplay;
 import dev.usher.cli.term.ShortNames;
 import dev.usher.cli.term.Table;
 import dev.usher.text.AmountReader;
 import dev.usher.text.Characters;
 import dev.usher.text.Names;
+import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -285,15 +288,28 @@ final class CorrectPlanCommand extends ApiCommand {
     }
   }
 
-  private static CorrectVenuePlanResponse send(
+  private CorrectVenuePlanResponse send(
       UsherClient client, CorrectVenuePlanRequest.Builder request, boolean isPreview) {
-    return client
-        .call(
-            CatalogServiceGrpc.getCorrectVenuePlanMethod(),
-            request.setValidateOnly(isPreview).build())
-        .toBuilder()
-        .clearPlan()
-        .build();
+    var progress = new ProgressDisplay(cli.terminal(), cli.terminal().err());
+    progress.begin((isPreview ? "Checking" : "Correcting") + " the venue and its coming events");
+    try {
+      return forLongCall(client)
+          .call(
+              CatalogServiceGrpc.getCorrectVenuePlanMethod(),
+              request.setValidateOnly(isPreview).build())
+          .toBuilder()
+          .clearPlan()
+          .build();
+    } catch (CallFailedException e) {
+      throw e.code() != Status.Code.UNAVAILABLE
+          ? e
+          : e.withProgress(
+              isPreview
+                  ? "Nothing was changed."
+                  : "Some events may be corrected. The venue changes last.");
+    } finally {
+      progress.clear();
+    }
   }
 
   private static List<EventResult> refusals(CorrectVenuePlanResponse result) {

@@ -12,7 +12,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
+import java.util.function.BiFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -73,6 +73,11 @@ final class CreateEventCommand extends ApiCommand {
   @Mixin final EventOptions options = new EventOptions();
 
   @Override
+  protected boolean actsOnRun() {
+    return dates.isRun();
+  }
+
+  @Override
   protected int run(UsherClient client) {
     if (prices.prices.isEmpty()) {
       throw CliException.usage("--price is required, for example --price 45");
@@ -85,16 +90,20 @@ final class CreateEventCommand extends ApiCommand {
     var zone = options.zone(at.getTimeZone(), at::getTimeZone);
     var event = EventOptions.parsed(() -> event(at, zone));
     var starts = EventOptions.parsed(() -> dates.expand(zone));
-    UnaryOperator<Event> finish =
-        draft -> {
-          var shown = picture.map(content -> catalog.setPicture(draft, content)).orElse(draft);
+    BiFunction<Event, List<String>, Event> finish =
+        (draft, later) -> {
+          var shown =
+              picture
+                  .map(content -> catalog.followedBy(later).setPicture(draft, content))
+                  .orElse(draft);
           return publish ? catalog.publish(draft.getName()) : shown;
         };
     if (dates.isRun()) {
       var progress = new RunProgress(cli);
       var drafts =
-          catalog.createRun(
-              CreateRunRequest.newBuilder().setRunId(id).setEvent(event), starts, progress);
+          new CatalogCalls(forLongCall(client))
+              .createRun(
+                  CreateRunRequest.newBuilder().setRunId(id).setEvent(event), starts, progress);
       HallOverlaps.warn(cli, catalog, drafts);
       var events =
           publish || picture.isPresent()
@@ -107,7 +116,8 @@ final class CreateEventCommand extends ApiCommand {
     var request =
         CreateEventRequest.newBuilder().setEventId(id).setEvent(event).setRequestId(newRequestId());
     var created =
-        finish.apply(client.call(CatalogServiceGrpc.getCreateEventMethod(), request.build()));
+        finish.apply(
+            client.call(CatalogServiceGrpc.getCreateEventMethod(), request.build()), List.of());
     HallOverlaps.warn(cli, catalog, List.of(created));
     return print(
         created,

@@ -48,6 +48,11 @@ abstract class EventChangeCommand extends ApiCommand {
   }
 
   @Override
+  protected boolean actsOnRun() {
+    return isRun;
+  }
+
+  @Override
   protected final int run(UsherClient client) {
     prepare();
     var catalog = new CatalogCalls(client);
@@ -59,7 +64,8 @@ abstract class EventChangeCommand extends ApiCommand {
     var events = catalog.run(event).stream().sorted(Comparator.comparing(Event::getName)).toList();
     events.forEach(this::check);
     var progress = new RunProgress(cli);
-    var changed = progress.each(done(), events, before -> change(catalog, before));
+    var changed =
+        progress.each(done(), events, (before, later) -> change(catalog.followedBy(later), before));
     warn(catalog, changed);
     print(changed, () -> text(changed));
     return progress.exitCode();

@@ -57,17 +57,21 @@ final class ImportCodesCommand extends PromoCodeCommands.TermsCommand {
                     .setAttended(cli.terminal().inputInteractive()));
     var events = events(client);
     var review = new MappingReview(cli.terminal(), common.json(), file, answers);
+    // Neither a mistake in the options nor a lack of room must leave the codes at a part of the
+    // run.
+    events.forEach(each -> apply(PromoCode.newBuilder(), each));
+    request.addAllLaterEvents(RunProgress.later(events.stream().map(Event::getName).toList(), 1));
     ImportPromoCodesResponse read;
     do {
       read = send(client, request.setValidateOnly(true), events.getFirst());
     } while (review.asks(read.getMapping(), read.getQuestionsList()) || review.isCorrected());
-    // A date without room must not leave the codes at a part of the run.
-    var checked =
-        Stream.concat(
-                Stream.of(read), events.stream().skip(1).map(each -> send(client, request, each)))
-            .toList();
-    notes(checked.getFirst()).forEach(cli.terminal().err()::println);
+    request.clearLaterEvents();
+    notes(read).forEach(cli.terminal().err()::println);
     if (dryRun) {
+      var checked =
+          Stream.concat(
+                  Stream.of(read), events.stream().skip(1).map(each -> send(client, request, each)))
+              .toList();
       return print(
           checked,
           () ->
@@ -81,7 +85,7 @@ final class ImportCodesCommand extends PromoCodeCommands.TermsCommand {
       return print(done, () -> counts(events, done));
     }
     var progress = new RunProgress(cli);
-    var done = progress.each("Imported for", events, each -> send(client, request, each));
+    var done = progress.each("Imported for", events, (each, later) -> send(client, request, each));
     print(
         done,
         () ->

@@ -27,6 +27,7 @@ import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -47,6 +48,11 @@ final class PromoCodeCommands {
         description = "Treat EVENT as a run, and act on all its performances.",
         order = 20)
     boolean isRun;
+
+    @Override
+    protected boolean actsOnRun() {
+      return isRun;
+    }
 
     /** By start. */
     List<Event> events(UsherClient client) {
@@ -70,10 +76,10 @@ final class PromoCodeCommands {
     int change(
         String done,
         List<Event> events,
-        Function<Event, PromoCode> action,
+        BiFunction<Event, List<String>, PromoCode> action,
         Function<List<PromoCode>, String> text) {
       if (!isRun) {
-        var code = action.apply(events.getFirst());
+        var code = action.apply(events.getFirst(), List.of());
         return print(code, () -> text.apply(List.of(code)));
       }
       var progress = new RunProgress(cli);
@@ -249,7 +255,7 @@ final class PromoCodeCommands {
       return change(
           "Saved for",
           events,
-          each -> save(client, each),
+          (each, later) -> save(client, each, later),
           codes -> table(codes, events) + notes(codes.getFirst(), events));
     }
 
@@ -258,20 +264,20 @@ final class PromoCodeCommands {
     }
 
     /** Both calls can be repeated without harm, so the command needs no --request-id. */
-    private PromoCode save(UsherClient client, Event found) {
+    private PromoCode save(UsherClient client, Event found, List<String> later) {
       var terms = terms(found).setBlock(label(client, found));
       if (replace && find(client, found).isPresent()) {
         var update =
             UpdatePromoCodeRequest.newBuilder().setParent(found.getName()).setPromoCode(terms);
         return client.call(
             BookingServiceGrpc.getUpdatePromoCodeMethod(),
-            update.setRequestId(newRequestId()).build());
+            update.addAllLaterEvents(later).setRequestId(newRequestId()).build());
       }
       var create =
           CreatePromoCodeRequest.newBuilder().setParent(found.getName()).setPromoCode(terms);
       return client.call(
           BookingServiceGrpc.getCreatePromoCodeMethod(),
-          create.setRequestId(newRequestId()).build());
+          create.addAllLaterEvents(later).setRequestId(newRequestId()).build());
     }
 
     private static String notes(PromoCode saved, List<Event> events) {
@@ -316,7 +322,10 @@ final class PromoCodeCommands {
       var events = events(client);
       events.forEach(each -> apply(PromoCode.newBuilder(), each));
       return change(
-          "Saved for", events, each -> update(client, each), codes -> table(codes, events));
+          "Saved for",
+          events,
+          (each, later) -> update(client, each),
+          codes -> table(codes, events));
     }
 
     private PromoCode update(UsherClient client, Event found) {
@@ -374,7 +383,7 @@ final class PromoCodeCommands {
       return change(
           "Deleted from",
           events,
-          each ->
+          (each, later) ->
               client.call(
                   BookingServiceGrpc.getDeletePromoCodeMethod(),
                   request.setParent(each.getName()).setRequestId(newRequestId()).build()),

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 
 /** The options that give the start of a new event, or the starts of a run. */
 final class RunDates {
-  private static final int MAX_EVENTS = 400;
+  static final int MAX_EVENTS = 400;
 
   @Option(
       names = "--start",

@@ -11,7 +11,7 @@ import io.grpc.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /** Does something for each event of a run, shows how far it is, and keeps the refusals. */
@@ -46,25 +46,59 @@ final class RunProgress {
     display = new ProgressDisplay(cli.terminal(), cli.terminal().err());
   }
 
-  /** Goes on after a refusal, and stops at any other error. Returns the results of the others. */
-  <T> List<T> each(String done, List<Event> events, Function<Event, T> action) {
+  /** The value of {@code later_events} or {@code later_start_times}: the dates from an index on. */
+  static <T> List<T> later(List<T> dates, int from) {
+    return dates.subList(from, Math.min(dates.size(), from + RunDates.MAX_EVENTS));
+  }
+
+  /**
+   * Goes on after the refusal of one date, and returns the results of the others. Any other error
+   * stops it, and then says how far it has come.
+   *
+   * @param action gets an event and its request's {@code later_events}. These are empty after the
+   *     first success, by which the node has found room for all.
+   */
+  <T> List<T> each(String done, List<Event> events, BiFunction<Event, List<String>, T> action) {
+    var names = events.stream().map(Event::getName).toList();
     var results = new ArrayList<T>();
     for (int i = 0; i < events.size(); i++) {
       var name = events.get(i).getName();
       var step = "%s (%d of %d)".formatted(ShortNames.id(name), i + 1, events.size());
       display.begin(step);
       try {
-        results.add(action.apply(events.get(i)));
+        results.add(
+            action.apply(events.get(i), results.isEmpty() ? later(names, i + 1) : List.of()));
         display.done(done + " " + step);
       } catch (CallFailedException e) {
-        if (!OF_ONE_EVENT.contains(e.code())) {
-          display.clear();
-          throw e;
+        if (isForAll(e) || !OF_ONE_EVENT.contains(e.code())) {
+          throw brokenOff(e, results.size(), events.size(), ShortNames.id(name));
         }
         refuse(name, String.valueOf(e.getMessage()));
       }
     }
     return results;
+  }
+
+  private static boolean isForAll(CallFailedException e) {
+    return e.metadata().containsKey("allEvents");
+  }
+
+  /**
+   * Adds what is done to the error that has stopped the act.
+   *
+   * @param stoppedAt names the first date that is not known to be done
+   */
+  CallFailedException brokenOff(CallFailedException e, int done, int count, String stoppedAt) {
+    display.clear();
+    return done == 0 && (isForAll(e) || OF_ONE_EVENT.contains(e.code()))
+        ? e
+        : e.withProgress(
+            "Done for %s of %s performances, and stopped at %s. Repeating the command does the rest."
+                .formatted(done, count, stoppedAt));
+  }
+
+  void begin(String step) {
+    display.begin(step);
   }
 
   void done(String text) {

@@ -97,6 +97,49 @@ class UsherClientTest {
   }
 
   @Test
+  void aLongCallWithALargeRequestLeavesASilentNode() throws IOException {
+    var health = HealthCheckResponse.newBuilder().setStatus(ServingStatus.SERVING).build();
+    var large = REQUEST.toBuilder().setRequestId("r".repeat(17_000)).build();
+    try (var silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        var node =
+            FakeNode.start(
+                new Answering<>(BookingServiceGrpc.getCreateBookingMethod(), request -> BOOKING),
+                new Answering<>(HealthGrpc.getCheckMethod(), request -> health));
+        var connections =
+            new NodeChannels(
+                List.of(new NodeAddress("127.0.0.1", silent.getLocalPort()), node.address()))) {
+      var client =
+          patient(connections, new JumpingClock()).withAttemptTimeout(UsherClient.WHILE_IT_WORKS);
+
+      assertThat(client.call(BookingServiceGrpc.getCreateBookingMethod(), large))
+          .isEqualTo(BOOKING);
+    }
+  }
+
+  @Test
+  void aClientForManyCallsWaitsAtARateLimit() throws IOException {
+    var calls = new AtomicInteger();
+    try (var node =
+            FakeNode.start(
+                new Answering<>(
+                    BookingServiceGrpc.getCreateBookingMethod(),
+                    request -> {
+                      if (calls.incrementAndGet() < 3) {
+                        throw FakeNode.error(Code.RESOURCE_EXHAUSTED, "RATE_LIMITED", "no");
+                      }
+                      return BOOKING;
+                    }));
+        var connections = new NodeChannels(List.of(node.address()))) {
+      var clock = new JumpingClock();
+      var client = patient(connections, clock).waitingAtRateLimit().withToken("token");
+
+      assertThat(client.call(BookingServiceGrpc.getCreateBookingMethod(), REQUEST))
+          .isEqualTo(BOOKING);
+      assertThat(clock.pauses()).hasSize(2);
+    }
+  }
+
+  @Test
   void theSameRequestGoesToTheNextNodeWhenOneHasNoLeader() throws IOException {
     try (var first = refusing(Code.UNAVAILABLE, "NO_LEADER");
         var second = booking();

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -102,6 +103,33 @@ class RunCommandsTest {
     assertThat(ok("code list lear-20400303-2000"))
         .contains("CRITIC 10 % off 0")
         .doesNotContain("PRESS");
+  }
+
+  @Test
+  void aDateWithoutRoomStopsTheActBeforeTheFirstDate() {
+    for (int i = 1; i <= 20; i++) {
+      ok("block " + SECOND + " --standing Yard=1 --label b" + i);
+    }
+
+    var result = run("block lear --run --label press --row A");
+
+    assertThat(result.code()).isEqualTo(ExitCode.REFUSED);
+    assertThat(result.err()).contains(SECOND + " would have more than 20 blocks");
+    assertThat(ok("event show " + FIRST)).doesNotContain("press");
+  }
+
+  @Test
+  void anActThatBreaksOffSaysWhatIsDone() {
+    var group = edge.seats.groupOf(SECOND) == edge.first ? edge.first : edge.second;
+    var proposals = new AtomicInteger(edge.seats.groupOf(FIRST) == group ? -1 : 0);
+    group.beforeProposal(() -> group.setAvailable(proposals.incrementAndGet() <= 0));
+
+    assertThat(run("code create lear --run SPRING --percent 5").err())
+        .contains("Done for 1 of 2 performances, and stopped at " + SECOND);
+
+    group.beforeProposal(() -> {});
+    group.setAvailable(true);
+    assertThat(ok("code create lear --run SPRING --percent 5")).contains(SECOND + " SPRING");
   }
 
   @Test
