@@ -72,15 +72,22 @@ export function BlockDialog({ sale, event, zone, seats, blocks, onDone, onClose 
   const dates = useDateChoice(event);
   const { current: tally } = useRef({ count: 0, notFree: /** @type {string[]} */ ([]) });
   /** @param {BlockSeatsRequestJson} request */
-  const send = (request) => once(request, (withId) => api(BOOKING, 'BlockSeats', withId));
+  const send = ({ laterEvents, ...request }) =>
+    once(request, (withId) => withinRate(() => api(BOOKING, 'BlockSeats', { ...withId, laterEvents })));
   const block = async () => {
-    await dates.applyToEach(values, async (date) => {
+    await dates.applyToEach(values, async (date, laterEvents) => {
       const selector = seats
         ? seatsOn(date, sale, seats)
         : section
           ? { section: section.name, row }
           : { standing: { areaId: area.areaId, count } };
-      const request = { parent: date.name, label, selector, releaseTime: shifted(releaseTime, event, date) };
+      const request = {
+        parent: date.name,
+        label,
+        selector,
+        releaseTime: shifted(releaseTime, event, date),
+        laterEvents,
+      };
       const done = await (dates.chosen.length > 1 ? blockWhatIsFree(request, send) : send(request));
       tally.count += done?.seatCount ?? 0;
       if (!done || done.skippedCount)

@@ -49,8 +49,9 @@ export function useCodeFile(event) {
   /**
    * @param {EventJson} date
    * @param {PromoCodeJson} [promoCode] the terms; without them the file is only checked
+   * @param {string[]} [laterEvents]
    */
-  const send = (date, promoCode) =>
+  const send = (date, promoCode, laterEvents) =>
     api(
       'booking.BookingService',
       'ImportPromoCodes',
@@ -59,6 +60,7 @@ export function useCodeFile(event) {
         file: content,
         answers,
         promoCode,
+        laterEvents,
         attended: true,
         keepMapping: !promoCode,
         validateOnly: !promoCode,

@@ -227,11 +227,11 @@ function NewCodeDialog({ event, onDone, onClose }) {
     const promoCode = codeOf(form.values.code, form.values);
     await forEachDate(
       dates.chosen,
-      (date) =>
-        file.isChosen ? file.send(date, promoCode) : api(BOOKING, 'CreatePromoCode', { parent: date.name, promoCode }),
-      {
-        check: (date) => Promise.all([checkBlock(date, promoCode), file.isChosen && file.send(date)]),
-      },
+      (date, laterEvents) =>
+        file.isChosen
+          ? file.send(date, promoCode, laterEvents)
+          : api(BOOKING, 'CreatePromoCode', { parent: date.name, promoCode, laterEvents }),
+      { check: (date) => checkBlock(date, promoCode) },
     ).finally(onDone);
     notify(s.saved);
   };
@@ -257,9 +257,9 @@ function EditCodeDialog({ event, code: resource, onDone, onClose }) {
       (effectOf({ discount: { ...discount, percent: percentOf(discount?.percent) } }) || t.kinds[0]),
     read: (date) => findCode(date, code),
     check: ({ date, values }) => checkBlock(date, codeOf(code, values)),
-    write: ({ date, before, values }) =>
+    write: ({ date, before, values, laterEvents }) =>
       once({ parent: date.name, promoCode: codeOf(before?.code ?? code, values), etag: before?.etag }, (request) =>
-        api(BOOKING, before ? 'UpdatePromoCode' : 'CreatePromoCode', request),
+        api(BOOKING, before ? 'UpdatePromoCode' : 'CreatePromoCode', { ...request, laterEvents }),
       ),
     onSaved: () => onDone().then(onClose),
   });

@@ -9,6 +9,7 @@ import { dateOf, forEachDate } from './each-date.js';
 import { ChoicesField } from './parts.js';
 
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
+/** @import { DateAction } from './each-date.js' */
 
 const t = ownWords({
   en: { title: 'Applies to', own: 'This date', all: (n = 0) => `All ${n} dates`, some: 'Chosen dates' },
@@ -34,7 +35,7 @@ export function useDateChoice(event, isForRun) {
     setTicked(chosen.map((date) => date.name));
     setScope(next);
   };
-  /** @type {(request: unknown, action: (date: EventJson) => Promise<unknown>) => Promise<void>} the same request again does the rest */
+  /** @type {(request: unknown, action: DateAction) => Promise<void>} the same request again does the rest */
   const applyToEach = (request, action) => {
     const content = JSON.stringify(request);
     if (lastTry.current.content !== content) lastTry.current = { content, done: new Set() };

@@ -1,12 +1,22 @@
 /** The dates of a run may be in different seat groups, so no call changes them all at once. */
 import { ownWords } from '../shared/own-words.js';
+import { number } from '../shared/words.js';
 import { isUndecided } from '../staff/api.js';
+import { datesStep, withProgress } from '../staff/progress.js';
 import { when } from '../staff/words.js';
 
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { CallError } from '../shared/rpc.js' */
 
-/** @typedef {(event: EventJson) => Promise<unknown>} DateAction */
+/**
+ * The first change also gets the names of the dates that follow. It sends them as `laterEvents` if it adds something, and the
+ * node then refuses it unless there is room for all.
+ *
+ * @typedef {(event: EventJson, laterEvents?: string[]) => Promise<unknown>} DateAction
+ */
+
+/** The most dates in one request. */
+export const MAX_DATES = 400;
 
 const t = ownWords({
   en: {
@@ -15,6 +25,7 @@ const t = ownWords({
     unknown: 'Not known',
     left: 'Not changed',
     repeat: 'Once the cause is gone, press the button again to do the rest.',
+    room: (needed = '', free = '') => `This needs room for ${needed}, and there is room for ${free}.`,
   },
   de: {
     none: 'Kein Termin wurde geändert.',
@@ -22,6 +33,7 @@ const t = ownWords({
     unknown: 'Nicht bekannt',
     left: 'Nicht geändert',
     repeat: 'Ist die Ursache behoben, erledigt dieselbe Schaltfläche den Rest.',
+    room: (needed = '', free = '') => `Gebraucht wird Platz für ${needed}, frei ist Platz für ${free}.`,
   },
 });
 
@@ -37,18 +49,35 @@ export const dateOf = ({ startTime, timeZone }) => when(startTime, timeZone);
  * @param {{ check?: DateAction, done?: Set<string | undefined> }} options `check` runs for all dates first. `done` has the names
  *   of those that an earlier try has changed, and gets the others.
  */
-export async function forEachDate(events, action, { check, done = new Set() } = {}) {
+export function forEachDate(events, action, { check, done = new Set() } = {}) {
   const rest = events.filter(({ name }) => !done.has(name));
-  for (const step of check ? [check, action] : [action]) {
-    for (const event of rest) {
-      await withinRate(() => step(event)).catch((error) => {
-        if (events.length === 1) throw error;
-        const unknown = step === action && isUndecided(error) ? event : undefined;
-        throw Object.assign(error, { subject: dateOf(event), dates: outcomeOf(events, done, unknown) });
-      });
-      if (step === action) done.add(event.name);
+  const later = rest.slice(1, 1 + MAX_DATES).map(({ name = '' }) => name);
+  return withProgress(async (show) => {
+    for (const step of check ? [check, action] : [action]) {
+      for (const [i, event] of rest.entries()) {
+        const isChange = step === action;
+        if (events.length > 1)
+          show(datesStep(isChange ? 'doing' : 'checking', events.length - rest.length + i, events.length));
+        await withinRate(() => step(event, isChange && i === 0 && later.length > 0 ? later : undefined)).catch(
+          (error) => {
+            if (events.length === 1) throw error;
+            const unknown = isChange && isUndecided(error) ? event : undefined;
+            const refused = error.metadata?.allEvents ? events.find(({ name }) => name === error.metadata.name) : event;
+            const dates = [...missingRoom(error), ...outcomeOf(events, done, unknown)];
+            throw Object.assign(error, { subject: refused && dateOf(refused), dates });
+          },
+        );
+        if (isChange) done.add(event.name);
+      }
     }
-  }
+  });
+}
+
+/** @type {(error: Partial<CallError>) => string[]} a line with the figures, if a seat group has no room for an act */
+export function missingRoom({ metadata: { needed, free, unit } = {} }) {
+  /** @param {string} amount */
+  const text = (amount) => `${number(Number(amount))} ${unit ?? ''}`.trim();
+  return needed ? [t.room(text(needed), text(free))] : [];
 }
 
 /** @type {<Result>(call: () => Promise<Result>) => Promise<Result>} */

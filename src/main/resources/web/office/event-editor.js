@@ -31,11 +31,17 @@ export function EditTab({ event, onChange }) {
 }
 
 /** @type {(edit: DateEdit<EventJson, EventValues>, validateOnly: boolean) => Promise<EventJson | undefined>} */
-async function update({ before, values, keys }, validateOnly) {
+async function update({ before, values, keys, laterEvents }, validateOnly) {
   if (!before) return undefined;
   const place = { startTime: before.startTime, categories: categoriesOf(before), currencyCode: currencyOf(before) };
   const event = { ...eventOf(values, place), name: before.name, etag: before.etag };
-  return api(CATALOG, 'UpdateEvent', { event, updateMask: maskOf(keys), validateOnly, requestId: newRequestId() });
+  return api(CATALOG, 'UpdateEvent', {
+    event,
+    updateMask: maskOf(keys),
+    validateOnly,
+    laterEvents,
+    requestId: newRequestId(),
+  });
 }
 
 /** @type {(key: string, values: EventValues, date: EventJson) => string | false} */

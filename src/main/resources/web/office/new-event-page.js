@@ -6,23 +6,24 @@ import { html, useMemo, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { serverNow } from '../shared/rpc.js';
 import { useLoaded } from '../shared/store.js';
-import { api } from '../staff/api.js';
+import { api, isUndecided } from '../staff/api.js';
 import { CheckField, Form, SelectField, useValues } from '../staff/fields.js';
 import { Empty, Loaded, PageHeader } from '../staff/layout.js';
 import { notify } from '../staff/notice.js';
+import { datesStep, withProgress } from '../staff/progress.js';
 import { faultsOf } from '../staff/server-faults.js';
 import { instantsOf } from '../staff/typed.js';
 import { useUnsaved } from '../staff/unsaved.js';
 import { houseZone, s, when } from '../staff/words.js';
 import { CATALOG, idOf, listVenues, pathOf, withFreeId } from './catalog.js';
-import { dateOf } from './each-date.js';
+import { dateOf, MAX_DATES, missingRoom, withinRate } from './each-date.js';
 import { AboutFields, PriceFields, SaleFields } from './event-fields.js';
 import { currencyOf, durationOf, eventOf, valuesOf } from './event-values.js';
 import { e, labels } from './event-words.js';
 import { useOverlaps } from './overlaps.js';
-import { DateFields, datesOf, MAX_DATES } from './run-dates.js';
+import { DateFields, datesOf } from './run-dates.js';
 
-/** @import { EventJson, VenueJson } from '@api/catalog/v1/catalog_service_pb.js' */
+/** @import { CreateRunRequestJson, CreateRunResponseJson, EventJson, VenueJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { Schedule } from './run-dates.js' */
 
 const t = ownWords({
@@ -34,6 +35,9 @@ const t = ownWords({
     create: (n = 0) => (n > 1 ? `Create ${n} drafts` : 'Create the draft'),
     created: (n = 0) => (n > 1 ? `${n} drafts created.` : 'Draft created.'),
     partly: (made = 0, dates = '') => `${made} dates are there. These are missing or incomplete: ${dates}`,
+    none: 'No date was created.',
+    brokenOff: (made = 0, count = 0, date = '') =>
+      `${made} of ${count} dates are there. It stopped at ${date}. Press the button again to create the rest.`,
     copy: (date = '') => `With the picture, blocks and promo codes of ${date}`,
     copyHint: 'Not those that would have ended, and no waiting room.',
     noCopy: 'Only with the same venue and currency.',
@@ -46,6 +50,9 @@ const t = ownWords({
     create: (n = 0) => (n > 1 ? `${n} Entwürfe anlegen` : 'Entwurf anlegen'),
     created: (n = 0) => (n > 1 ? `${n} Entwürfe angelegt.` : 'Entwurf angelegt.'),
     partly: (made = 0, dates = '') => `${made} Termine sind angelegt. Diese fehlen oder sind unvollständig: ${dates}`,
+    none: 'Kein Termin wurde angelegt.',
+    brokenOff: (made = 0, count = 0, date = '') =>
+      `${made} von ${count} Terminen sind angelegt. Bei ${date} brach es ab. Dieselbe Schaltfläche legt den Rest an.`,
     copy: (date = '') => `Mit Bild, Sperren und Aktionscodes von ${date}`,
     copyHint: 'Ohne solche, die schon abgelaufen wären, und ohne Warteraum.',
     noCopy: 'Nur bei gleicher Spielstätte und Währung.',
@@ -54,7 +61,8 @@ const t = ownWords({
 
 /** @type {Schedule} */
 const NO_DATES = { series: [{}], skipped: [] };
-const RUN_LIMITS = { attemptMs: 120_000, timeoutMs: 300_000 };
+/** A run is created in parts, so that the page can show its progress. A date that is copied is a part by itself. */
+const DATES_PER_CALL = 10;
 
 export function NewEventPage() {
   const wanted = new URLSearchParams(location.search);
@@ -151,7 +159,7 @@ async function createRun(event, localStartTimes, zone, { run, like }) {
     if (!isOwn) throw Object.assign(new Error(lastPart(other.name)), { code: 'already_exists' });
     return id;
   });
-  const { results = [] } = await api(CATALOG, 'CreateRun', { runId, event, localStartTimes, like }, RUN_LIMITS);
+  const results = await createDates({ runId, event, like }, localStartTimes);
   const failed = results.filter(({ errorReason }) => errorReason);
   if (failed.length > 0) {
     const faults = faultsOf({
@@ -161,4 +169,34 @@ async function createRun(event, localStartTimes, zone, { run, like }) {
     throw new Error(t.partly(results.length - failed.length, list.join('; ')));
   }
   return `/office/runs/${runId}`;
+}
+
+/**
+ * The first call names all dates, so that nothing is created unless there is room for all.
+ *
+ * @param {CreateRunRequestJson} run
+ * @param {string[]} dates
+ */
+function createDates(run, dates) {
+  const size = run.like ? 1 : DATES_PER_CALL;
+  return withProgress(async (show) => {
+    /** @type {NonNullable<CreateRunResponseJson['results']>} */
+    const results = [];
+    for (let i = 0; i < dates.length; i += size) {
+      show(datesStep('doing', i, dates.length));
+      const laterStartTimes = i === 0 && dates.length > size ? dates.slice(size) : undefined;
+      const request = { ...run, localStartTimes: dates.slice(i, i + size), laterStartTimes };
+      const answer = await withinRate(() => api(CATALOG, 'CreateRun', request, { isLong: true })).catch((error) => {
+        const made = results.filter(({ errorReason }) => !errorReason).length;
+        const progress =
+          made > 0 || isUndecided(error)
+            ? t.brokenOff(made, dates.length, when(`${dates[i]}Z`, 'UTC').replace(/ UTC$/, ''))
+            : [];
+        const lines = missingRoom(error).concat(error.metadata?.allEvents && i === 0 ? t.none : progress);
+        throw Object.assign(error, { dates: lines.length > 0 ? lines : undefined });
+      });
+      results.push(...(answer.results ?? []));
+    }
+    return results;
+  });
 }

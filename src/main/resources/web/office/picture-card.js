@@ -5,6 +5,7 @@ import { html } from '../shared/preact.js';
 import { api } from '../staff/api.js';
 import { Card } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
+import { Progress } from '../staff/progress.js';
 import { s } from '../staff/words.js';
 import { CATALOG } from './catalog.js';
 import { forEachDate } from './each-date.js';
@@ -32,8 +33,8 @@ export function PictureCard({ events, onDone }) {
   const uri = events.find(({ pictureUri }) => pictureUri)?.pictureUri;
   const set = useAction(async (/** @type {File=} */ file) => {
     const content = file ? await readPicture(file, LIMITS) : '';
-    await forEachDate(events, ({ name, etag }) =>
-      api(CATALOG, 'SetEventPicture', { name, content, etag, requestId: newRequestId() }, UPLOAD),
+    await forEachDate(events, ({ name, etag }, laterEvents) =>
+      api(CATALOG, 'SetEventPicture', { name, content, etag, laterEvents, requestId: newRequestId() }, UPLOAD),
     ).finally(onDone);
     notify(s.saved);
   });
@@ -44,6 +45,7 @@ export function PictureCard({ events, onDone }) {
         <${FileButton} label=${t.choose} accept="image/*" disabled=${set.isBusy} onFile=${set.run} />
         ${uri && html`<button class="quiet" onClick=${() => set.run(undefined)}>${s.remove}</button>`}
       </div>
+      ${set.isBusy && html`<${Progress} />`}
       <${Problem} error=${set.error} />
     <//>`;
 }

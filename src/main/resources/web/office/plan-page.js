@@ -8,6 +8,7 @@ import { Dialog } from '../staff/dialog.js';
 import { AmountField, Form, SelectField, Switch, TextField, useValues } from '../staff/fields.js';
 import { Badge, Card, Facts, Loaded, PageHeader } from '../staff/layout.js';
 import { notify } from '../staff/notice.js';
+import { withProgress } from '../staff/progress.js';
 import { useUnsaved } from '../staff/unsaved.js';
 import { when } from '../staff/words.js';
 import { CATALOG, pathOf } from './catalog.js';
@@ -21,7 +22,11 @@ import { t } from './plan-words.js';
 const MAX_LISTED_ROWS = 5;
 
 /** @type {(request: Request, validateOnly: boolean) => Promise<Result>} */
-const correct = (request, validateOnly) => api(CATALOG, 'CorrectVenuePlan', { ...request, validateOnly });
+const correct = (request, validateOnly) =>
+  withProgress((show) => {
+    show({ text: validateOnly ? t.checking : t.correcting });
+    return api(CATALOG, 'CorrectVenuePlan', { ...request, validateOnly }, { isLong: true });
+  });
 
 /** @param {{ id: string }} props */
 export function PlanPage({ id }) {

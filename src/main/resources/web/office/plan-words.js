@@ -36,10 +36,13 @@ export const t = ownWords({
     halfway: 'Some events are corrected already, and the venue is not. Remove the cause, and check again.',
     checkAgain: 'Check again',
     apply: 'Apply',
+    checking: 'Checking the coming events…',
+    correcting: 'Correcting the coming events…',
     done: 'The plan is corrected.',
     problems: {
       ETAG_MISMATCH: ['Somebody else has changed the venue', 'Reload the page.'],
       SEAT_IN_USE: ['A seat was taken a moment ago', 'A new preview names it.'],
+      OUTCOME_UNKNOWN: ['The correction broke off. The same button does the rest.'],
     },
   },
   de: {
@@ -78,10 +81,13 @@ export const t = ownWords({
       'Einige Veranstaltungen sind schon berichtigt, die Spielstätte noch nicht. Beheben Sie die Ursache und prüfen Sie erneut.',
     checkAgain: 'Erneut prüfen',
     apply: 'Übernehmen',
+    checking: 'Die kommenden Veranstaltungen werden geprüft …',
+    correcting: 'Die kommenden Veranstaltungen werden berichtigt …',
     done: 'Der Saalplan ist berichtigt.',
     problems: {
       ETAG_MISMATCH: ['Jemand hat die Spielstätte inzwischen geändert', 'Laden Sie die Seite neu.'],
       SEAT_IN_USE: ['Ein Platz wurde gerade vergeben', 'Eine neue Vorschau nennt ihn.'],
+      OUTCOME_UNKNOWN: ['Die Berichtigung brach ab. Dieselbe Schaltfläche erledigt den Rest.'],
     },
   },
 });

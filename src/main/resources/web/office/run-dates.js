@@ -5,6 +5,7 @@ import { weekday } from '../shared/words.js';
 import { CheckField, TextField, TimeField } from '../staff/fields.js';
 import { toLocal } from '../staff/typed.js';
 import { when } from '../staff/words.js';
+import { MAX_DATES } from './each-date.js';
 import { e, labels } from './event-words.js';
 import { AddButton, editRows, FormSection, RemoveButton } from './parts.js';
 
@@ -36,7 +37,6 @@ const t = ownWords({
   },
 });
 
-export const MAX_DATES = 400;
 const DAY_MS = 86_400_000;
 const WEEK = [1, 2, 3, 4, 5, 6, 0];
 /** The first Sunday of 1970. */

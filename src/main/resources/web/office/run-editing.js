@@ -4,6 +4,7 @@ import { html, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
 import { CheckField } from '../staff/fields.js';
 import { Problem } from '../staff/notice.js';
+import { datesStep, withProgress } from '../staff/progress.js';
 import { s, when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
 import { useDateChoice } from './date-choice.js';
@@ -11,6 +12,7 @@ import { dateOf, forEachDate, withinRate } from './each-date.js';
 import { differences, outermost, PART, useEditing } from './editing.js';
 
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
+/** @import { Step } from '../staff/progress.js' */
 
 const t = ownWords({
   en: {
@@ -77,7 +79,7 @@ const mismatch = (dates) => Object.assign(new Error(), { reason: 'ETAG_MISMATCH'
 
 /**
  * @template Resource, Values
- * @typedef {{ date: EventJson, before?: Resource, values: Values, keys: string[] }} DateEdit
+ * @typedef {{ date: EventJson, before?: Resource, values: Values, keys: string[], laterEvents?: string[] }} DateEdit
  */
 
 /**
@@ -93,10 +95,16 @@ export function useRunEditing(editor) {
   const { dates, chosen, field } = useDateChoice(event, editor.isForRun);
   const others = chosen.filter(({ name }) => name !== event.name);
   const [aligned, setAligned] = useState(/** @type {string[]} */ ([]));
-  /** @param {EventJson[]} all */
-  const readEach = async (all) => {
+  /**
+   * @param {EventJson[]} all
+   * @param {(step: Step) => void} [show]
+   */
+  const readEach = async (all, show) => {
     const found = /** @type {Map<string | undefined, Resource | undefined>} */ (new Map());
-    for (const date of all) found.set(date.name, await withinRate(() => read(date)));
+    for (const date of all) {
+      if (all.length > 1) show?.(datesStep('checking', found.size, all.length));
+      found.set(date.name, await withinRate(() => read(date)));
+    }
     return found;
   };
   const loaded = useLoaded(() => readEach(others.length > 0 ? dates : []), [others.length > 0]);
@@ -119,7 +127,7 @@ export function useRunEditing(editor) {
 
   /** @type {(own: Resource, values: Values, changed: string[]) => Promise<Resource>} */
   const store = async (own, values, changed) => {
-    const latest = await readEach(chosen);
+    const latest = await withProgress((show) => readEach(chosen, show));
     if (latest.has(event.name) && latest.get(event.name)?.etag !== own.etag) throw mismatch();
     /** @param {EventJson} date */
     const editOf = (date) => {
@@ -140,9 +148,13 @@ export function useRunEditing(editor) {
     try {
       const clashes = due.map(editOf).flatMap(clashesOf);
       if (clashes.length > 0) throw mismatch(clashes);
-      await forEachDate(due, async (date) => latest.set(date.name, await write(editOf(date))), {
-        check: async (date) => others.length > 0 && check?.(editOf(date)),
-      });
+      await forEachDate(
+        due,
+        async (date, laterEvents) => latest.set(date.name, await write({ ...editOf(date), laterEvents })),
+        {
+          check: async (date) => others.length > 0 && check?.(editOf(date)),
+        },
+      );
     } finally {
       setNewer((all) => new Map([...all, ...latest]));
     }

@@ -33,7 +33,6 @@ const t = ownWords({
     resume: ['Resume the sale', 'For the dates that are paused.', 'Resume'],
     delete: ['Delete the drafts', 'This cannot be undone.', 'Delete'],
     count: 'Dates',
-    progress: (n = 0) => `${n} done`,
     done: (dates = '') => `Done for ${dates}.`,
   },
   de: {
@@ -47,7 +46,6 @@ const t = ownWords({
     resume: ['Verkauf fortsetzen', 'Für die pausierten Termine.', 'Fortsetzen'],
     delete: ['Entwürfe löschen', 'Das lässt sich nicht rückgängig machen.', 'Löschen'],
     count: 'Termine',
-    progress: (n = 0) => `${n} erledigt`,
     done: (dates = '') => `Erledigt für ${dates}.`,
   },
 });
@@ -79,7 +77,6 @@ function useRun(run) {
 export function RunPage({ id }) {
   const dates = useRun(id);
   const [open, setOpen] = useState(/** @type {keyof typeof ACTIONS | ''} */ (''));
-  const [doneCount, setDoneCount] = useState(0);
   const back = { href: '/office', text: s.events };
   /** @param {EventJson[]} events */
   const page = (events) => {
@@ -101,12 +98,7 @@ export function RunPage({ id }) {
     /** @param {keyof typeof ACTIONS} key */
     const act = async (key) => {
       const chosen = fitting(key);
-      await forEachDate(chosen, (event) => ACTIONS[key].run(event).then(() => setDoneCount((n) => n + 1))).finally(
-        async () => {
-          await dates.reload();
-          setDoneCount(0);
-        },
-      );
+      await forEachDate(chosen, ACTIONS[key].run).finally(dates.reload);
       notify(t.done(e.dates(chosen.length)));
     };
     return html`
@@ -131,9 +123,7 @@ export function RunPage({ id }) {
         open &&
         html`
         <${Confirm} title=${t[open][0]} text=${t[open][1]} label=${t[open][2]} isDanger=${open === 'delete'} texts=${d.problems}
-          sums=${[[t.count, fitting(open).length]]} action=${() => act(open)} onClose=${() => setOpen('')}>
-          ${doneCount > 0 && html`<progress aria-label=${t.progress(doneCount)} max=${fitting(open).length} value=${doneCount}></progress>`}
-        <//>`
+          sums=${[[t.count, fitting(open).length]]} action=${() => act(open)} onClose=${() => setOpen('')} />`
       }`;
   };
   return html`<${Loaded} state=${dates}>${page}<//>`;

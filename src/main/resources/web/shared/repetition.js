@@ -14,6 +14,9 @@ const LIMITS = {
   busy: { attemptMs: 20_000, graceMs: 5_000, timeoutMs: 120_000 },
 };
 
+/** The time of a long call's attempt. A node that is dead or silent is left much sooner. */
+const LONG_ATTEMPT_MS = 3_600_000;
+
 const MIN_PAUSE_MS = 200;
 /** A pause is this many times as long as the failures have lasted. */
 const GROWTH = 4;
@@ -119,6 +122,8 @@ export class Failures {
  * @property {number} [attemptMs]
  * @property {number} [graceMs]
  * @property {number} [timeoutMs] without it, the request waits for as long as the house tells it to
+ * @property {boolean} [isLong] for a method with EFFECT_LONG_WRITE: an attempt lasts while its node works, and `timeoutMs`
+ *   limits only the search for a node
  * @property {boolean} [isOnce] the caller repeats a failed request itself, after the error's `retryMs`
  * @property {AbortSignal} [signal]
  * @property {(error: CallError) => void} [onRetry]
@@ -147,7 +152,8 @@ export async function repeat(failures, options, attempt) {
       const startMs = Date.now();
       const { attemptMs, graceMs } = limits();
       try {
-        const answer = await attempt(Math.max(1, Math.min(attemptMs + moreMs, leftMs())), graceMs);
+        const limitMs = options.isLong ? LONG_ATTEMPT_MS : Math.max(1, Math.min(attemptMs + moreMs, leftMs()));
+        const answer = await attempt(limitMs, graceMs);
         failures.end();
         return answer;
       } catch (thrown) {

@@ -35,6 +35,8 @@ const LASTING_STREAM_MS = 10_000;
 const MAX_MESSAGE_BYTES = 8 << 20;
 /** Sending more can keep a slow connection busy for seconds. */
 const LARGE_REQUEST_LENGTH = 16 << 10;
+/** The speed of a slow connection. A long call's node is watched once it has the request. */
+const SLOW_BYTES_PER_MS = 16;
 const UNKNOWN_TO_NODE = /Cannot find field: |Invalid enum value: /;
 
 /** A refusal. `reason` and `metadata` are those of google.rpc.ErrorInfo; see ErrorReason.java. */
@@ -182,10 +184,14 @@ async function attempt(limitMs, send, { signal, keepsRoute }) {
  */
 export async function call(service, method, message = {}, options = {}) {
   const body = JSON.stringify(message);
-  const wait = body.length > LARGE_REQUEST_LENGTH ? 'transfer' : !isIdle() && 'call';
+  const isLarge = body.length > LARGE_REQUEST_LENGTH;
+  const wait = isLarge && !options.isLong ? 'transfer' : (options.isLong || !isIdle()) && 'call';
   return repeat(failedCalls, options, (limitMs, graceMs) => {
     const send = async (route, signal) => {
       const sent = post(route, service, method, 'application/json', body, limitMs, signal, options);
+      if (isLarge && options.isLong) {
+        await route.watch.during('transfer', Promise.race([sent, pause(body.length / SLOW_BYTES_PER_MS, signal)]));
+      }
       return answerOf(route, await (wait ? route.watch.during(wait, sent) : sent));
     };
     return attempt(limitMs + graceMs, send, options);

@@ -14,6 +14,7 @@ import { language, number } from '../shared/words.js';
 import { useElementId } from './element-id.js';
 import { checkFields, showRefusal, useFieldFault } from './field-faults.js';
 import { Problem } from './notice.js';
+import { Progress } from './progress.js';
 import { formatAmount, instantsOf, parseAmount, parseClock, toLocal } from './typed.js';
 import { isSending } from './unsaved.js';
 import { s } from './words.js';
@@ -70,6 +71,7 @@ export function Form({ action, label, isDanger, disabled, onCancel, cancelLabel,
     <form class="stack" novalidate onSubmit=${submit}>
       ${children}
       <${Problem} error=${error} texts=${texts} labels=${labels} />
+      ${isBusy && html`<${Progress} />`}
       <div class="cluster form-buttons">
         <button class=${isDanger ? 'primary danger' : 'primary'} disabled=${disabled} aria-busy=${isBusy}>${label}</button>
         ${buttons}

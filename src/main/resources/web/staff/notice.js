@@ -42,7 +42,9 @@ export function Problem({ error, retry, texts, labels = {} }) {
   /** @type {Record<string, string[]>} */
   const all = { ...s.problems, ...texts };
   const [title, text] =
-    error instanceof SessionDeclined ? [w.logIn] : (all[error.reason ?? ''] ?? all[error.code ?? ''] ?? [s.failed]);
+    error instanceof SessionDeclined
+      ? [w.logIn]
+      : (all[`full ${error.metadata?.full}`] ?? all[error.reason ?? ''] ?? all[error.code ?? ''] ?? [s.failed]);
   /** @param {string[]} names */
   const labelOf = (names) => names.map((name) => labels[name.replace(/\[.*/, '')]).find(Boolean) ?? names.join('.');
   const faults = faultsOf(error).map(

@@ -86,6 +86,24 @@ export const s = ownWords({
       EMAIL_MALFORMED: ['This is not an email address', 'Check it for a missing @ or a space.'],
       CREDIT_EXCEEDS_PRICE: ['This is more than is left of a ticket’s price', 'Type a lower amount, or none.'],
       RESOURCE_NOT_FOUND: ['This is not here', 'It may have been deleted, or the address is mistyped.'],
+      GROUP_FULL: ['A limit is reached'],
+      DIRECTORY_FULL: ['A limit is reached'],
+      PROMO_CODE_LIMIT: ['A date takes at most 1,000 promo codes', 'Delete some of its codes to make room.'],
+      BLOCK_LIMIT: ['A date takes at most 20 blocks', 'Use the label of one of them, or release one.'],
+      'full events': ['There is no room for more events', 'Delete events that have never sold a ticket.'],
+      'full promo_codes': [
+        'There is no room for more promo codes',
+        'Each date has its own copy of a code. Delete codes to make room, or choose fewer dates.',
+      ],
+      'full blocks': ['There is no room for more blocks', 'Release whole blocks to make room, or choose fewer dates.'],
+      'full pictures': [
+        'There is no room for more pictures',
+        'Remove the pictures of other events, or choose a smaller one.',
+      ],
+      'full price_lists': [
+        'There is no room for more changes of prices',
+        'Delete events that have never sold a ticket.',
+      ],
     },
   },
   de: {
@@ -172,6 +190,30 @@ export const s = ownWords({
         'Geben Sie weniger ein, oder nichts.',
       ],
       RESOURCE_NOT_FOUND: ['Das gibt es hier nicht', 'Vielleicht wurde es gelöscht, oder die Adresse ist vertippt.'],
+      GROUP_FULL: ['Eine Grenze ist erreicht'],
+      DIRECTORY_FULL: ['Eine Grenze ist erreicht'],
+      PROMO_CODE_LIMIT: ['Ein Termin hat höchstens 1.000 Aktionscodes', 'Löschen Sie einige seiner Codes.'],
+      BLOCK_LIMIT: ['Ein Termin hat höchstens 20 Sperren', 'Verwenden Sie eine davon, oder heben Sie eine auf.'],
+      'full events': [
+        'Kein Platz für weitere Veranstaltungen',
+        'Löschen Sie Veranstaltungen, für die nie eine Karte verkauft wurde.',
+      ],
+      'full promo_codes': [
+        'Kein Platz für weitere Aktionscodes',
+        'Ein Code zählt für jeden Termin einzeln. Löschen Sie Codes, oder wählen Sie weniger Termine.',
+      ],
+      'full blocks': [
+        'Kein Platz für weitere Sperren',
+        'Heben Sie ganze Sperren auf, oder wählen Sie weniger Termine.',
+      ],
+      'full pictures': [
+        'Kein Platz für weitere Bilder',
+        'Entfernen Sie die Bilder anderer Veranstaltungen, oder wählen Sie ein kleineres.',
+      ],
+      'full price_lists': [
+        'Kein Platz für weitere Preisänderungen',
+        'Löschen Sie Veranstaltungen, für die nie eine Karte verkauft wurde.',
+      ],
     },
   },
 });

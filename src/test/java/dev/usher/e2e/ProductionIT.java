@@ -4,8 +4,10 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.options.AriaRole;
+import dev.usher.api.booking.v1.BlockSeatsRequest;
 import dev.usher.api.booking.v1.BookingServiceGrpc;
 import dev.usher.api.booking.v1.ListPromoCodesRequest;
+import dev.usher.api.booking.v1.ListSeatsRequest;
 import dev.usher.api.booking.v1.PromoCode;
 import dev.usher.api.booking.v1.UpdatePromoCodeRequest;
 import dev.usher.api.catalog.v1.CatalogServiceGrpc;
@@ -14,6 +16,7 @@ import dev.usher.api.catalog.v1.ListEventsRequest;
 import dev.usher.api.catalog.v1.UpdateEventRequest;
 import dev.usher.cli.client.UsherClient;
 import dev.usher.e2e.BrowserOffice.RowsOfHall;
+import dev.usher.seats.SeatLimits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -40,6 +43,7 @@ class ProductionIT {
     changeOnePriceOfOneKind();
     addADateThatOverlaps();
     removeTheCodeAndTheBlock();
+    blockASeatWhileOneDateHasNoRoom();
 
     assertThat(scriptErrors).isEmpty();
   }
@@ -185,6 +189,28 @@ class ProductionIT {
         .allMatch(date -> date.getFreeSeatCount() == 24)
         .flatMap(this::codes)
         .hasSize(1);
+  }
+
+  private void blockASeatWhileOneDateHasNoRoom() {
+    var full = dates().getLast().getName();
+    var request = ListSeatsRequest.newBuilder().setParent(full).build();
+    var seats = colleague.call(BookingServiceGrpc.getListSeatsMethod(), request).getSeatsList();
+    for (int i = 0; i < SeatLimits.MAX_BLOCKS_PER_EVENT; i++) {
+      var block = BlockSeatsRequest.newBuilder().setParent(full).setLabel("guest " + i);
+      block.getSelectorBuilder().addSeats(seats.get(i).getName());
+      colleague.call(BookingServiceGrpc.getBlockSeatsMethod(), block.build());
+    }
+
+    office.page().locator(".plan-view canvas").press("ArrowRight");
+    office.page().keyboard().press("Enter");
+    office.button("Block 1 seat…").click();
+    office.field("Label").fill("house");
+    office.button("All 11 dates").click();
+    office.button("Block").click();
+
+    assertThat(office.page().getByRole(AriaRole.ALERT).textContent())
+        .contains("3 May", "at most 20 blocks", "No date was changed.");
+    assertThat(dates().getFirst().getFreeSeatCount()).isEqualTo(24);
   }
 
   private List<Event> dates() {

@@ -346,6 +346,29 @@ class PageCallsTest {
   }
 
   @Test
+  void aLongCallHasOneAttemptAtANodeThatWorksAndLeavesASilentOne() throws Exception {
+    var seen =
+        run(
+            SIMULATED_TIME
+                + """
+                const routes = [];
+                const isSilent = ({ headers }) => headers['usher-page'] === '1';
+                question = async (url, options) => isSilent(options) ? new Promise(() => {}) : Response.json({ status: 'SERVING' });
+                toNode = (url, options) => {
+                  routes.push(options.headers['usher-page']);
+                  const work = after(100_000).then(() => Response.json({ complete: true }));
+                  return isSilent(options) ? hang(options.signal) : Promise.race([work, hang(options.signal)]);
+                };
+                const large = { name: 'v'.repeat(20_000) };
+                const answer = call('catalog.CatalogService', 'CorrectVenuePlan', large, { isLong: true });
+                print(answer.then(({ complete }) => [complete, routes]));
+                await runUntil();
+                """);
+
+    assertThat(seen).hasToString("[true,[\"1\",\"2\"]]");
+  }
+
+  @Test
   void aCallAndAStreamLeaveASilentNodeForTheOneThatAnswers() throws Exception {
     var seen =
         run(
