@@ -1,5 +1,7 @@
 package dev.usher.cli.command;
 
+import dev.usher.api.booking.v1.BookingServiceGrpc;
+import dev.usher.api.booking.v1.ListSeatsRequest;
 import dev.usher.api.booking.v1.Seat;
 import dev.usher.api.booking.v1.StandingPlaces;
 import dev.usher.api.catalog.v1.CatalogServiceGrpc;
@@ -15,10 +17,13 @@ import dev.usher.text.Names;
 import dev.usher.text.SeatWords;
 import io.grpc.Status;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +45,9 @@ public final class SeatLookup {
   private final String event;
   private @Nullable SeatWords words;
 
+  /** The seats that lookups of other events have read, by their plan. Null for a single event. */
+  private @Nullable Map<String, SeatWords> wordsByPlan;
+
   /**
    * Reads the seats when they are first needed.
    *
@@ -48,6 +56,16 @@ public final class SeatLookup {
   public SeatLookup(UsherClient client, String resource) {
     this.client = client;
     this.event = resource.replaceFirst("^(events/[^/]+)/.*", "$1");
+  }
+
+  /** Returns lookups for many events, which read the seats of each plan only once. */
+  public static Function<String, SeatLookup> sharingPlans(UsherClient client) {
+    var wordsByPlan = new HashMap<String, SeatWords>();
+    return event -> {
+      var lookup = new SeatLookup(client, event);
+      lookup.wordsByPlan = wordsByPlan;
+      return lookup;
+    };
   }
 
   /** Among the seats of a venue's plan, which only organizers can read. */
@@ -98,7 +116,7 @@ public final class SeatLookup {
     for (int next = 0; next < pieces.size(); ) {
       next += addNext(pieces.subList(next, Math.min(next + MAX_PIECES, pieces.size())), found);
     }
-    return found.stream().map(Seat::getName).toList();
+    return found.stream().map(seat -> event + "/seats/" + ShortNames.id(seat.getName())).toList();
   }
 
   /** A ticket has the id of its seat. Returns any other text as it is. */
@@ -312,15 +330,31 @@ public final class SeatLookup {
 
   private SeatWords words() {
     if (words == null) {
-      words = new SeatWords(read(true).or(() -> read(false)).orElse(List.of()));
+      words = wordsByPlan == null ? readWords() : wordsByPlan.computeIfAbsent(plan(), any -> readWords());
     }
     return words;
   }
 
+  private SeatWords readWords() {
+    return new SeatWords(read(true).or(() -> read(false)).orElse(List.of()));
+  }
+
+  /** The name of the event's plan; the event's own name if the caller cannot list its seats. */
+  private String plan() {
+    var request = ListSeatsRequest.newBuilder().setParent(event).setMapOnly(true).build();
+    return unlessRefused(() -> client.call(BookingServiceGrpc.getListSeatsMethod(), request))
+        .map(response -> response.getMap().getSeatingPlan())
+        .orElse(event);
+  }
+
   /** Ids never change, so any node's copy will do once it has the event. */
   private Optional<List<Seat>> read(boolean stale) {
+    return unlessRefused(() -> PageFetcher.seats(client, event, stale));
+  }
+
+  private static <T> Optional<T> unlessRefused(Supplier<T> call) {
     try {
-      return Optional.of(PageFetcher.seats(client, event, stale));
+      return Optional.of(call.get());
     } catch (CallFailedException e) {
       if (e.code() == Status.Code.UNAVAILABLE || e.code() == Status.Code.DEADLINE_EXCEEDED) {
         throw e;

@@ -55,7 +55,7 @@ final class BlockCommands {
      * @param id of the request for this event
      * @param later see {@link RunProgress#each}
      */
-    abstract Outcome change(UsherClient client, Event found, String id, List<String> later);
+    abstract Outcome change(UsherClient client, Event found, SeatLookup lookup, String id, List<String> later);
 
     @Override
     protected boolean actsOnRun() {
@@ -67,11 +67,14 @@ final class BlockCommands {
       checkOptions();
       var catalog = new CatalogCalls(client);
       if (!isRun) {
-        var done = change(client, catalog.event(event), requestId.id(), List.of());
+        var found = catalog.event(event);
+        var lookup = new SeatLookup(client, found.getName());
+        var done = change(client, found, lookup, requestId.id(), List.of());
         return print(done.change(), () -> done.summary() + table(client, done.event()));
       }
       var progress = new RunProgress(cli);
       var events = catalog.run(event);
+      var lookups = SeatLookup.sharingPlans(client);
       List<Outcome> all;
       try {
         all =
@@ -80,7 +83,7 @@ final class BlockCommands {
                 events,
                 (each, later) ->
                     change(
-                        client, each, requestId.id() + "/" + ShortNames.id(each.getName()), later));
+                        client, each, lookups.apply(each.getName()), requestId.id() + "/" + ShortNames.id(each.getName()), later));
       } catch (CallFailedException e) {
         // Without the id, a repetition would block further standing places on the first dates.
         throw e.progress()
@@ -156,8 +159,7 @@ final class BlockCommands {
     }
 
     @Override
-    Outcome change(UsherClient client, Event found, String id, List<String> later) {
-      var lookup = new SeatLookup(client, found.getName());
+    Outcome change(UsherClient client, Event found, SeatLookup lookup, String id, List<String> later) {
       var request =
           BlockSeatsRequest.newBuilder()
               .addAllLaterEvents(later)
@@ -219,8 +221,7 @@ final class BlockCommands {
     }
 
     @Override
-    Outcome change(UsherClient client, Event found, String id, List<String> later) {
-      var lookup = new SeatLookup(client, found.getName());
+    Outcome change(UsherClient client, Event found, SeatLookup lookup, String id, List<String> later) {
       var request =
           UnblockSeatsRequest.newBuilder()
               .setParent(found.getName())

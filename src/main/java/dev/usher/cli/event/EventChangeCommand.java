@@ -34,7 +34,7 @@ abstract class EventChangeCommand extends ApiCommand {
   void prepare() {}
 
   /** Checks the options against each event of a run, before the first one changes. */
-  void check(Event before) {}
+  void check(List<Event> run) {}
 
   /** Gets the events as they are afterwards. */
   void warn(CatalogCalls catalog, List<Event> changed) {}
@@ -62,7 +62,7 @@ abstract class EventChangeCommand extends ApiCommand {
       return print(after, () -> text(after));
     }
     var events = catalog.run(event).stream().sorted(Comparator.comparing(Event::getName)).toList();
-    events.forEach(this::check);
+    check(events);
     var progress = new RunProgress(cli);
     var changed =
         progress.each(done(), events, (before, later) -> change(catalog.followedBy(later), before));

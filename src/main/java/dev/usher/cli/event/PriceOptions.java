@@ -9,11 +9,13 @@ import dev.usher.text.AmountReader;
 import dev.usher.text.Characters;
 import dev.usher.text.Names;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import picocli.CommandLine.Option;
 
 /** The options for prices, kinds of ticket, fee and VAT. */
@@ -62,6 +64,8 @@ final class PriceOptions {
       order = 15)
   List<String> removedKinds = List.of();
 
+  private final Set<String> kindsOfRun = new HashSet<>();
+
   @Option(
       names = "--fee",
       paramLabel = "AMOUNT",
@@ -93,6 +97,14 @@ final class PriceOptions {
         .flatMap(
             price -> AmountReader.currencyOf(price.substring(price.lastIndexOf('=') + 1)).stream())
         .findFirst();
+  }
+
+  /**
+   * Lets a kind be removed from a run although some dates lack it, so that a command that broke off
+   * can be repeated.
+   */
+  void noteKindsOf(List<Event> run) {
+    run.forEach(date -> date.getTicketKindsList().forEach(kind -> kindsOfRun.add(kind.getKindId())));
   }
 
   private boolean namesKinds() {
@@ -200,7 +212,10 @@ final class PriceOptions {
       List<TicketKind> before, List<String> categories, String currency) {
     var merged = new LinkedHashMap<String, TicketKind.Builder>();
     before.forEach(kind -> merged.put(kind.getKindId(), kind.toBuilder()));
-    removedKinds.forEach(id -> merged.remove(existing(merged, id).getKindId()));
+    for (var typed : removedKinds) {
+      var id = KindIds.of(typed);
+      merged.remove(kindsOfRun.contains(id) ? id : existing(merged, typed).getKindId());
+    }
     pricesByKind()
         .forEach(
             (typed, options) -> {

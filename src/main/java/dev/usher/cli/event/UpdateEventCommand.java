@@ -100,11 +100,14 @@ final class UpdateEventCommand extends EventChangeCommand {
   }
 
   @Override
-  void check(Event before) {
-    try {
-      applyPrices(before.toBuilder());
-    } catch (IllegalArgumentException e) {
-      throw CliException.usage(ShortNames.id(before.getName()) + ": " + e.getMessage());
+  void check(List<Event> run) {
+    prices.noteKindsOf(run);
+    for (var before : run) {
+      try {
+        applyPrices(before.toBuilder());
+      } catch (IllegalArgumentException e) {
+        throw CliException.usage(ShortNames.id(before.getName()) + ": " + e.getMessage());
+      }
     }
   }
 

@@ -50,13 +50,30 @@ class RunCommandsTest {
   }
 
   @Test
+  void aKindIsRemovedFromTheDatesThatStillHaveIt() {
+    ok("event update " + SECOND + " --kind child=5");
+
+    ok("event update lear --run --remove-kind child");
+
+    assertThat(ok("event show " + SECOND)).doesNotContain("Child");
+  }
+
+  @Test
+  void seatsOfARunAreBlockedAtEachDate() {
+    ok("block lear --run --label desk --seats A1");
+
+    assertThat(ok("event show " + FIRST)).containsPattern("desk +1 ");
+    assertThat(ok("event show " + SECOND)).containsPattern("desk +1 ");
+  }
+
+  @Test
   void anEditKeepsWhatOneDateHasOfItsOwn() {
     ok("event update " + FIRST + " --kind school:Premium=19.50 --kind child=5");
     ok("code create lear --run SPRING --amount 5");
     ok("code update " + FIRST + " spring --limit 10");
 
-    assertThat(run("event update lear --run --remove-kind child").err())
-        .contains(SECOND + ": the event has no kind");
+    assertThat(run("event update lear --run --remove-kind chlid").err())
+        .contains(FIRST + ": the event has no kind");
     assertThat(ok("event update lear --run --kind school:Economy=8"))
         .contains(
             "Premium 19.50 EUR",
