@@ -96,6 +96,10 @@ export const s = ownWords({
         'Each date has its own copy of a code. Delete codes to make room, or choose fewer dates.',
       ],
       'full blocks': ['There is no room for more blocks', 'Release whole blocks to make room, or choose fewer dates.'],
+      'full plans': [
+        'There is no room for more seating plans',
+        'Delete venues that have no events, or ask the operator for more memory.',
+      ],
       'full pictures': [
         'There is no room for more pictures',
         'Remove the pictures of other events, or choose a smaller one.',
@@ -205,6 +209,10 @@ export const s = ownWords({
       'full blocks': [
         'Kein Platz für weitere Sperren',
         'Heben Sie ganze Sperren auf, oder wählen Sie weniger Termine.',
+      ],
+      'full plans': [
+        'Kein Platz für weitere Saalpläne',
+        'Löschen Sie Spielstätten ohne Veranstaltungen, oder bitten Sie den Betreiber um mehr Speicher.',
       ],
       'full pictures': [
         'Kein Platz für weitere Bilder',

@@ -210,7 +210,7 @@ class ChangeTimesIT {
           var file = changes.codesFile().getBytes(StandardCharsets.UTF_8);
           page.locator("dialog input[type=file]")
               .setInputFiles(new FilePayload("codes.txt", "text/plain", file));
-          page.getByText("GUEST1000").waitFor();
+          page.getByText("codes: GUEST1000").waitFor();
           page.locator("dialog input[inputmode=decimal]").fill("10");
           page.locator("dialog").getByText(Pattern.compile("^All [0-9]+ dates")).click();
           confirm(page, "Save");

@@ -38,7 +38,7 @@ class LargestRunIT {
   void noActAtTheLimitsStopsTheSale() {
     try (var fixture = EndToEndFixture.open(3)) {
       var operator = fixture.sale().operator().withDeadline(PATIENCE).withAttemptTimeout(PATIENCE);
-      organizer = new TextClient(operator);
+      organizer = new TextClient(operator.waitingAtRateLimit());
       try (var steady =
           new SteadySale(fixture.sale(), operator, 2, PATIENCE, Duration.ofMillis(100))) {
         sale = steady;

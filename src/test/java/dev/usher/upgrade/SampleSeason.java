@@ -87,7 +87,7 @@ final class SampleSeason {
   /** Leaves a return half done. Only version 11 returns a night in steps. */
   void breakOffAReturn(SampleSale sale, LocalCluster cluster, NodeDebugger debugger)
       throws IOException, InterruptedException {
-    if (sale.hasVersion(ClusterVersion.V11) && !sale.hasVersion(ClusterVersion.V11 + 1)) {
+    if (sale.hasVersion(ClusterVersion.V11) && !sale.hasVersion(ClusterVersion.V12)) {
       new SampleBrokenReturn(sale, part("brokenReturns")).make(cluster, debugger);
     }
   }

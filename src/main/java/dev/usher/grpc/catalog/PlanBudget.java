@@ -64,7 +64,7 @@ final class PlanBudget {
               max,
               used,
               seats),
-          Map.of("full", "plans", "limit", Long.toString(max)));
+          Map.of(ApiErrors.FULL, "plans", "limit", Long.toString(max)));
     }
   }
 }
