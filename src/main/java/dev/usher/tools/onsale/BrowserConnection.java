@@ -15,12 +15,15 @@ import java.io.InterruptedIOException;
 import java.net.SocketTimeoutException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
@@ -45,17 +48,37 @@ final class BrowserConnection implements AutoCloseable {
     }
   }
 
+  /**
+   * @param release gives the socket back to the visitor, and may be called several times
+   */
+  private record Socket(Future<HttpClientConnection> connection, Runnable release) {}
+
   private final BrowserNetwork network;
   private final NodeAddress server;
   private final boolean usesTls;
-  private volatile @Nullable Future<HttpClientConnection> connection;
+  private final BrowserSockets sockets;
+  private final AtomicInteger hangUps = new AtomicInteger();
+  private volatile @Nullable Socket socket;
   private volatile @Nullable HttpClientRequest stream;
   private final Set<HttpClientRequest> unanswered = ConcurrentHashMap.newKeySet();
 
   BrowserConnection(BrowserNetwork network, NodeAddress server, boolean usesTls) {
+    this(network, server, usesTls, new BrowserSockets(1));
+  }
+
+  BrowserConnection(
+      BrowserNetwork network, NodeAddress server, boolean usesTls, BrowserSockets sockets) {
     this.network = network;
+    this.sockets = sockets;
     this.server = server;
     this.usesTls = usesTls;
+  }
+
+  /** Returns a further connection of the same visitor, unless all their sockets are in use. */
+  Optional<BrowserConnection> another(NodeAddress other) {
+    return sockets.hasFree()
+        ? Optional.of(new BrowserConnection(network, other, usesTls, sockets))
+        : Optional.empty();
   }
 
   Received send(RequestOptions request, byte[] body, long timeoutMs) throws IOException {
@@ -130,8 +153,13 @@ final class BrowserConnection implements AutoCloseable {
   private <T> Future<T> call(
       RequestOptions options, byte[] body, Function<HttpClientResponse, Future<T>> reader) {
     options.setHost(server.host()).setPort(server.port());
+    int hangUpsBefore = hangUps.get();
     return connect()
-        .compose(open -> open.request(options))
+        .compose(
+            open ->
+                hangUps.get() == hangUpsBefore
+                    ? open.request(options)
+                    : Future.<HttpClientRequest>failedFuture("given up while connecting"))
         .compose(
             request -> {
               unanswered.add(request);
@@ -146,22 +174,36 @@ final class BrowserConnection implements AutoCloseable {
             });
   }
 
-  private Future<HttpClientConnection> connect() {
-    var known = connection;
+  private synchronized Future<HttpClientConnection> connect() {
+    var known = socket;
     if (known != null) {
-      return known;
+      return known.connection();
     }
-    var opening = network.connect(server, usesTls);
-    connection = opening;
-    opening.onFailure(failed -> forget(opening));
-    return opening.onSuccess(
-        open -> open.exceptionHandler(failsItsCalls -> {}).closeHandler(closed -> forget(opening)));
+    var isReleased = new AtomicBoolean();
+    var opening =
+        new Socket(
+            network.connect(server, usesTls, sockets.take()),
+            () -> {
+              if (!isReleased.getAndSet(true)) {
+                sockets.giveBack();
+              }
+            });
+    socket = opening;
+    return opening
+        .connection()
+        .onFailure(failed -> forget(opening))
+        .onSuccess(
+            open ->
+                open.exceptionHandler(failsItsCalls -> {}).closeHandler(closed -> forget(opening)));
   }
 
-  private void forget(Future<HttpClientConnection> ended) {
-    if (ended.equals(connection)) {
-      connection = null;
+  private void forget(Socket ended) {
+    synchronized (this) {
+      if (ended.equals(socket)) {
+        socket = null;
+      }
     }
+    ended.release().run();
   }
 
   private <T> T await(Future<T> result, long timeoutMs) throws IOException {
@@ -178,10 +220,13 @@ final class BrowserConnection implements AutoCloseable {
     }
   }
 
-  /** Gives up the requests that have no answer. A browser keeps a connection of HTTP/2. */
+  /**
+   * Gives up the requests that have no answer. A browser keeps a connection of HTTP/2, also one
+   * whose handshake has not ended.
+   */
   void hangUp() {
-    var known = connection;
-    if (usesTls && known != null && known.succeeded()) {
+    hangUps.incrementAndGet();
+    if (usesTls) {
       List.copyOf(unanswered).forEach(HttpClientRequest::cancel);
     } else {
       close();
@@ -201,11 +246,13 @@ final class BrowserConnection implements AutoCloseable {
 
   /** The next request connects again. */
   @Override
-  public void close() {
-    var open = connection;
-    connection = null;
+  public synchronized void close() {
+    var open = socket;
+    socket = null;
     if (open != null) {
-      open.onSuccess(HttpClientConnection::close);
+      open.connection()
+          .compose(HttpClientConnection::close)
+          .onComplete(closed -> open.release().run());
     }
   }
 }

@@ -21,7 +21,7 @@ import io.vertx.core.spi.tls.SslContextFactory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.net.ssl.SSLException;
 
@@ -72,12 +72,17 @@ final class BrowserNetwork implements AutoCloseable {
     return new HttpClientOptions().setConnectTimeout(CONNECT_TIMEOUT_SECONDS * 1_000);
   }
 
-  /** Connects on an event loop. From another thread, Vert.x can miss the server's first frame. */
-  Future<HttpClientConnection> connect(NodeAddress server, boolean usesTls) {
+  /**
+   * Connects on an event loop. From another thread, Vert.x can miss the server's first frame.
+   *
+   * @param turn completes when a socket may be opened
+   */
+  Future<HttpClientConnection> connect(
+      NodeAddress server, boolean usesTls, CompletionStage<?> turn) {
     var client = usesTls ? secure : plain;
     var address = new HttpConnectOptions().setHost(server.host()).setPort(server.port());
     return Future.fromCompletionStage(
-            CompletableFuture.completedStage(address), vertx.getOrCreateContext())
+            turn.thenApply(granted -> address), vertx.getOrCreateContext())
         .compose(client::connect);
   }
 

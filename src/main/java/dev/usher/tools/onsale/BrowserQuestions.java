@@ -7,6 +7,8 @@ import dev.usher.tools.onsale.BrowserConnection.Received;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
@@ -18,7 +20,6 @@ final class BrowserQuestions {
     Received make() throws IOException;
   }
 
-  private final BrowserNetwork network;
   private final VisitedShop shop;
   private final int node;
   private final BrowserConnection calls;
@@ -33,14 +34,12 @@ final class BrowserQuestions {
    * @param requestFurther makes a request for the route that is so many places further
    */
   BrowserQuestions(
-      BrowserNetwork network,
       VisitedShop shop,
       int node,
       BrowserConnection calls,
       PageRepetition page,
       IntFunction<RequestOptions> requestFurther) {
     this.page = page;
-    this.network = network;
     this.shop = shop;
     this.node = node;
     this.calls = calls;
@@ -75,10 +74,12 @@ final class BrowserQuestions {
   private CompletionStage<Boolean> ask(int places) {
     int other = (node + places) % shop.servers().size();
     boolean sharesConnection = other == node && shop.usesTls();
-    var connection =
-        sharesConnection
-            ? calls
-            : new BrowserConnection(network, shop.servers().get(other), shop.usesTls());
+    var found = sharesConnection ? Optional.of(calls) : calls.another(shop.servers().get(other));
+    if (found.isEmpty()) {
+      return CompletableFuture.failedStage(
+          new IOException("an earlier question has no answer yet"));
+    }
+    var connection = found.get();
     var request =
         requestFurther
             .apply(places)

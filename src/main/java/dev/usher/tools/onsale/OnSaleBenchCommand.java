@@ -41,7 +41,10 @@ import picocli.CommandLine.Option;
           + " Buyers hold the best seats as guests, pay with"
           + " a new card and get their tickets by mail. Afterwards the money is reconciled.",
       "",
-      "Needs up to two open files for each visitor (ulimit -Hn)."
+      "Needs up to two open files for each visitor: one behind a proxy or with --one-node, and four"
+          + " with --plain. It needs one more for each buyer who gets seats, and 500 besides; with"
+          + " --nginx, two more and 3,700. It refuses a crowd that needs more than ulimit -Hn"
+          + " allows."
     },
     footer = {
       "",
@@ -188,6 +191,7 @@ public final class OnSaleBenchCommand implements Callable<Integer> {
       split = Optional.of(ProcessorSplit.ofThisMachine(houseProcessors.get()));
     }
     var nginxProgram = nginx ? Optional.of(LocalNginx.requireProgram()) : Optional.<Path>empty();
+    openFiles(plan).requireWithin(OpenFiles.limitOfThisProcess());
     var hall = SeatSupply.ArenaPlan.of(Math.ceilDiv(hallSize(), SEATS_PER_ROW), SEATS_PER_ROW);
     var progress = new ProgressDisplay(cli.terminal(), cli.terminal().err());
     try (var temporary =
@@ -250,6 +254,12 @@ public final class OnSaleBenchCommand implements Callable<Integer> {
     } catch (IllegalArgumentException e) {
       throw CliException.usage(String.valueOf(e.getMessage()));
     }
+  }
+
+  private OpenFiles openFiles(Rush.RushPlan plan) {
+    int servers = oneNode || nginx || proxyPort.isPresent() ? 1 : 3;
+    int payers = Math.min(buyers, Math.ceilDiv(hallSize(), seatsEach));
+    return new OpenFiles(plan.visitors(), BrowserSockets.limitFor(!plain, servers), payers, nginx);
   }
 
   /** A quarter more than all want: guests may not hold the whole hall at once. */

@@ -35,6 +35,7 @@ final class StrangerBrowser implements AutoCloseable, PageRepetition.Device {
   private final VisitedShop shop;
   private final String address;
   private final PageRepetition repetition;
+  private final BrowserSockets sockets;
   private final int firstNode;
   private volatile int node;
 
@@ -59,6 +60,8 @@ final class StrangerBrowser implements AutoCloseable, PageRepetition.Device {
       BrowserNetwork network, VisitedShop shop, int firstNode, int number, RushTally tally) {
     this.network = network;
     this.shop = shop;
+    this.sockets =
+        new BrowserSockets(BrowserSockets.limitFor(shop.usesTls(), shop.servers().size()));
     this.firstNode = firstNode % shop.servers().size();
     this.node = this.firstNode;
     this.address = "198.%d.%d.%d".formatted(18 + (number >> 16), (number >> 8) & 255, number & 255);
@@ -68,15 +71,15 @@ final class StrangerBrowser implements AutoCloseable, PageRepetition.Device {
 
   private void aimAtNode() {
     var server = shop.servers().get(node);
-    calls = new BrowserConnection(network, server, shop.usesTls());
-    stream = shop.usesTls() ? calls : new BrowserConnection(network, server, false);
+    calls = new BrowserConnection(network, server, shop.usesTls(), sockets);
+    stream = shop.usesTls() ? calls : new BrowserConnection(network, server, false, sockets);
     questions = newQuestions();
   }
 
   private BrowserQuestions newQuestions() {
     int first = route;
     return new BrowserQuestions(
-        network, shop, node, calls, repetition, places -> onRoute(request(""), first + places));
+        shop, node, calls, repetition, places -> onRoute(request(""), first + places));
   }
 
   synchronized void returnToFirstNode() {

@@ -194,7 +194,7 @@ final class ProxyChecks {
   private void fill(String path, int callsPerAddress, int bound) {
     for (int open = 0; open < bound; open += callsPerAddress) {
       var address = "198.51.100." + (crowd.size() + 1);
-      var caller = network.connect(proxy, true).await();
+      var caller = network.connect(proxy, true, new BrowserSockets(1).take()).await();
       crowd.add(caller);
       for (int call = 0; call < callsPerAddress; call++) {
         var unfinished =
