@@ -109,6 +109,10 @@ const WORDS = {
     en: 'The voucher is valid for longer already.',
     de: 'Der Gutschein gilt schon länger.',
   },
+  TOO_MUCH_DATA: {
+    en: 'This file has more than 24 MiB of data to import. Please split the file, and import each part.',
+    de: 'Diese Datei hat mehr als 24 MiB Daten für den Import. Bitte teilen Sie sie auf, und importieren Sie jeden Teil.',
+  },
   PAY_BY_OUT_OF_RANGE: {
     en: 'This must be in the future, and at most a day after the start.',
     de: 'Das muss in der Zukunft liegen, höchstens einen Tag nach dem Beginn.',

@@ -49,6 +49,7 @@ public enum ViolationCode {
   PAY_BY_OUT_OF_RANGE,
   ORDER_DUE_OUT_OF_RANGE,
   EXPIRES_SOONER,
+  TOO_MUCH_DATA,
   /** Any other fault; only the description says which. */
   INVALID;
 

@@ -356,6 +356,8 @@ public final class Node {
     stops.push(provider::close);
     var webhooks = new WebhookPoster(settings.webhookAddresses(), environment);
     stops.push(webhooks::close);
+    var uploads = Uploads.inChildProcesses();
+    stops.push(uploads::close);
     var hashing =
         system.dispatchers().lookup(DispatcherSelector.fromConfig("usher.password-dispatcher"));
     return new Surroundings(
@@ -367,7 +369,7 @@ public final class Node {
         host.map(Surroundings::languages).orElseGet(() -> new Languages(settings.chatZone())),
         host.map(Surroundings::printer)
             .orElseGet(() -> PdfPrinter.withSystemFonts(settings.mail().fontFiles())),
-        Uploads.inChildProcesses());
+        uploads);
   }
 
   /** The log contains password hashes and email addresses. */

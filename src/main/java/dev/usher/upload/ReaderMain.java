@@ -1,5 +1,6 @@
 package dev.usher.upload;
 
+import com.google.protobuf.CodedInputStream;
 import dev.usher.text.InvalidTextException;
 import dev.usher.upload.codes.CodeFile;
 import dev.usher.upload.codes.VoucherFile;
@@ -11,38 +12,56 @@ import dev.usher.upload.proto.UploadJob;
 import dev.usher.upload.proto.UploadResult;
 import dev.usher.upload.table.Questions;
 import dev.usher.upload.tickets.TicketFile;
+import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.concurrent.SynchronousQueue;
 
 /**
- * The process that reads one file: a job on standard input, its result on standard output. It ends
- * when its input is closed, which the death of its parent does too.
+ * The process that reads files: jobs on standard input, and their results on standard output, each
+ * after its length. It ends when its input is closed, which the death of its parent does too.
  */
 final class ReaderMain {
-  /** Standard output then has the error in place of a result. */
-  static final int EXIT_LIBRARY_MISSING = 4;
+  /** Stands for a result's length. The rest of standard output then has the error. */
+  static final int LIBRARY_MISSING = -1;
+
+  /** 50,000 sold tickets of 300 bytes, and their other columns. */
+  static final int MAX_RESULT_BYTES = 24 << 20;
+
+  static final String TOO_MUCH_DATA =
+      "has more than %d MiB of data to import; split the file, and import each part"
+          .formatted(MAX_RESULT_BYTES >> 20);
 
   private ReaderMain() {}
 
-  public static void main(String[] args) throws IOException {
-    var out = System.out;
+  public static void main(String[] args) throws IOException, InterruptedException {
+    var out = new DataOutputStream(System.out);
     // Whatever a library prints must not get into the result.
     System.setOut(System.err);
     volunteerForOomKiller();
-    var job = UploadJob.parseDelimitedFrom(System.in);
-    Thread.ofPlatform().daemon().start(ReaderMain::haltAtEndOfInput);
-    int exitCode = 0;
+    var jobs = new SynchronousQueue<UploadJob>();
+    Thread.ofPlatform().daemon().start(() -> receiveUntilEndOfInput(jobs));
     try {
-      read(job).writeTo(out);
+      while (true) {
+        answer(jobs.take(), out);
+      }
     } catch (UnsatisfiedLinkError e) {
-      out.print(e.getMessage());
-      exitCode = EXIT_LIBRARY_MISSING;
+      out.writeInt(LIBRARY_MISSING);
+      out.write(String.valueOf(e.getMessage()).getBytes(StandardCharsets.UTF_8));
+      out.flush();
+      Runtime.getRuntime().halt(1);
     }
+  }
+
+  private static void answer(UploadJob job, DataOutputStream out) throws IOException {
+    var whole = read(job);
+    var result = whole.getSerializedSize() > MAX_RESULT_BYTES ? refusal(TOO_MUCH_DATA) : whole;
+    out.writeInt(result.getSerializedSize());
+    result.writeTo(out);
     out.flush();
-    Runtime.getRuntime().halt(exitCode);
   }
 
   /** If the machine runs out of memory, Linux then ends this process instead of the node. */
@@ -54,13 +73,18 @@ final class ReaderMain {
     }
   }
 
-  private static void haltAtEndOfInput() {
+  /** Has a thread of its own, so that the process also ends in the middle of a job. */
+  private static void receiveUntilEndOfInput(SynchronousQueue<UploadJob> jobs) {
     try {
-      System.in.transferTo(OutputStream.nullOutputStream());
-    } catch (IOException closed) {
-      // The same as its end.
+      for (int first = System.in.read(); first >= 0; first = System.in.read()) {
+        int length = CodedInputStream.readRawVarint32(first, System.in);
+        jobs.put(UploadJob.parseFrom(System.in.readNBytes(length)));
+      }
+    } catch (IOException | InterruptedException closed) {
+      // A broken input is treated like its end.
+    } finally {
+      Runtime.getRuntime().halt(1);
     }
-    Runtime.getRuntime().halt(1);
   }
 
   static UploadResult read(UploadJob job) {

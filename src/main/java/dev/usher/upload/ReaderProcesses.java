@@ -4,6 +4,7 @@ import dev.usher.upload.Uploads.CrashException;
 import dev.usher.upload.Uploads.UnavailableException;
 import dev.usher.upload.proto.UploadJob;
 import dev.usher.upload.proto.UploadResult;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -18,17 +19,22 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Runs {@link ReaderMain} for one job after the other, with this process's Java and class path, and
- * kills it when it exceeds its budget. The idle thread ends, so nothing needs closing.
+ * kills it when a job exceeds its budget. There is at most one process.
+ *
+ * <p>A process that has read a table or a plan without a fault waits for the next job, and ends
+ * with the idle thread. A picture gets a process of its own, because its decoders run native code.
  */
 final class ReaderProcesses {
   /**
@@ -45,13 +51,15 @@ final class ReaderProcesses {
   /** Each holds a file of up to 8 MiB. */
   static final int MAX_WAITING = 16;
 
-  /** 50,000 sold tickets of 300 bytes, and their other columns. */
-  private static final int MAX_RESULT_BYTES = 24 << 20;
+  /** Somebody who imports a file answers the next question within this time. */
+  static final Duration IDLE = Duration.ofMinutes(1);
 
   /** The dates of a run get the same picture, and a plan is previewed before it is stored. */
   private static final int MAX_REMEMBERED = 2;
 
-  private static final long CHECK_INTERVAL_MS = 25;
+  private static final Duration CHECK_INTERVAL = Duration.ofMillis(25);
+  private static final int MAX_ERROR_BYTES = 4096;
+  private static final int EXIT_WAIT_SECONDS = 30;
   private static final int EXIT_OUT_OF_MEMORY = 3;
   private static final int EXIT_CRASHED = 134;
 
@@ -68,20 +76,38 @@ final class ReaderProcesses {
   private static final Logger log = LoggerFactory.getLogger(ReaderProcesses.class);
 
   private final Budget budget;
-  private final ThreadPoolExecutor thread =
-      new ThreadPoolExecutor(
-          0,
-          1,
-          1,
-          TimeUnit.MINUTES,
-          new ArrayBlockingQueue<>(MAX_WAITING),
-          Thread.ofPlatform().name("usher-upload").daemon().factory());
+  private final ThreadPoolExecutor thread;
 
   /** Only {@link #thread} uses it. */
   private final SequencedMap<UploadJob, UploadResult> latest = new LinkedHashMap<>();
 
-  ReaderProcesses(Budget budget) {
+  /** The process that waits for a job. Guarded by this object. */
+  private @Nullable Process ready;
+
+  ReaderProcesses(Budget budget, Duration idle) {
     this.budget = budget;
+    var threads = Thread.ofPlatform().name("usher-upload").daemon().factory();
+    this.thread =
+        new ThreadPoolExecutor(
+            0,
+            1,
+            idle.toMillis(),
+            TimeUnit.MILLISECONDS,
+            new ArrayBlockingQueue<>(MAX_WAITING),
+            work -> threads.newThread(() -> workThenEndReady(work)));
+  }
+
+  private void workThenEndReady(Runnable work) {
+    try {
+      work.run();
+    } finally {
+      endReady();
+    }
+  }
+
+  /** Ends the process soon. Jobs that run or wait fail as unavailable. */
+  void close() {
+    thread.shutdown();
   }
 
   CompletionStage<UploadResult> read(UploadJob job) {
@@ -100,22 +126,69 @@ final class ReaderProcesses {
     return result;
   }
 
-  private UploadResult run(UploadJob job) {
+  private synchronized UploadResult run(UploadJob job) {
     try {
-      var process = command().start();
+      requireOpen();
+      var kept = takeReady(job);
+      var cpuBefore = kept.map(ReaderProcesses::cpuOf).orElse(Duration.ZERO);
+      var process = kept.isPresent() ? kept.get() : command().start();
+      boolean isKept = false;
       try {
-        var result = supervise(process, job);
+        var result = supervise(process, job, cpuBefore);
         if (!result.getException().isEmpty()) {
           log.warn("the reader of an upload failed: cause={}", result.getException());
         }
+        // A process that has grown would leave the next file less than its budget.
+        isKept =
+            !isPicture(job)
+                && result.getFaultsCount() == 0
+                && residentMib(process).orElse(0L) <= budget.residentMib() / 2;
         return result;
       } finally {
-        process.destroyForcibly().waitFor();
+        if (isKept) {
+          ready = process;
+        } else {
+          end(process);
+        }
       }
     } catch (IOException | ExecutionException | InterruptedException e) {
       log.warn("cannot read an upload: cause={}", e.toString());
       throw new UnavailableException("the reader did not run: " + e.getMessage());
     }
+  }
+
+  private void requireOpen() throws IOException {
+    if (thread.isShutdown()) {
+      throw new IOException("the node is stopping");
+    }
+  }
+
+  private static boolean isPicture(UploadJob job) {
+    return job.getKindCase() == UploadJob.KindCase.PICTURE_USE;
+  }
+
+  private synchronized Optional<Process> takeReady(UploadJob job) {
+    var taken = Optional.ofNullable(ready).filter(process -> process.isAlive() && !isPicture(job));
+    if (taken.isEmpty()) {
+      endReady();
+    }
+    ready = null;
+    return taken;
+  }
+
+  synchronized Optional<ProcessHandle> ready() {
+    return Optional.ofNullable(ready).map(Process::toHandle);
+  }
+
+  private synchronized void endReady() {
+    if (ready != null) {
+      end(ready);
+      ready = null;
+    }
+  }
+
+  private static void end(Process process) {
+    process.destroyForcibly().onExit().join();
   }
 
   ProcessBuilder command() {
@@ -141,47 +214,74 @@ final class ReaderProcesses {
     return command.redirectError(ProcessBuilder.Redirect.DISCARD);
   }
 
-  private UploadResult supervise(Process process, UploadJob job)
+  private UploadResult supervise(Process process, UploadJob job, Duration cpuBefore)
       throws IOException, ExecutionException, InterruptedException {
     // The pipes block, so another thread serves them.
     var output = new FutureTask<>(() -> exchange(process, job));
-    Thread.ofPlatform().name("usher-upload-pipes").daemon().start(output);
+    var pipes = Thread.ofPlatform().name("usher-upload-pipes").daemon().start(output);
     long startNanos = System.nanoTime();
-    while (!process.waitFor(CHECK_INTERVAL_MS, TimeUnit.MILLISECONDS)) {
+    while (!pipes.join(CHECK_INTERVAL)) {
+      requireOpen();
       if (residentMib(process).orElse(0L) > budget.residentMib()) {
-        return tooMuchMemory();
+        return overBudget(job, budget.residentMib() + " MiB of memory");
       }
-      if (process.info().totalCpuDuration().orElse(Duration.ZERO).compareTo(budget.cpu()) > 0) {
-        return overBudget(budget.cpu().toSeconds() + " s of processor time");
+      if (cpuOf(process).minus(cpuBefore).compareTo(budget.cpu()) > 0) {
+        return overBudget(job, budget.cpu().toSeconds() + " s of processor time");
       }
       if (System.nanoTime() - startNanos > budget.wall().toNanos()) {
         throw new IOException("no result after " + budget.wall().toSeconds() + " s");
       }
     }
+    if (output.state() == Future.State.FAILED
+        && output.exceptionNow() instanceof CrashException crash) {
+      throw crash;
+    }
+    var result = output.get();
+    return result.isPresent() ? result.get() : causeOfDeath(process, job);
+  }
+
+  private UploadResult causeOfDeath(Process process, UploadJob job)
+      throws IOException, InterruptedException {
+    if (!process.waitFor(EXIT_WAIT_SECONDS, TimeUnit.SECONDS)) {
+      throw new IOException("its pipes are broken");
+    }
     return switch (process.exitValue()) {
-      case 0 -> parse(output.get());
-      case EXIT_OUT_OF_MEMORY -> tooMuchMemory();
+      case EXIT_OUT_OF_MEMORY -> overBudget(job, budget.heapMib() + " MiB of memory");
       case EXIT_CRASHED -> ReaderMain.unreadable("a crash in native code");
       case EXIT_KILLED, EXIT_TERMINATED ->
           throw new IOException("exit code " + process.exitValue());
-      case ReaderMain.EXIT_LIBRARY_MISSING ->
-          throw new CrashException(
-              "the reader lacks a library: " + new String(output.get(), StandardCharsets.UTF_8));
       default -> throw new CrashException("the reader ended with exit code " + process.exitValue());
     };
   }
 
-  /** Leaves the input open: its end tells the reader that this process has died. */
-  private static byte[] exchange(Process process, UploadJob job) throws IOException {
-    job.writeDelimitedTo(process.getOutputStream());
-    process.getOutputStream().flush();
-    try (var output = process.getInputStream()) {
-      return output.readNBytes(MAX_RESULT_BYTES + 1);
+  /**
+   * Leaves the input open: its end tells the reader that this process has died.
+   *
+   * @return empty if the reader has ended without a whole result
+   */
+  private static Optional<UploadResult> exchange(Process process, UploadJob job) {
+    try {
+      job.writeDelimitedTo(process.getOutputStream());
+      process.getOutputStream().flush();
+      var output = new DataInputStream(process.getInputStream());
+      int length = output.readInt();
+      if (length == ReaderMain.LIBRARY_MISSING) {
+        var error = new String(output.readNBytes(MAX_ERROR_BYTES), StandardCharsets.UTF_8);
+        throw new CrashException("the reader lacks a library: " + error);
+      }
+      if (length < 0 || length > ReaderMain.MAX_RESULT_BYTES) {
+        throw new CrashException("the reader has written something that is no result");
+      }
+      var result = new byte[length];
+      output.readFully(result);
+      return Optional.of(UploadResult.parseFrom(result));
+    } catch (IOException ended) {
+      return Optional.empty();
     }
   }
 
-  private UploadResult parse(byte[] output) throws IOException {
-    return output.length > MAX_RESULT_BYTES ? tooMuchMemory() : UploadResult.parseFrom(output);
+  private static Duration cpuOf(Process process) {
+    return process.info().totalCpuDuration().orElse(Duration.ZERO);
   }
 
   private static Optional<Long> residentMib(Process process) {
@@ -194,13 +294,15 @@ final class ReaderProcesses {
     }
   }
 
-  private UploadResult tooMuchMemory() {
-    return overBudget(budget.heapMib() + " MiB of memory");
-  }
-
-  private static UploadResult overBudget(String limit) {
+  private static UploadResult overBudget(UploadJob job, String limit) {
     log.info("an upload was refused: it needs more than {}", limit);
-    return ReaderMain.refusal(
-        "needs more than " + limit + " to be read; save it again, smaller or in another format");
+    var advice =
+        switch (job.getKindCase()) {
+          case PICTURE_USE, KIND_NOT_SET -> "save it smaller, as JPEG or PNG";
+          case PLAN -> "remove what the plan does not need, or save only its seats as CSV";
+          case TICKETS, VOUCHERS, CUSTOMERS, CODES ->
+              "split the file, or save only the list as CSV";
+        };
+    return ReaderMain.refusal("needs more than " + limit + " to be read; " + advice);
   }
 }

@@ -2,6 +2,7 @@ package dev.usher.upload;
 
 import com.google.protobuf.ByteString;
 import dev.usher.api.catalog.v1.PlanOptions;
+import dev.usher.error.ViolationCode;
 import dev.usher.text.InvalidTextException;
 import dev.usher.upload.picture.PictureUse;
 import dev.usher.upload.planfile.PlanImport;
@@ -16,7 +17,7 @@ import java.util.function.Function;
  * other faulty file. A stage fails with {@link UnavailableException} or {@link CrashException} if
  * the file is not to blame.
  */
-public final class Uploads {
+public final class Uploads implements AutoCloseable {
   /** Too many files wait, or the machine cannot run the reader now. */
   public static final class UnavailableException extends RuntimeException {
     private static final long serialVersionUID = 1;
@@ -36,14 +37,21 @@ public final class Uploads {
   }
 
   private final Function<UploadJob, CompletionStage<UploadResult>> reader;
+  private final Runnable stop;
 
   Uploads(Function<UploadJob, CompletionStage<UploadResult>> reader) {
     this.reader = reader;
+    this.stop = () -> {};
   }
 
-  /** One process for each file, one at a time. Starts nothing before the first file. */
+  Uploads(ReaderProcesses processes) {
+    this.reader = processes::read;
+    this.stop = processes::close;
+  }
+
+  /** Reads one file at a time in a child process. Starts nothing before the first file. */
   public static Uploads inChildProcesses() {
-    return new Uploads(new ReaderProcesses(ReaderProcesses.Budget.DEFAULT)::read);
+    return new Uploads(new ReaderProcesses(ReaderProcesses.Budget.DEFAULT, ReaderProcesses.IDLE));
   }
 
   /** Reads on the caller's thread, without a budget. Only for files that are trusted. */
@@ -71,9 +79,18 @@ public final class Uploads {
     return reader.apply(job).thenApply(Uploads::withoutFault);
   }
 
+  /** Ends the process that reads or waits. Files that are not read yet fail as unavailable. */
+  @Override
+  public void close() {
+    stop.run();
+  }
+
   private static UploadResult withoutFault(UploadResult result) {
     if (result.getFaultsCount() > 0) {
-      throw new InvalidTextException(result.getFaults(0).getProblem());
+      var problem = result.getFaults(0).getProblem();
+      boolean isTooMuch = problem.equals(ReaderMain.TOO_MUCH_DATA);
+      throw new InvalidTextException(
+          problem, isTooMuch ? ViolationCode.TOO_MUCH_DATA : ViolationCode.INVALID);
     }
     return result;
   }

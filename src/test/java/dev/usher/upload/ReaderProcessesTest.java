@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.usher.api.catalog.v1.PlanOptions;
+import dev.usher.error.ViolationCode;
 import dev.usher.text.InvalidTextException;
 import dev.usher.upload.ReaderProcesses.Budget;
 import dev.usher.upload.picture.PictureUse;
@@ -32,7 +33,79 @@ class ReaderProcessesTest {
       TestPictures.encode(TestPictures.noise(400, 400, BufferedImage.TYPE_INT_RGB), "png");
 
   private static Uploads within(Budget budget) {
-    return new Uploads(new ReaderProcesses(budget)::read);
+    return new Uploads(new ReaderProcesses(budget, ReaderProcesses.IDLE));
+  }
+
+  private static UploadJob customers(String file) {
+    return UploadJob.newBuilder().setFile(ByteString.copyFromUtf8(file)).setCustomers(true).build();
+  }
+
+  /** Returns the process that is ready afterwards. */
+  private static ProcessHandle readCustomer(ReaderProcesses readers, String name) {
+    var job = customers("Name,Email\n" + name + " Lee," + name + "@example.org\n");
+    assertThat(readers.read(job).toCompletableFuture().join())
+        .matches(result -> result.getCustomers().getLinesCount() == 1)
+        .isEqualTo(ReaderMain.read(job));
+    return readers.ready().orElseThrow();
+  }
+
+  @Test
+  void oneProcessReadsTablesUntilAFaultAPictureItsDeathOrTheNodesStop() throws IOException {
+    var readers = new ReaderProcesses(new Budget(48, 512, LONG, LONG), LONG);
+    var uploads = new Uploads(readers);
+
+    var first = readCustomer(readers, "Ann");
+    assertThat(readCustomer(readers, "Bob")).isEqualTo(first);
+
+    uploads.plan(TestUploads.repetitiveWorkbook(30_000), NO_OPTIONS).toCompletableFuture().join();
+    assertThat(first.isAlive()).isFalse();
+
+    var second = readCustomer(readers, "Cem");
+    logo(uploads, PICTURE).join();
+    assertThat(second.isAlive()).isFalse();
+    assertThat(readers.ready()).isEmpty();
+
+    var third = readCustomer(readers, "Dee");
+    third.destroyForcibly();
+    third.onExit().join();
+    var fourth = readCustomer(readers, "Eva");
+
+    uploads.close();
+    assertThat(fourth.onExit()).succeedsWithin(LONG);
+    assertThatThrownBy(logo(uploads, PICTURE)::join)
+        .hasCauseInstanceOf(Uploads.UnavailableException.class);
+  }
+
+  @Test
+  void anIdleProcessEnds() {
+    var readers = new ReaderProcesses(Budget.DEFAULT, Duration.ofMillis(1));
+
+    // The stage runs on the readers' thread, before that is idle.
+    var process =
+        readers
+            .read(customers("Name\nAnn Lee\n"))
+            .thenApply(result -> readers.ready().orElseThrow())
+            .toCompletableFuture()
+            .join();
+
+    assertThat(process.onExit()).succeedsWithin(LONG);
+  }
+
+  @Test
+  void aListWithTooMuchDataIsToBeSplit() {
+    var file = new StringBuilder("Name,Email,Note\n");
+    for (int i = 0; i < 49_000; i++) {
+      file.append("Ann Lee,ann%d@example.org,%s\n".formatted(i, "word ".repeat(96)));
+    }
+
+    var reading = within(new Budget(384, 512, LONG, LONG)).table(customers(file.toString()));
+
+    assertThatThrownBy(reading.toCompletableFuture()::join)
+        .hasMessageContaining("more than 24 MiB of data to import; split the file")
+        .cause()
+        .isInstanceOfSatisfying(
+            InvalidTextException.class,
+            refusal -> assertThat(refusal.code()).isEqualTo(ViolationCode.TOO_MUCH_DATA));
   }
 
   private static CompletableFuture<ByteString> logo(Uploads uploads, ByteString file) {
@@ -51,6 +124,7 @@ class ReaderProcessesTest {
     assertThat(uploads.plan(list, NO_OPTIONS).toCompletableFuture().join())
         .matches(result -> result.getPlan().getSeatsCount() == 2)
         .isEqualTo(PlanImport.read(list.toByteArray(), NO_OPTIONS));
+    uploads.close();
   }
 
   @Test
@@ -103,7 +177,7 @@ class ReaderProcessesTest {
 
   @Test
   void theReaderHasOnlyTheLocaleOfItsParentAndEndsWithIt() throws Exception {
-    var command = new ReaderProcesses(Budget.DEFAULT).command();
+    var command = new ReaderProcesses(Budget.DEFAULT, LONG).command();
     var reader = command.start();
     try {
       var job = UploadJob.newBuilder().setFile(PICTURE).setPictureUse(PictureUse.LOGO.name());

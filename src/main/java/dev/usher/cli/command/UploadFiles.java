@@ -21,7 +21,9 @@ public final class UploadFiles {
   private UploadFiles() {}
 
   public static UploadResult plan(byte[] content, PlanOptions options) {
-    return await(Uploads.inChildProcesses().plan(ByteString.copyFrom(content), options));
+    try (var uploads = Uploads.inChildProcesses()) {
+      return await(uploads.plan(ByteString.copyFrom(content), options));
+    }
   }
 
   /**
@@ -31,9 +33,9 @@ public final class UploadFiles {
    */
   public static ByteString picture(String file, PictureUse use) {
     var content = contentOf(file);
-    try {
+    try (var uploads = Uploads.inChildProcesses()) {
       PictureFormat.require(content);
-      var converted = await(Uploads.inChildProcesses().picture(content, use));
+      var converted = await(uploads.picture(content, use));
       return content.size() > use.maxBytes() ? converted : content;
     } catch (InvalidTextException e) {
       throw CliException.usage(file + " " + e.getMessage());
