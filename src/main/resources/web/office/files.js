@@ -1,26 +1,33 @@
 /** Files that staff choose: pictures, seating plans and tables. */
 import { ownWords } from '../shared/own-words.js';
 import { html } from '../shared/preact.js';
+import { number } from '../shared/words.js';
 import { Icon } from '../staff/icons.js';
 
 const t = ownWords({
   en: {
     cannotPack: 'This browser cannot compress a file of this size. Please use a newer one.',
-    tooLarge: (mib = 0) =>
-      `This file has more than ${mib} MiB, also when it is compressed. Please remove what the import does not need.`,
+    tooLarge: (mib = 0) => `This file has more than ${mib} MiB.`,
+    tooLargePacked: (mib = '') => `This file has more than ${mib} MiB, also when it is compressed.`,
+    split: 'Please split the file, or remove what the import does not need.',
+    trim: 'Please remove what the import does not need.',
     noPicture: (name = '') =>
       `“${name}” is no picture that this browser can read. Choose a JPEG, PNG, WebP or SVG file.`,
   },
   de: {
     cannotPack: 'Dieser Browser kann eine so große Datei nicht komprimieren. Bitte nehmen Sie einen neueren.',
-    tooLarge: (mib = 0) =>
-      `Diese Datei hat auch komprimiert mehr als ${mib} MiB. Bitte entfernen Sie, was der Import nicht braucht.`,
+    tooLarge: (mib = 0) => `Diese Datei hat mehr als ${mib} MiB.`,
+    tooLargePacked: (mib = '') => `Diese Datei hat auch komprimiert mehr als ${mib} MiB.`,
+    split: 'Bitte teilen Sie die Datei auf, oder entfernen Sie, was der Import nicht braucht.',
+    trim: 'Bitte entfernen Sie, was der Import nicht braucht.',
     noPicture: (name = '') =>
       `„${name}“ ist kein Bild, das dieser Browser lesen kann. Wählen Sie eine JPEG-, PNG-, WebP- oder SVG-Datei.`,
   },
 });
 
-const MAX_UNPACKED_BYTES = 64 << 20;
+const MAX_TABLE_BYTES = 64 << 20;
+const MAX_PLAN_BYTES = 32 << 20;
+const MAX_SENT_BYTES = 4 << 20;
 const API_TYPES = ['image/jpeg', 'image/png', 'image/webp'];
 
 /** For a call with a file. A node may read it for a while, and the next node would be no faster. */
@@ -48,17 +55,31 @@ export const toBase64 = (blob) =>
     reader.readAsDataURL(blob);
   });
 
+/** A table as the API takes it. @type {(file: File, maxSentBytes?: number) => ReturnType<typeof readFile>} */
+export const readTable = (file, maxSentBytes = MAX_SENT_BYTES) =>
+  readFile(file, MAX_TABLE_BYTES, maxSentBytes, t.split);
+
+/** A seating plan as the API takes it. @param {File} file */
+export const readPlan = (file) => readFile(file, MAX_PLAN_BYTES, MAX_SENT_BYTES, t.trim);
+
 /**
- * A plan or table as the API takes it: in base64, and compressed if it is too large otherwise.
+ * Returns the file in base64, and compressed if it is too large otherwise.
  *
  * @param {File} file
+ * @param {number} maxBytes
+ * @param {number} maxSentBytes
+ * @param {string} advice for a file that is too large
  */
-export async function readTable(file, maxSentBytes = 4 << 20) {
+async function readFile(file, maxBytes, maxSentBytes, advice) {
+  if (file.size > maxBytes) throw new Error(`${t.tooLarge(maxBytes >> 20)} ${advice}`);
   // Without it, as before Safari 16.4, only a file that needs no packing can be sent.
   const Packer = Reflect.get(window, 'CompressionStream');
-  const needsPacking = Packer && file.size > maxSentBytes && file.size <= MAX_UNPACKED_BYTES;
+  const needsPacking = Packer && file.size > maxSentBytes;
   const sent = needsPacking ? await new Response(file.stream().pipeThrough(new Packer('gzip'))).blob() : file;
-  if (sent.size > maxSentBytes) throw new Error(Packer ? t.tooLarge(maxSentBytes >> 20) : t.cannotPack);
+  if (sent.size > maxSentBytes)
+    throw new Error(
+      Packer ? `${t.tooLargePacked(number(Math.floor((10 * maxSentBytes) / 2 ** 20) / 10))} ${advice}` : t.cannotPack,
+    );
   return { name: file.name, content: await toBase64(sent) };
 }
 

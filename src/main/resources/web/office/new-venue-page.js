@@ -13,7 +13,7 @@ import { houseZone } from '../staff/words.js';
 import { CATALOG, idOf, pathOf, withFreeId } from './catalog.js';
 import { MAX_SEATS, seatCount, seatList } from './drawn-hall.js';
 import { e } from './event-words.js';
-import { FileButton, readTable, toBase64, UPLOAD } from './files.js';
+import { FileButton, readPlan, toBase64, UPLOAD } from './files.js';
 import { useSettled, ZoneField } from './parts.js';
 import {
   FileOptions,
@@ -103,7 +103,7 @@ export function NewVenuePage() {
   const choose = useAction(async (/** @type {File} */ chosen) => {
     const isOther = chosen.name !== file?.name;
     form.change({
-      file: await readTable(chosen),
+      file: await readPlan(chosen),
       answers: {},
       ...(isOther && { ...NO_MARKS, ...NO_FILE_OPTIONS }),
     });

@@ -4,9 +4,9 @@ import dev.usher.api.table.v1.ImportQuestion;
 import dev.usher.cli.term.Terminal;
 import dev.usher.text.Characters;
 import dev.usher.text.InvalidTextException;
-import dev.usher.text.TextFiles;
 import dev.usher.upload.table.Questions;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -44,7 +44,7 @@ public final class AnswerOption {
   /** Gives a file and the answers to a reader, and ends the command at a fault or a question. */
   public <T> T read(Path file, int maxBytes, BiFunction<byte[], Map<String, String>, T> reader) {
     try {
-      return reader.apply(TextFiles.readBytes(file, maxBytes), toMap());
+      return reader.apply(contentOf(file, maxBytes), toMap());
     } catch (Questions.OpenException e) {
       throw asking(file, e.questions());
     } catch (InvalidTextException e) {
@@ -52,6 +52,18 @@ public final class AnswerOption {
     } catch (IOException e) {
       var cause = e instanceof NoSuchFileException ? "no such file" : e.getMessage();
       throw CliException.usage("cannot read " + file + ": " + cause);
+    }
+  }
+
+  private static byte[] contentOf(Path file, int maxBytes) throws IOException {
+    try (var in = Files.newInputStream(file)) {
+      var content = in.readNBytes(maxBytes + 1);
+      if (content.length > maxBytes) {
+        throw new InvalidTextException(
+            "is larger than %d MiB; split the file, or remove what the import does not need"
+                .formatted(maxBytes >> 20));
+      }
+      return content;
     }
   }
 

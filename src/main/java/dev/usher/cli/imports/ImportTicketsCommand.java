@@ -184,7 +184,7 @@ public final class ImportTicketsCommand extends ApiCommand {
     }
     if (packed.size() > MAX_UPLOAD_BYTES) {
       throw new InvalidTextException(
-          "is larger than 8 MB even when compressed; export it as CSV, or in parts");
+          "is larger than 8 MB even when compressed; split the file, or export it as CSV");
     }
     return packed.toByteString();
   }

@@ -390,7 +390,10 @@ final class SoldFile {
     ticketBytes += (long) copies * line.getSerializedSize();
     if (ticketBytes > MAX_TICKET_BYTES) {
       throw ImportDates.invalid(
-          "file", "has too much text for its number of seats; import it in parts");
+          "file",
+          "has more than "
+              + (MAX_TICKET_BYTES >> 20)
+              + " MiB of text, counted once for each seat; split the file");
     }
   }
 

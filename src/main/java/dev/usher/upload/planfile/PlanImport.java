@@ -28,7 +28,7 @@ public final class PlanImport {
   public static final int MAX_FILE_BYTES = 32 << 20;
 
   public static final String TOO_LARGE =
-      "is larger than %d MiB, far more than a plan with the maximum of %d seats"
+      "is larger than %d MiB, far more than a plan with the maximum of %d seats; remove what the plan does not need"
           .formatted(MAX_FILE_BYTES >> 20, SeatLimits.MAX_SEATS_PER_PLAN);
 
   /** Further faults are only counted. */

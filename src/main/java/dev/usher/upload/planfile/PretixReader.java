@@ -97,7 +97,7 @@ final class PretixReader {
       return JSON.readTree(json);
     } catch (StreamConstraintsException e) {
       throw new InvalidTextException(
-          "is larger or nested deeper than a plan with the maximum of %d seats"
+          "is larger or nested deeper than a plan with the maximum of %d seats; remove what the plan does not need"
               .formatted(SeatLimits.MAX_SEATS_PER_PLAN));
     } catch (JsonProcessingException e) {
       var at = e.getLocation();

@@ -124,7 +124,7 @@ final class SeatListRanges {
     var place = cells.place(entry.line(), SEAT);
     if (listed.size() + (long) rows.size() * numbers.size() > SeatLimits.MAX_SEATS_PER_PLAN) {
       throw new InvalidTextException(
-          "%s: the list has more than the maximum of %d seats"
+          "%s: the list has more than the maximum of %d seats; check its ranges, or split the hall into two venues"
               .formatted(place, SeatLimits.MAX_SEATS_PER_PLAN));
     }
     if (entry.hasPosition() && numbers.size() > 1) {

@@ -320,7 +320,10 @@ public final class ImportTable {
         valueCount += positions.size();
         if (valueCount > MAX_SURVEYED_VALUES) {
           throw new InvalidTextException(
-              "has too many columns of numbers; remove those that the import does not need");
+              "has more than "
+                  + MAX_SURVEYED_VALUES
+                  + " different values in its columns of numbers; remove the columns that the"
+                  + " import does not need, or split the file");
         }
         positions.keySet().forEach(text -> column.addValues(Questions.shown(text)));
       }

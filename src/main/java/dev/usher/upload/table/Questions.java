@@ -68,7 +68,7 @@ public final class Questions {
       int length = each.getKey().length() + each.getValue().length();
       if (given.size() > MAX_ANSWERS || length > MAX_ANSWER_LENGTH) {
         throw new InvalidTextException(
-            "takes at most %d answers of %d characters each"
+            "takes at most %d answers of %d characters each; give fewer, or correct the file itself"
                 .formatted(MAX_ANSWERS, MAX_ANSWER_LENGTH));
       }
       answers.put(Names.key(each.getKey()), Characters.trim(each.getValue()));

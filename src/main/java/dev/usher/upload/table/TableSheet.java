@@ -55,7 +55,7 @@ public record TableSheet(String name, List<TableLine> lines) {
     }
     if (lines.size() == MAX_LINES + SPARE_LINES) {
       throw new InvalidTextException(
-          "has more than " + MAX_LINES + " lines; keep only the list, or a part of it");
+          "has more than " + MAX_LINES + " lines; keep only the list, or split the file");
     }
     lines.add(new TableLine(number, isHidden, cells, raw.size()));
   }

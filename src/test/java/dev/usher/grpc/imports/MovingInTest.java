@@ -665,7 +665,7 @@ class MovingInTest {
         "Event,Seat,Price,Order,Name,Email|$event,A-1,9,1,%1$s,%1$s".formatted("x".repeat(1_000));
 
     assertThatThrownBy(() -> read(first + "|$event,A-1,9,1,,".repeat(17_000), ""))
-        .hasMessageContaining("too much text");
+        .hasMessageContaining("32 MiB of text, counted once for each seat; split the file");
   }
 
   @Test
