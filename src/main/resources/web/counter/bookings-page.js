@@ -2,7 +2,7 @@
 
 import { moneyOrDash } from '../office/amounts.js';
 import { EventName, isOrder } from '../office/booking-parts.js';
-import { allPages, listEvents } from '../office/catalog.js';
+import { useEvents } from '../office/catalog.js';
 import { OpenOrders } from '../office/order-parts.js';
 import {
   byPurchase,
@@ -12,12 +12,11 @@ import {
   subscriptionActions,
   useSubscriptionCell,
 } from '../office/subscription-rows.js';
-import { html } from '../shared/preact.js';
-import { useLoaded } from '../shared/store.js';
+import { html, useMemo, useState } from '../shared/preact.js';
 import { w } from '../shared/words.js';
 import { api } from '../staff/api.js';
-import { Card, Loaded } from '../staff/layout.js';
-import { Table } from '../staff/table.js';
+import { Card } from '../staff/layout.js';
+import { Table, useWholeList } from '../staff/table.js';
 import { when } from '../staff/words.js';
 import { CounterFrame } from './frame.js';
 import { useSettleColumn } from './settle.js';
@@ -37,37 +36,49 @@ const MAX_SHOWN = 200;
 
 export const CounterBookingsPage = () => html`<${CounterFrame} title=${t.bookings}>${() => html`<${Waiting} />`}<//>`;
 
-function Waiting() {
-  const loaded = useLoaded(loadWaiting, []);
-  return html`<${Loaded} state=${loaded}>${(/** @type {Row[][]} */ [reservations, payouts]) => html`<${Lists} ...${{ reservations, payouts }} reload=${loaded.reload} />`}<//>`;
-}
-
-async function loadWaiting() {
-  const events = new Map((await listEvents({})).map((event) => [event.name, event]));
-  /** @type {(method: 'ListReservations' | 'ListPayoutsDue') => Promise<Row[]>} */
-  const list = async (method) => {
-    const pages = await allPages((pageToken) =>
-      api(COUNTER, method, { parent: ALL_EVENTS, pageSize: PAGE_SIZE, pageToken }),
-    );
-    const rows = pages
-      .flatMap(({ bookings = [] }) => bookings)
+/**
+ * The rows are ordered by the start of their events, so the list is partial until it has all events too.
+ *
+ * @param {'ListReservations' | 'ListPayoutsDue'} method
+ * @param {ReturnType<typeof useEvents>} events
+ */
+function useWaiting(method, events) {
+  const list = useWholeList(async (pageToken) => {
+    const page = await api(COUNTER, method, { parent: ALL_EVENTS, pageSize: PAGE_SIZE, pageToken });
+    return { rows: page.bookings, nextPageToken: page.nextPageToken };
+  }, []);
+  /** @type {Row[] | undefined} */
+  const rows = useMemo(() => {
+    if (!list.rows || !events.rows) return undefined;
+    const byName = new Map(events.rows.map((event) => [event.name, event]));
+    const sorted = list.rows
       .map(({ booking, customerDisplayName: customer, customerEmail: email }) => ({
         booking,
         customer,
         email,
-        event: events.get(eventOf(booking)),
+        event: byName.get(eventOf(booking)),
       }))
       .sort((a, b) => `${a.event?.startTime} ${a.customer}`.localeCompare(`${b.event?.startTime} ${b.customer}`));
-    return foldSubscriptions(byPurchase(rows, (row) => row.booking).map(([first]) => first));
-  };
-  const [reservations, payouts] = await Promise.all([list('ListReservations'), list('ListPayoutsDue')]);
-  // What one booking owes may only lower what its purchase has to pay.
-  return [reservations, payouts.filter(({ booking }) => booking?.balance?.standing !== 'STANDING_TO_PAY')];
+    return foldSubscriptions(byPurchase(sorted, (row) => row.booking).map(([first]) => first));
+  }, [list.rows, events.rows]);
+  const isPartial = list.isPartial || (events.isPartial && list.rows?.length !== 0);
+  return { rows, isPartial, error: list.error ?? events.error, reload: events.error ? events.reload : list.reload };
 }
 
-/** @param {{ reservations: Row[], payouts: Row[], reload: () => void }} props */
-function Lists({ reservations, payouts, reload }) {
-  const settle = useSettleColumn(reload);
+function Waiting() {
+  const events = useEvents();
+  const reserved = useWaiting('ListReservations', events);
+  const due = useWaiting('ListPayoutsDue', events);
+  const reservations = reserved.rows ?? [];
+  // What one booking owes may only lower what its purchase has to pay.
+  const payouts = (due.rows ?? []).filter(({ booking }) => booking?.balance?.standing !== 'STANDING_TO_PAY');
+  const [turn, setTurn] = useState(0);
+  const settle = useSettleColumn(() => {
+    reserved.reload();
+    due.reload();
+    setTurn((last) => last + 1);
+  });
+  const isPartial = reserved.isPartial || due.isPartial;
   const subscriptionCell = useSubscriptionCell([...reservations, ...payouts]);
   /** @type {(Column<Row>)[]} */
   const columns = [
@@ -77,7 +88,7 @@ function Lists({ reservations, payouts, reload }) {
       title: t.event,
       isMinor: true,
       cell: (row) => {
-        if (row.dateCount) return subscriptionCell(row);
+        if (row.dateCount) return isPartial ? '…' : subscriptionCell(row);
         return isOrder(row.booking?.name) ? t.order : html`<${EventName} event=${row.event} />`;
       },
     },
@@ -91,16 +102,16 @@ function Lists({ reservations, payouts, reload }) {
   const payBy = {
     title: t.payBy,
     isMinor: true,
-    cell: ({ booking, event }) => when(booking?.balance?.payByTime, event?.timeZone),
+    cell: ({ booking, event }) => (!event && isPartial ? '…' : when(booking?.balance?.payByTime, event?.timeZone)),
   };
   return html`
     ${Math.max(reservations.length, payouts.length) > MAX_SHOWN && html`<p class="hint">${t.onlyFirst(MAX_SHOWN)}</p>`}
     <${Card} title=${t.reservations}>
-      <${Table} label="${t.bookings}: ${t.reservations}" columns=${[...columns.toSpliced(3, 0, payBy), subscriptionActions(reservations)]} rows=${reservations.slice(0, MAX_SHOWN)} href=${rowPath} empty=${t.noReservations} />
+      <${Table} label="${t.bookings}: ${t.reservations}" columns=${[...columns.toSpliced(3, 0, payBy), subscriptionActions(reservations)]} ...${reserved} rows=${reserved.rows?.slice(0, MAX_SHOWN)} href=${rowPath} empty=${t.noReservations} />
     <//>
-    <${OpenOrders} />
+    <${OpenOrders} key=${turn} />
     <${Card} title=${t.payouts}>
-      <${Table} label="${t.bookings}: ${t.payouts}" columns=${[...columns, settle.column]} rows=${payouts.slice(0, MAX_SHOWN)} href=${rowPath} empty=${t.noPayouts} />
+      <${Table} label="${t.bookings}: ${t.payouts}" columns=${[...columns, settle.column]} ...${due} rows=${due.rows && payouts.slice(0, MAX_SHOWN)} href=${rowPath} empty=${t.noPayouts} />
     <//>
     ${settle.dialog}`;
 }

@@ -1,8 +1,8 @@
 /** Chooses the event to sell. */
 
-import { listEvents } from '../office/catalog.js';
+import { useEvents } from '../office/catalog.js';
 import { CustomerField } from '../office/customer-field.js';
-import { html, useState } from '../shared/preact.js';
+import { html, useMemo, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { serverNow } from '../shared/rpc.js';
 import { useStore } from '../shared/store.js';
@@ -12,7 +12,7 @@ import { TextField } from '../staff/fields.js';
 import { useFirstControl } from '../staff/first-control.js';
 import { matches } from '../staff/matches.js';
 import { TimingBadge } from '../staff/performance.js';
-import { Table, usePaged } from '../staff/table.js';
+import { Table } from '../staff/table.js';
 import { nextFirst, timingOf } from '../staff/timing.js';
 import { when } from '../staff/words.js';
 import { CounterFrame } from './frame.js';
@@ -29,13 +29,16 @@ const LISTED_AFTER_START_MS = 12 * 3_600_000;
 const isSold = ({ state, startTime = '' }) =>
   state !== 'STATE_DRAFT' && state !== 'STATE_CANCELLED' && Date.parse(startTime) + LISTED_AFTER_START_MS > serverNow();
 
-/** @param {EventJson[]} events */
-export const onOffer = (events) => nextFirst(events.filter(isSold), serverNow());
+/** Lists the events that the counter sells, the most likely one first. */
+export function useOffered() {
+  const { rows, isPartial, error, reload } = useEvents(LISTED_AFTER_START_MS);
+  return { rows: useMemo(() => rows && nextFirst(rows.filter(isSold), serverNow()), [rows]), isPartial, error, reload };
+}
 
 export const CounterEventsPage = () => html`<${CounterFrame} title=${t.sell}>${() => html`<${Events} />`}<//>`;
 
 function Events() {
-  const events = usePaged(async () => ({ rows: onOffer(await listEvents({})) }), []);
+  const events = useOffered();
   const [text, setText] = useState('');
   const customer = useStore(caller);
   const { ref } = useFirstControl();
@@ -45,7 +48,7 @@ function Events() {
   /** @param {Event} submit */
   const takeFirst = (submit) => {
     submit.preventDefault();
-    if (rows?.[0]) navigate(counterPath(rows[0]));
+    if (rows?.[0] && !events.isPartial) navigate(counterPath(rows[0]));
   };
   /** @type {Column<EventJson>[]} */
   const columns = [
@@ -65,5 +68,5 @@ function Events() {
     <form class="counter-find" ref=${ref} onSubmit=${takeFirst}>
       <${TextField} label=${t.findEvent} name="event" type="search" value=${text} onChange=${setText} />
     </form>
-    <${Table} label=${t.event} columns=${columns} ...${events} rows=${rows} href=${counterPath} empty=${t.noEvents} />`;
+    <${Table} label=${t.event} columns=${columns} ...${events} rows=${rows} isFiltered=${text.trim() !== ''} href=${counterPath} empty=${t.noEvents} />`;
 }

@@ -3,7 +3,6 @@
 import { exactMoney } from '../office/amounts.js';
 import { BalanceBar } from '../office/balance-parts.js';
 import { BuyersReasonField } from '../office/booking-dialogs.js';
-import { listEvents } from '../office/catalog.js';
 import { loadHall } from '../office/hall-places.js';
 import { PurchaseMembers } from '../office/purchase-members.js';
 import { t as subscriptionWords } from '../office/subscription-words.js';
@@ -24,10 +23,10 @@ import { Problem } from '../staff/notice.js';
 import { Performance } from '../staff/performance.js';
 import { ChoiceFields, ChoiceTotal } from './choice-fields.js';
 import { ChoiceMap } from './choice-map.js';
-import { onOffer } from './events-page.js';
+import { useOffered } from './events-page.js';
 import { UnlessUnanswered } from './frame.js';
 import { refundRows, useSurcharge, useWayFocus } from './money-form.js';
-import { NightList, nightWords } from './night-list.js';
+import { loadNight, NightList, nightWords } from './night-list.js';
 import { nameOfSeat } from './parts.js';
 import { oneMore, restOfParty } from './party.js';
 import { payoutOutcome, usePayout } from './payout-form.js';
@@ -144,19 +143,19 @@ const problems = () => ({ ...t.problems, ...x.problems });
 export function ExchangePage({ id, booking }) {
   const loaded = useLoaded(async () => {
     const beside = new URLSearchParams(location.search).get('beside');
-    const [old, events, moved] = await Promise.all([
+    const [old, event, moved] = await Promise.all([
       api('booking.BookingService', 'GetBooking', {
         name: bookingName(id, booking),
         includeSeats: true,
         includeEmail: true,
         includeNight: true,
       }),
-      listEvents({}),
+      loadNight(`events/${id}`),
       beside ? api('booking.BookingService', 'GetBooking', { name: beside }) : undefined,
     ]);
     return {
       old: offers(old, 'ACTION_MAKE_UP') ? { ...old, tickets: await ticketsToMakeUp(old, `events/${id}`) } : old,
-      events,
+      event,
       moved,
       others: restOfParty(old),
     };
@@ -183,8 +182,8 @@ const LeftBehind = ({ others, moved }) =>
   others.length > 0 &&
   html`<${Note} title=${x.leftBehind}>${others.map((each) => html`<p><a href="${counterPath(each)}/exchange${moved ? `?beside=${moved.name}` : ''}">${x.title(each.number)}</a> · ${w.seatCount(each.seats?.length ?? 0)}</p>`)}<//>`;
 
-/** @param {{ old: BookingJson, others: BookingJson[], moved?: BookingJson, events: EventJson[], parent: string }} props `moved` is the part of the party that has its new seats already */
-function Exchange({ old, others, moved, events, parent }) {
+/** @param {{ old: BookingJson, others: BookingJson[], moved?: BookingJson, event?: EventJson, parent: string }} props `moved` is the part of the party that has its new seats already */
+function Exchange({ old, others, moved, event, parent }) {
   const seatOf = (/** @type {TicketJson} */ ticket) => `${parent}/seats/${lastPart(ticket.name)}`;
   const kindOf = (/** @type {TicketJson} */ ticket) =>
     old.lines?.find(({ sold }) => sold?.seat === seatOf(ticket))?.sold?.kindDisplayName;
@@ -197,9 +196,9 @@ function Exchange({ old, others, moved, events, parent }) {
   const [keepTerms, setKeepTerms] = useState(Boolean(old.promoCode));
   const [result, setResult] = useState(/** @type {Result | undefined} */ (undefined));
   if (result) return html`<${Exchanged} ...${result} ...${{ add, others }} />`;
-  const event = events.find(({ name }) => name === parent);
+  const offered = useOffered();
   const makeUp = offers(old, 'ACTION_MAKE_UP');
-  const nights = onOffer(events).filter(({ run }) => !makeUp || run === event?.run);
+  const rows = offered.rows?.filter(({ run }) => !makeUp || run === event?.run);
   const besideMoved = newEvent === movedTo ? moved?.seats : undefined;
   const beside = add ? [old, ...others].flatMap((each) => each.seats ?? []) : besideMoved;
   const order = {
@@ -222,7 +221,7 @@ function Exchange({ old, others, moved, events, parent }) {
   return html`
     <div class="selling exchanging" data-step=${newEvent ? 'seats' : 'night'}>
       ${oldTickets}
-      ${!newEvent && tickets.length > 0 && html`<${NightList} events=${nights} own=${event} onChoose=${setNewEvent} />`}
+      ${!newEvent && tickets.length > 0 && html`<${NightList} offered=${{ ...offered, rows }} own=${event} onChoose=${setNewEvent} />`}
       ${newEvent && html`<${NewEvent} key=${add || newEvent} ...${{ order, old, beside }} code=${add && keepTerms ? old.promoCode : ''} isExchangeOnly=${old.returnTerms?.rule === 'RULE_EXCHANGE_ONLY'} isOpen=${Boolean(old.balance?.toSettle)} onDone=${setResult} onBack=${() => setNewEvent('')} />`}
     </div>`;
 }

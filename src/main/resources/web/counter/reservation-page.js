@@ -1,7 +1,6 @@
 /** Changes the seats and kinds of a reservation, or moves it to another date. */
 
 import { exactMoney } from '../office/amounts.js';
-import { listEvents } from '../office/catalog.js';
 import { t as r } from '../office/reservation-words.js';
 import { subscriptionPath } from '../office/subscription-rows.js';
 import { t as subscriptionWords } from '../office/subscription-words.js';
@@ -19,9 +18,9 @@ import { Performance } from '../staff/performance.js';
 import { houseZone } from '../staff/words.js';
 import { ChoiceFields, ChoiceTotal } from './choice-fields.js';
 import { ChoiceMap } from './choice-map.js';
-import { onOffer } from './events-page.js';
+import { useOffered } from './events-page.js';
 import { UnlessUnanswered } from './frame.js';
-import { NightList, nightWords } from './night-list.js';
+import { loadNight, NightList, nightWords } from './night-list.js';
 import { useCounterSale, useSeatChoice } from './seat-choice.js';
 import { counterPath, send } from './till.js';
 import { t } from './words.js';
@@ -33,11 +32,11 @@ import { t } from './words.js';
 /** @param {{ id: string, booking: string }} props */
 export function ReservationPage({ id, booking }) {
   const loaded = useLoaded(async () => {
-    const [old, events] = await Promise.all([
+    const [old, own] = await Promise.all([
       api('booking.BookingService', 'GetBooking', { name: bookingName(id, booking) }),
-      listEvents({}),
+      loadNight(`events/${id}`),
     ]);
-    return { old, events };
+    return { old, own };
   }, [id, booking]);
   return html`
     <${UnlessUnanswered}>
@@ -45,18 +44,18 @@ export function ReservationPage({ id, booking }) {
     <//>`;
 }
 
-/** @param {{ old: BookingJson, events: EventJson[], parent: string }} props */
-function Change({ old, events, parent }) {
+/** @param {{ old: BookingJson, own?: EventJson, parent: string }} props */
+function Change({ old, own, parent }) {
   const [event, setEvent] = useState(parent);
-  const own = events.find(({ name }) => name === parent);
-  const offered = onOffer(events);
-  const nights = own && !offered.includes(own) ? [own, ...offered] : offered;
+  const offered = useOffered();
+  const rows =
+    offered.rows && own && !offered.rows.some(({ name }) => name === parent) ? [own, ...offered.rows] : offered.rows;
   return html`
     <div class="unseen"><${Title}>${r.title(old.number)}<//></div>
     <div class="selling exchanging" data-step=${event ? 'seats' : 'night'}>
       <${Card} title=${r.title(old.number)} text=${r.before(old.seats?.length, exactMoney(old.counter?.paymentDue ?? old.total))}
         actions=${html`<a href=${counterPath(old)}>${t.showBooking}</a>`} />
-      ${event ? html`<${Night} key=${event} ...${{ old, event }} moves=${event !== parent} onBack=${() => setEvent('')} />` : html`<${NightList} events=${nights} own=${own} onChoose=${setEvent} />`}
+      ${event ? html`<${Night} key=${event} ...${{ old, event }} moves=${event !== parent} onBack=${() => setEvent('')} />` : html`<${NightList} offered=${{ ...offered, rows }} own=${own} onChoose=${setEvent} />`}
     </div>`;
 }
 

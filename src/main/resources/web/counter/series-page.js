@@ -2,7 +2,7 @@
 import { exactMoney } from '../office/amounts.js';
 import { loadSeries } from '../office/series-pages.js';
 import { t } from '../office/series-words.js';
-import { listSubscribers, matching, nameOf, useSeatNames } from '../office/subscribers.js';
+import { matching, nameOf, useSeatNames, useSubscribers } from '../office/subscribers.js';
 import { AgreedElsewhere } from '../office/subscription-page.js';
 import { HallView, Legend } from '../shared/hall-view.js';
 import { t as mapWords } from '../shared/map-words.js';
@@ -17,6 +17,7 @@ import { api } from '../staff/api.js';
 import { SelectField, TextField, useValues } from '../staff/fields.js';
 import { Loaded } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
+import { s } from '../staff/words.js';
 import { CounterFrame } from './frame.js';
 import { basket, caller, counterPath, eventsOf } from './till.js';
 
@@ -42,16 +43,14 @@ function Selling({ all, series, dates: allDates }) {
   const offered = isLate ? { ...series, events: dates.map(({ name = '' }) => name) } : series;
   const [refusal, setRefusal] = useState(/** @type {CallError | undefined} */ (undefined));
   const old = all.find(({ name }) => name === series.renewedSeries);
-  const {
-    value: subscribers = [],
-    error,
-    reload,
-  } = useLoaded(async () => old && listSubscribers(old.name, series.name), []);
+  const list = useSubscribers(old?.name, series.name);
+  const { error, reload } = list;
   const seatNames = useSeatNames(series);
   const { values, field } = useValues({ query: '', user: '' });
+  const subscribers = list.rows ?? [];
   const subscriber = subscribers.find(({ user }) => user === values.user);
   const options = subscribers
-    .filter((each) => each === subscriber || matching(values.query)(each))
+    .filter((each) => each === subscriber || ((list.value || !values.query) && matching(values.query)(each)))
     .map((each) => [each.user, `${nameOf(each)} · ${seatNames(each.seatIds)}`]);
   /** @type {(request: HoldSeriesRequestJson, seats: string[]) => Promise<void>} */
   const onHold = async (request, seats) => {
@@ -73,6 +72,7 @@ function Selling({ all, series, dates: allDates }) {
       <${TextField} label=${t.find} type="search" ...${field('query')} />
       <${SelectField} label=${t.renewal} options=${[['', t.newSubscriber], ...options]} ...${field('user')} />
     </div>
+    ${list.isPartial && !error && html`<p class="hint" role="status">${s.loadingRest}</p>`}
     <${Problem} error=${error} retry=${reload} />`;
   return html`
     ${old && renewal}

@@ -3,46 +3,46 @@ import { exactMoney, negated } from '../office/amounts.js';
 import { b } from '../office/booking-words.js';
 import { SCAN } from '../office/report-parts.js';
 import { methodName } from '../office/report-words.js';
-import { html, useState } from '../shared/preact.js';
-import { useLoaded } from '../shared/store.js';
+import { html, useMemo, useState } from '../shared/preact.js';
 import { nanos } from '../shared/words.js';
 import { api, useRequestId } from '../staff/api.js';
 import { inArea } from '../staff/area.js';
 import { Confirm } from '../staff/dialog.js';
 import { AmountField, TextField, useValues } from '../staff/fields.js';
 import { Card, Loaded } from '../staff/layout.js';
-import { Table } from '../staff/table.js';
+import { Table, useWholeList } from '../staff/table.js';
 import { houseZone, when } from '../staff/words.js';
 import { COUNTER } from './till.js';
 import { t } from './words.js';
 
 /** @import { ShiftJson } from '@api/counter/v1/counter_service_pb.js' */
-/** @import { LedgerRecordJson, MoneyMovementJson } from '@api/ledger/v1/ledger_service_pb.js' */
+/** @import { LedgerRecordJson, ListLedgerRecordsResponseJson, MoneyMovementJson } from '@api/ledger/v1/ledger_service_pb.js' */
 /** @import { Money } from '../shared/words.js' */
 /** @import { Content } from '../staff/layout.js' */
-/** @import { Column } from '../staff/table.js' */
+/** @import { Column, Page, Progress } from '../staff/table.js' */
 
 /**
  * @typedef {LedgerRecordJson & MoneyMovementJson} Movement
- * @typedef {{ shift: ShiftJson, movements: Movement[], names: Record<string, string>, reload: () => void }} Details
+ * @typedef {{ shift: ShiftJson, movements: Movement[], names: Record<string, string>, reload: () => void } & Progress} Details
+ * @typedef {ListLedgerRecordsResponseJson & { shift?: ShiftJson }} Part only the first has the shift
  * @typedef {'toSafe' | 'fromSafe' | 'note'} EntryKind
  */
 
 const PAGE_SIZE = 1000;
 
-/** @param {string} name */
-async function load(name) {
-  const shift = await api(COUNTER, 'GetShift', { name });
-  /** @type {LedgerRecordJson[]} */
-  const records = [];
-  const names = {};
-  const request = { parent: name, pageSize: PAGE_SIZE, pageToken: '' };
-  do {
-    const page = await api('ledger.LedgerService', 'ListShiftRecords', request, SCAN);
-    records.push(...(page.records ?? []));
-    Object.assign(names, page.displayNames);
-    request.pageToken = page.nextPageToken ?? '';
-  } while (request.pageToken);
+/** @type {(name: string, pageToken: string) => Promise<Page<Part>>} */
+async function loadPart(name, pageToken) {
+  const shift = pageToken ? undefined : await api(COUNTER, 'GetShift', { name });
+  const request = { parent: name, pageSize: PAGE_SIZE, pageToken };
+  const page = await api('ledger.LedgerService', 'ListShiftRecords', request, SCAN);
+  return { rows: [{ ...page, shift }], nextPageToken: page.nextPageToken };
+}
+
+/** @param {Part[]} parts */
+function detailsOf(parts) {
+  const [{ shift }] = parts;
+  const records = parts.flatMap((part) => part.records ?? []);
+  const names = Object.assign({}, ...parts.map(({ displayNames }) => displayNames));
   records.sort((one, other) => Date.parse(other.createTime ?? '') - Date.parse(one.createTime ?? ''));
   const movements = records.flatMap((record) =>
     (record.money ?? []).filter((money) => money.shift).map((money) => ({ ...record, ...money })),
@@ -52,12 +52,13 @@ async function load(name) {
 
 /** @param {{ name: string, children: (details: Details) => Content }} props */
 export function WithDetails({ name, children }) {
-  const state = useLoaded(() => load(name), [name]);
-  return html`<${Loaded} state=${state}>${(/** @type {Details} */ details) => children({ ...details, reload: state.reload })}<//>`;
+  const { rows, isPartial, error, reload } = useWholeList((pageToken) => loadPart(name, pageToken), [name]);
+  const details = useMemo(() => rows && detailsOf(rows), [rows]);
+  return html`<${Loaded} state=${{ value: details, error: details ? undefined : error, reload }}>${(/** @type {Details} */ loaded) => children({ ...loaded, isPartial, error, reload })}<//>`;
 }
 
 /** @param {Details} props */
-export function ShiftSales({ movements, names }) {
+export function ShiftSales({ movements, names, isPartial, error, reload }) {
   /** @type {Column<Movement>[]} */
   const columns = [
     {
@@ -81,7 +82,7 @@ export function ShiftSales({ movements, names }) {
   ];
   return html`
     <${Card} title=${t.sales}>
-      <${Table} label=${t.sales} rows=${movements} columns=${columns} empty=${t.noSales} href=${(/** @type {Movement} */ { booking, voucher }) => inArea(booking ?? voucher)} />
+      <${Table} label=${t.sales} rows=${movements} ...${{ columns, isPartial, error, reload }} empty=${t.noSales} href=${(/** @type {Movement} */ { booking, voucher }) => inArea(booking ?? voucher)} />
     <//>`;
 }
 

@@ -63,7 +63,7 @@ function OneShift(details) {
   return html`
     <div class="stack shift-report">
       <${PageHeader} title=${t.atTill(nameOfTill(shift), numberOf(shift))}>
-        <button class="quiet no-print" aria-keyshortcuts="P" onClick=${() => print()}>${t.print}</button>
+        <button class="quiet no-print" aria-keyshortcuts="P" disabled=${details.isPartial} onClick=${() => print()}>${t.print}</button>
       <//>
       <div class="counter-pair">
         <${Card}>

@@ -9,6 +9,7 @@ import { dateAndTime, w } from '../shared/words.js';
 import { Loaded } from '../staff/layout.js';
 import { LanguageSwitch } from '../staff/navigation.js';
 import { TimingBadge } from '../staff/performance.js';
+import { Listing, useWholeList } from '../staff/table.js';
 import { nextFirst } from '../staff/timing.js';
 import { chooseEvent, device, gateCall, readSetupLink } from './device.js';
 import { Entrance } from './entrance.js';
@@ -18,6 +19,7 @@ import { t } from './words.js';
 
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { Content } from '../staff/layout.js' */
+/** @import { Page } from '../staff/table.js' */
 
 /** An event is offered this long after its start. */
 const LATE_MS = 24 * 3_600_000;
@@ -45,26 +47,27 @@ const Step = ({ text, children }) => html`
     <div class="cluster"><${LanguageSwitch} /></div>
   </div>`;
 
-/** Takes the event of the setup link at once. */
-async function loadEvents() {
-  /** @type {EventJson[]} */
-  const events = [];
-  for (let pageToken = /** @type {string | undefined} */ (''); pageToken !== undefined; ) {
-    const request = { orderBy: 'start_time', pageSize: 500, pageToken };
-    /** @type {{ events?: EventJson[], nextPageToken?: string }} */
-    const page = await gateCall('catalog.CatalogService', 'ListEvents', request);
-    events.push(...(page.events ?? []));
-    pageToken = page.nextPageToken;
-  }
-  const wanted = events.find(({ name }) => name === device.value.wanted);
-  if (wanted) chooseEvent(wanted);
-  const offered = events.filter(
-    ({ state, startTime = '' }) => state !== 'STATE_DRAFT' && Date.parse(startTime) > serverNow() - LATE_MS,
+/**
+ * Takes the event of the setup link at once, however long ago it started.
+ *
+ * @type {(startsFrom: string, pageToken: string) => Promise<Page<EventJson>>}
+ */
+async function loadEvents(startsFrom, pageToken) {
+  const { wanted } = device.value;
+  const request = { orderBy: 'start_time', startsFrom: wanted ? undefined : startsFrom, pageSize: 500, pageToken };
+  /** @type {{ events?: EventJson[], nextPageToken?: string }} */
+  const { events = [], nextPageToken } = await gateCall('catalog.CatalogService', 'ListEvents', request);
+  const linked = events.find(({ name }) => name === wanted);
+  if (linked) chooseEvent(linked);
+  const rows = events.filter(
+    ({ state, startTime = '' }) => state !== 'STATE_DRAFT' && Date.parse(startTime) > Date.parse(startsFrom),
   );
-  return nextFirst(offered, serverNow());
+  return { rows, nextPageToken };
 }
 
 function ChooseEvent() {
+  const [startsFrom] = useState(new Date(serverNow() - LATE_MS).toISOString());
+  const list = useWholeList((pageToken) => loadEvents(startsFrom, pageToken), []);
   /** @param {EventJson} event */
   const choice = (event) => html`
     <li><button onClick=${() => chooseEvent(event)}>
@@ -73,10 +76,12 @@ function ChooseEvent() {
     </button></li>`;
   /** @param {EventJson[]} events */
   const choices = (events) =>
-    events.length > 0 ? html`<ul class="gate-events">${events.map(choice)}</ul>` : html`<p>${t.noEvents}</p>`;
+    events.length > 0
+      ? html`<ul class="gate-events">${nextFirst(events, serverNow()).map(choice)}</ul>`
+      : html`<p>${t.noEvents}</p>`;
   return html`
     <${Step} text=${t.chooseEvent}>
-      <${Loaded} state=${useLoaded(loadEvents, [])}>${choices}<//>
+      <${Listing} ...${list}>${choices}<//>
       <div class="cluster"><${SignOut} /></div>
     <//>`;
 }

@@ -3,7 +3,6 @@
 import { lastPart } from '../shared/ids.js';
 import { ownWords } from '../shared/own-words.js';
 import { html, useState } from '../shared/preact.js';
-import { serverNow } from '../shared/rpc.js';
 import { useLoaded } from '../shared/store.js';
 import { api, hasRole, useRequestId } from '../staff/api.js';
 import { Confirm } from '../staff/dialog.js';
@@ -13,7 +12,7 @@ import { Badge, Loaded, PageHeader } from '../staff/layout.js';
 import { notify } from '../staff/notice.js';
 import { Table } from '../staff/table.js';
 import { houseZone, s, when } from '../staff/words.js';
-import { listEvents } from './catalog.js';
+import { useEvents } from './catalog.js';
 import { SecretDialog } from './integration-parts.js';
 import { ChoicesField } from './parts.js';
 
@@ -89,11 +88,6 @@ const roleText = (role) => Object(s.roles)[role.slice('ROLE_'.length)] ?? t.cust
 /** @param {ApiKeyJson} key */
 const mayChange = ({ roles }) => hasRole('OPERATOR') || (hasRole('BOX_OFFICE') && String(roles) === 'ROLE_GATE');
 
-async function comingEvents() {
-  const events = await listEvents({});
-  return events.filter(({ startTime = '' }) => Date.parse(startTime) > serverNow() - DAY_MS);
-}
-
 export function ApiKeysPage() {
   const keys = useLoaded(async () => (await api(KEYS, 'ListApiKeys', {})).apiKeys ?? [], []);
   const [open, setOpen] = useState(/** @type {{ Dialog?: Function, apiKey?: ApiKeyJson }} */ ({}));
@@ -136,7 +130,7 @@ export function ApiKeysPage() {
 /** @param {KeyDialogProps} props */
 function NewKey({ onDone, onClose }) {
   const once = useRequestId();
-  const events = useLoaded(comingEvents, []);
+  const events = useEvents(DAY_MS);
   const { values, field } = useValues({
     displayName: '',
     roles: /** @type {RoleJson[]} */ (['ROLE_GATE']),

@@ -11,17 +11,19 @@ import { useLoaded } from '../shared/store.js';
 import { api } from '../staff/api.js';
 import { Card, Empty, Loaded } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
-import { usePaged } from '../staff/table.js';
+import { useWholeList } from '../staff/table.js';
 import { houseZone, when } from '../staff/words.js';
 import { BlockDialog, ReleaseDialog, TimeDialog } from './block-dialogs.js';
 import { t } from './block-words.js';
-import { allPages } from './catalog.js';
 import { e } from './event-words.js';
 import { PlanView } from './plan-view.js';
 
-/** @import { BlockJson } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { BlockJson, SeatJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { HallMap } from '../shared/hall.js' */
+/** @import { Page } from '../staff/table.js' */
+
+/** @typedef {{ blocks: BlockJson[], seats?: SeatJson[] }} BlocksPart */
 
 const BOOKING = 'booking.BookingService';
 /** Of named seats in one call. */
@@ -42,33 +44,39 @@ function LiveSeats({ event }) {
 }
 
 /**
+ * The first page has the blocks, and each page has a part of the seats.
+ *
+ * @type {(parent: string, pageToken: string) => Promise<Page<BlocksPart>>}
+ */
+async function loadPart(parent, pageToken) {
+  const { blocks = [] } = pageToken ? {} : await api(BOOKING, 'ListBlocks', { parent });
+  if (!pageToken && blocks.length === 0) return {};
+  const { seats, nextPageToken } = await api(BOOKING, 'ListSeats', { parent, pageToken, pageSize: SEATS_PER_PAGE });
+  return { rows: [{ blocks, seats }], nextPageToken };
+}
+
+/**
  * Each block with its seats, as indexes into the plan.
  *
+ * @param {BlocksPart[]} pages
  * @param {Sale} sale
  */
-async function loadBlocks({ name: parent, plan }) {
-  const { blocks = [] } = await api(BOOKING, 'ListBlocks', { parent });
-  const pages =
-    blocks.length > 0
-      ? await allPages((pageToken) => api(BOOKING, 'ListSeats', { parent, pageToken, pageSize: SEATS_PER_PAGE }))
-      : [];
+function blocksOf(pages, { plan }) {
   const labels = new Map(pages.flatMap(({ seats = [] }) => seats.map(({ name, block }) => [lastPart(name), block])));
   /** @type {(string | undefined)[]} */
   const bySeat = plan.seats.map((/** @type {{ seatId: string }} */ { seatId }) => labels.get(seatId));
-  return {
-    rows: blocks.map((block) => ({
-      ...block,
-      seats: bySeat.flatMap((label, seat) => (label === block.label ? [seat] : [])),
-    })),
-  };
+  return (pages[0]?.blocks ?? []).map((block) => ({
+    ...block,
+    seats: bySeat.flatMap((label, seat) => (label === block.label ? [seat] : [])),
+  }));
 }
 
 /** @param {{ sale: Sale, event: EventJson }} props */
 function Blocks({ sale, event }) {
   const zone = event.timeZone ?? houseZone();
   const { plan } = sale;
-  const blocks = usePaged(() => loadBlocks(sale), [sale]);
-  const { rows = [] } = blocks;
+  const blocks = useWholeList((pageToken) => loadPart(sale.name, pageToken), [sale]);
+  const rows = useMemo(() => blocksOf(blocks.rows ?? [], sale), [blocks.rows]);
   const [picked, setPicked] = useState(/** @type {number[]} */ ([]));
   const [dialog, setDialog] = useState(
     /** @type {{ Component: unknown, seats?: number[], block?: BlockJson } | undefined} */ (undefined),
@@ -98,7 +106,13 @@ function Blocks({ sale, event }) {
   /** @param {number} seat */
   const stateOf = (seat) => {
     if (isBlocked(seat)) return t.inBlock(rows[blockOf.get(seat) ?? 0].label);
-    return sale.isFree(seat) ? '' : sale.states[seat] === BOOKED ? t.sold : t.reserved;
+    return sale.isFree(seat)
+      ? ''
+      : sale.states[seat] === BOOKED
+        ? t.sold
+        : blocks.value
+          ? t.reserved
+          : mapWords.notFree;
   };
   /** @type {(context: CanvasRenderingContext2D, map: HallMap, floor: number) => void} */
   const drawBlocks = (context, map, floor) => {

@@ -1,10 +1,13 @@
 /** Calls about venues and events that several pages of the office make. */
 import { lastPart } from '../shared/ids.js';
+import { useState } from '../shared/preact.js';
 import { serverNow } from '../shared/rpc.js';
 import { api } from '../staff/api.js';
+import { useWholeList } from '../staff/table.js';
 
-/** @import { EventJson, ListEventsRequestJson } from '@api/catalog/v1/catalog_service_pb.js' */
+/** @import { EventJson, ListEventsRequestJson, VenueJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { CallError } from '../shared/rpc.js' */
+/** @import { Page } from '../staff/table.js' */
 
 export const CATALOG = 'catalog.CatalogService';
 const PAGE_SIZE = 500;
@@ -23,8 +26,10 @@ export const isToCome = ({ state, startTime = '' }) =>
   state !== 'STATE_CANCELLED' && Date.parse(startTime) > serverNow();
 
 /**
- * @template {{ nextPageToken?: string }} Page
- * @param {(pageToken: string) => Promise<Page>} load
+ * Returns only when it has all pages. A list that is shown takes `useWholeList`.
+ *
+ * @template {{ nextPageToken?: string }} Answer
+ * @param {(pageToken: string) => Promise<Answer>} load
  */
 export async function allPages(load) {
   const pages = [await load('')];
@@ -32,18 +37,40 @@ export async function allPages(load) {
   return pages;
 }
 
-/** @param {ListEventsRequestJson} filter */
-export async function listEvents(filter) {
-  const request = { orderBy: 'start_time', ...filter, pageSize: PAGE_SIZE };
-  const pages = await allPages((pageToken) => api(CATALOG, 'ListEvents', { ...request, pageToken }));
-  return pages.flatMap(({ events = [] }) => events);
+/** @type {(filter: ListEventsRequestJson, pageToken: string) => Promise<Page<EventJson>>} */
+export async function pageOfEvents(filter, pageToken) {
+  const request = { orderBy: 'start_time', ...filter, pageSize: PAGE_SIZE, pageToken };
+  const { events, nextPageToken } = await api(CATALOG, 'ListEvents', request);
+  return { rows: events, nextPageToken };
 }
 
+/** @param {ListEventsRequestJson} filter */
+export async function listEvents(filter) {
+  const pages = await allPages((pageToken) => pageOfEvents(filter, pageToken));
+  return pages.flatMap(({ rows = [] }) => rows);
+}
+
+/**
+ * Lists the events by their start.
+ *
+ * @param {number} [pastMs] leaves out the events that started longer ago
+ */
+export function useEvents(pastMs) {
+  const [startsFrom] = useState(pastMs === undefined ? undefined : new Date(serverNow() - pastMs).toISOString());
+  return useWholeList((pageToken) => pageOfEvents({ startsFrom }, pageToken), []);
+}
+
+/** @type {(pageToken: string) => Promise<Page<VenueJson>>} */
+export async function pageOfVenues(pageToken) {
+  const { venues, nextPageToken } = await api(CATALOG, 'ListVenues', { pageSize: PAGE_SIZE, pageToken });
+  return { rows: venues, nextPageToken };
+}
+
+/** @type {(a: VenueJson, b: VenueJson) => number} */
+export const byVenueName = (a, b) => (a.displayName ?? '').localeCompare(b.displayName ?? '');
+
 export async function listVenues() {
-  const pages = await allPages((pageToken) => api(CATALOG, 'ListVenues', { pageSize: PAGE_SIZE, pageToken }));
-  return pages
-    .flatMap(({ venues = [] }) => venues)
-    .sort((a, b) => (a.displayName ?? '').localeCompare(b.displayName ?? ''));
+  return (await allPages(pageOfVenues)).flatMap(({ rows = [] }) => rows).sort(byVenueName);
 }
 
 /**

@@ -10,11 +10,10 @@ import { api } from '../staff/api.js';
 import { SelectField, Switch, TextField } from '../staff/fields.js';
 import { Badge, Loaded } from '../staff/layout.js';
 import { spellings } from '../staff/matches.js';
-import { Table } from '../staff/table.js';
+import { Table, useWholeList } from '../staff/table.js';
 import { when } from '../staff/words.js';
 import { bookingColumns, bookingPath, PersonName, stateText } from './booking-parts.js';
 import { b } from './booking-words.js';
-import { allPages } from './catalog.js';
 import { Downloads } from './downloads.js';
 import { loadHall } from './hall-places.js';
 import { t as invoiceWords } from './invoice-words.js';
@@ -95,6 +94,7 @@ function useFilter(rows, textsOf, inputs) {
     .split(/\s+/)
     .map((word, i) => spellings(/^\d{1,3}$/.test(word) || (i > 0 && word.length === 1) ? ` ${word} ` : word));
   return {
+    hasWords: filter.trim() !== '',
     found: rows?.filter((_, i) => words.every((word) => word.some((spelling) => texts[i].includes(spelling)))),
     field: html`<${TextField} type="search" isLabelHidden label=${b.filter} placeholder=${b.filter} value=${filter} onChange=${setFilter} />`,
   };
@@ -114,31 +114,31 @@ const ORDERS = {
 
 /** @param {ListProps} props */
 function Bookings({ event, describe }) {
-  const {
-    value: all,
-    error,
-    reload,
-  } = useLoaded(async () => {
-    const request = { parent: event.name, pageSize: PAGE_SIZE };
-    const pages = await allPages((pageToken) =>
-      api('ledger.LedgerService', 'ListEventBookings', { ...request, pageToken }, SCAN),
-    );
-    return pages.flatMap(({ bookings = [] }) => bookings);
-  }, [event.name]);
+  const list = useWholeList(
+    async (pageToken) => {
+      const request = { parent: event.name, pageSize: pageToken ? PAGE_SIZE : ROWS_AT_ONCE, pageToken };
+      const { bookings, nextPageToken } = await api('ledger.LedgerService', 'ListEventBookings', request, SCAN);
+      return { rows: bookings, nextPageToken };
+    },
+    [event.name],
+  );
+  const all = list.value;
   const [order, setOrder] = usePageState('order', 'oldest');
   const [wanted, setWanted] = usePageState('state', '');
   const [count, setCount] = usePageState('count', ROWS_AT_ONCE);
   /** @param {EventBookingJson} row */
   const seatsOf = ({ booking }) => describe((booking?.seats ?? []).map(lastPart));
   const sorted = useMemo(() => all && ORDERS[order](all), [all, order]);
-  const { found, field } = useFilter(
+  const { found, field, hasWords } = useFilter(
     sorted,
     (row) => [row.buyerDisplayName, row.buyerEmail, row.booking?.number, seatsOf(row)],
     [describe],
   );
-  const states = [...new Set(all?.map(({ booking = {} }) => stateText(booking)))].sort();
+  const known = (list.rows ?? []).map(({ booking = {} }) => stateText(booking));
+  const states = [...new Set(all || !wanted ? known : [...known, wanted])].sort();
   const shownState = states.includes(wanted) ? wanted : '';
-  const rows = found?.filter(({ booking = {} }) => !shownState || stateText(booking) === shownState);
+  const rows = found?.filter(({ booking = {} }) => !shownState || stateText(booking) === shownState) ?? list.rows;
+  const isFiltered = hasWords || shownState !== '' || order !== 'oldest';
   const { number: first, total, state } = bookingColumns();
   /** @type {Column<EventBookingJson>[]} */
   const columns = [
@@ -161,7 +161,7 @@ function Bookings({ event, describe }) {
       </div>
       ${field}
     </div>
-    <${Table} label=${b.bookings} ...${{ error, reload, columns }} rows=${rows?.slice(0, count)} href=${bookingPath}
+    <${Table} label=${b.bookings} ...${list} ...${{ columns, isFiltered }} rows=${rows?.slice(0, count)} href=${bookingPath}
       more=${rows && rows.length > count && (() => setCount(count + ROWS_AT_ONCE))} empty=${all?.length ? b.nobodyMatches : b.noBookings} />`;
 }
 

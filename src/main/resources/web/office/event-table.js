@@ -13,6 +13,7 @@ import { e, labels } from './event-words.js';
 import { getSales } from './report-parts.js';
 
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
+/** @import { Content } from '../staff/layout.js' */
 /** @import { Column } from '../staff/table.js' */
 
 /**
@@ -50,11 +51,11 @@ function timeOf(dates) {
   return `${e.dates(dates.length)} · ${dateRange(Math.min(...starts), Math.max(...starts), timeZone)}`;
 }
 
-/** @param {EventJson[]} dates */
-const named = (dates) => html`
+/** @type {(dates: EventJson[], isComplete: boolean) => Content} */
+const named = (dates, isComplete) => html`
   <span class="event-name">
     ${dates[0].pictureUri ? html`<img src=${dates[0].pictureUri} alt="" loading="lazy" />` : html`<i></i>`}
-    <span><bdi>${dates[0].displayName}</bdi><small>${timeOf(dates)} · ${dates[0].venueDisplayName}</small></span>
+    <span><bdi>${dates[0].displayName}</bdi><small>${isComplete && html`${timeOf(dates)} · `}${dates[0].venueDisplayName}</small></span>
   </span>`;
 
 /** @param {EventJson[]} dates */
@@ -78,11 +79,15 @@ function taken(dates) {
 }
 
 /**
- * @param {{ rows?: EventJson[], isRun?: boolean, isByRun?: boolean }} props `isRun` says that all rows are of one run, and
+ * @param {{ rows?: EventJson[], isRun?: boolean, isByRun?: boolean, isPartial?: boolean }} props `isRun` says that all rows are of one run, and
  *   `isByRun` joins the dates of each run. The others are those of `Table`.
  */
 export function EventTable({ rows, isRun, isByRun, ...table }) {
-  const sales = useSales(rows ?? []);
+  const sales = useSales((!table.isPartial && rows) || []);
+  /** A production may have further dates on a page that is still to come. @param {EventJson[]} dates */
+  const isComplete = ([{ run }]) => !(table.isPartial && run);
+  /** @type {(cell: Column<EventJson[]>['cell']) => Column<EventJson[]>['cell']} */
+  const ifComplete = (cell) => (dates) => (isComplete(dates) ? cell(dates) : '…');
   /** @param {EventJson[]} dates */
   const sold = (dates) => {
     const amounts = grouped(dates, currencyOf).map((some) => some.flatMap(({ name }) => sales?.get(name)?.sales ?? []));
@@ -91,12 +96,14 @@ export function EventTable({ rows, isRun, isByRun, ...table }) {
   const run = isRun ? rows : undefined;
   /** @type {Column<EventJson[]>[]} */
   const columns = [
-    run ? { title: labels.startTime, cell: timeOf, total: e.dates(run.length) } : { title: e.event, cell: named },
-    { title: e.state, cell: states },
-    { title: e.taken, kind: 'number', isMinor: true, cell: taken, total: run && taken(run) },
+    run
+      ? { title: labels.startTime, cell: timeOf, total: e.dates(run.length) }
+      : { title: e.event, cell: (dates) => named(dates, isComplete(dates)) },
+    { title: e.state, cell: ifComplete(states) },
+    { title: e.taken, kind: 'number', isMinor: true, cell: ifComplete(taken), total: run && taken(run) },
     { title: e.sales, kind: 'number', isMinor: true, cell: sold, total: run && sold(run) },
   ];
   /** @param {EventJson[]} dates */
-  const href = ([first, second]) => (second ? `/office/runs/${first.run}` : pathOf(first));
+  const href = (dates) => (dates[1] || !isComplete(dates) ? `/office/runs/${dates[0].run}` : pathOf(dates[0]));
   return html`<${Table} label=${s.events} ...${table} rows=${rows && grouped(rows, (event) => (isByRun && event.run) || event)} columns=${columns} href=${href} />`;
 }

@@ -1,6 +1,6 @@
 /** The office's first page. `?show=past` lists what is over. */
 import { ownWords } from '../shared/own-words.js';
-import { html, useState } from '../shared/preact.js';
+import { html, useRef, useState } from '../shared/preact.js';
 import { serverNow } from '../shared/rpc.js';
 import { api, hasRole } from '../staff/api.js';
 import { Switch, TextField } from '../staff/fields.js';
@@ -8,7 +8,7 @@ import { Icon } from '../staff/icons.js';
 import { PageHeader } from '../staff/layout.js';
 import { usePaged } from '../staff/table.js';
 import { s } from '../staff/words.js';
-import { CATALOG, listEvents } from './catalog.js';
+import { CATALOG, pageOfEvents } from './catalog.js';
 import { EventTable } from './event-table.js';
 import { e } from './event-words.js';
 import { FirstSteps, useFirstSteps } from './first-steps.js';
@@ -53,19 +53,21 @@ export function EventsPage() {
   const [rows, setRows] = usePageState('rows', 'runs');
   const query = useSettled(typed, TYPING_MS);
   const steps = useFirstSteps();
+  const now = useRef('');
   const events = usePaged(
     async (pageToken) => {
-      const now = new Date(serverNow() - RUNNING_MS).toISOString();
+      if (!pageToken) now.current = new Date(serverNow() - RUNNING_MS).toISOString();
       const part =
         show === 'past'
-          ? { startsBefore: now, orderBy: 'start_time desc' }
-          : { startsFrom: now, orderBy: 'start_time' };
-      // The row of a production needs all of its dates.
-      if (rows === 'runs') return { rows: await listEvents({ ...part, query }) };
+          ? { startsBefore: now.current, orderBy: 'start_time desc' }
+          : { startsFrom: now.current, orderBy: 'start_time' };
+      if (rows === 'runs') return pageOfEvents({ ...part, query }, pageToken);
       const page = await api(CATALOG, 'ListEvents', { ...part, query, pageToken });
       return { rows: page.events, nextPageToken: page.nextPageToken };
     },
     [show, query, rows],
+    // The row of a production needs all of its dates.
+    rows === 'runs',
   );
   /** @param {typeof show} next */
   const switchTo = (next) => {

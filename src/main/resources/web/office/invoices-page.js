@@ -5,24 +5,22 @@ import { printInvoice } from '../counter/print.js';
 import { useSettleColumn } from '../counter/settle.js';
 import { COUNTER } from '../counter/till.js';
 import { useAction } from '../shared/action.js';
-import { html, useState } from '../shared/preact.js';
-import { useLoaded } from '../shared/store.js';
+import { html, useMemo, useState } from '../shared/preact.js';
 import { api, useRequestId } from '../staff/api.js';
 import { TextField } from '../staff/fields.js';
 import { Badge, Figures, PageHeader } from '../staff/layout.js';
 import { matches } from '../staff/matches.js';
 import { notify, Problem } from '../staff/notice.js';
-import { Table } from '../staff/table.js';
+import { Table, useWholeList } from '../staff/table.js';
 import { day, houseZone } from '../staff/words.js';
 import { exactMoney, moneyOrDash } from './amounts.js';
 import { b } from './booking-words.js';
-import { allPages } from './catalog.js';
 import { t } from './invoice-words.js';
 import { OpenOrders } from './order-parts.js';
 import { usePageState } from './parts.js';
 import { byPurchase, foldSubscriptions, rowPath } from './subscription-rows.js';
 
-/** @import { CounterBookingJson } from '@api/counter/v1/counter_service_pb.js' */
+/** @import { CounterBookingJson, ListOpenInvoicesResponseJson } from '@api/counter/v1/counter_service_pb.js' */
 /** @import { Money } from '../shared/words.js' */
 /** @import { Column } from '../staff/table.js' */
 
@@ -38,10 +36,15 @@ const dueOf = (/** @type {Row} */ { booking }) => booking?.balance?.payByTime ??
 const openOf = (/** @type {Row} */ { booking }) =>
   booking?.balance ? booking.balance.toPay : booking?.counter?.paymentDue;
 
-async function load() {
-  const pages = await allPages((pageToken) =>
-    api(COUNTER, 'ListOpenInvoices', { parent: 'events/-', pageSize: PAGE_SIZE, pageToken, includeTotals: !pageToken }),
-  );
+/** @param {string} pageToken */
+async function loadPage(pageToken) {
+  const request = { parent: 'events/-', pageSize: PAGE_SIZE, pageToken, includeTotals: !pageToken };
+  const page = await api(COUNTER, 'ListOpenInvoices', request);
+  return { rows: [page], nextPageToken: page.nextPageToken };
+}
+
+/** The figures are the server's, and cover all pages. @param {ListOpenInvoicesResponseJson[]} pages */
+function listOf(pages) {
   const invoices = pages.flatMap(({ bookings = [] }) => bookings).filter(openOf);
   const all = byPurchase(invoices, (row) => row.booking)
     .map((rows) => ({
@@ -63,10 +66,11 @@ const totalText = (amounts = []) => amounts.map((each) => exactMoney(each)).join
 export const InvoicesPage = () => html`<${UnlessUnanswered}><${Invoices} /><//>`;
 
 function Invoices() {
-  const { value: { all, figures } = {}, error, reload } = useLoaded(load, []);
+  const list = useWholeList(loadPage, []);
+  const { all, figures } = useMemo(() => list.rows && listOf(list.rows), [list.rows]) ?? {};
   const [filter, setFilter] = usePageState('filter', '');
   const [count, setCount] = useState(ROWS_AT_ONCE);
-  const settle = useSettleColumn(reload, 'transfer');
+  const settle = useSettleColumn(list.reload, 'transfer');
   const rows =
     all &&
     foldSubscriptions(
@@ -97,7 +101,7 @@ function Invoices() {
     <${PageHeader} title=${t.title} text=${t.text} />
     ${figures && html`<${Figures} figures=${figures} />`}
     <div class="list-tools"><${TextField} type="search" isLabelHidden label=${t.filter} placeholder=${t.filter} value=${filter} onChange=${setFilter} /></div>
-    <${Table} label=${t.title} ...${{ error, reload, columns }} rows=${rows?.slice(0, count)} href=${rowPath}
+    <${Table} label=${t.title} ...${list} columns=${columns} isFiltered=${filter.trim() !== ''} rows=${rows?.slice(0, count)} href=${rowPath}
       more=${rows && rows.length > count && (() => setCount(count + ROWS_AT_ONCE))} empty=${all?.length ? b.nobodyMatches : t.none} />
     <${OpenOrders} />
     ${settle.dialog}`;

@@ -8,10 +8,10 @@ import { Card, Empty, Loaded } from '../staff/layout.js';
 import { Table } from '../staff/table.js';
 import { toLocal } from '../staff/typed.js';
 import { houseZone, when } from '../staff/words.js';
-import { isToCome, listEvents, pathOf } from './catalog.js';
+import { isToCome, pathOf, useEvents } from './catalog.js';
 import { RemoveButton, usePageState } from './parts.js';
 import { ReportsHeader } from './report-choice.js';
-import { addDays, daysBetween, today } from './report-days.js';
+import { daysBetween, today } from './report-days.js';
 import { getSales } from './report-parts.js';
 import { getSeats } from './seat-figures.js';
 
@@ -52,7 +52,7 @@ const t = ownWords({
 const FIRST_CURVES = 4;
 const MAX_CURVES = 6;
 /** Last season's performances are there to compare with. */
-const PAST_DAYS = 550;
+const PAST_MS = 550 * 24 * 3_600_000;
 const MAX_TICKS = 7;
 const TICK_STEPS = [1, 2, 7, 14, 30, 60, 120];
 const GRID = [0, 0.25, 0.5, 0.75, 1];
@@ -81,7 +81,7 @@ async function loadCurve(event) {
 }
 
 export function OccupancyPage() {
-  const state = useLoaded(() => listEvents({ startsFrom: `${addDays(today(), -PAST_DAYS)}T00:00:00Z` }), []);
+  const state = useEvents(PAST_MS);
   /** @param {EventJson[]} all */
   const show = (all) =>
     html`<${Occupancy} events=${all.filter(({ state }) => state !== 'STATE_DRAFT' && state !== 'STATE_CANCELLED')} />`;

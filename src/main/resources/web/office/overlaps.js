@@ -3,11 +3,9 @@ import { endMsOf, lengthMsOf } from '../shared/event-length.js';
 import { ownWords } from '../shared/own-words.js';
 import { Note } from '../shared/parts.js';
 import { html, useState } from '../shared/preact.js';
-import { serverNow } from '../shared/rpc.js';
-import { useLoaded } from '../shared/store.js';
 import { CheckField } from '../staff/fields.js';
 import { Problem } from '../staff/notice.js';
-import { listEvents } from './catalog.js';
+import { useEvents } from './catalog.js';
 import { dateOf } from './each-date.js';
 
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
@@ -38,7 +36,7 @@ const spanOf = (event) => ({ event, start: Date.parse(event.startTime ?? ''), en
  * @param {EventJson[]} planned new or changed events, as they would be
  */
 export function useOverlaps(planned) {
-  const stored = useLoaded(() => listEvents({ startsFrom: new Date(serverNow() - MAX_LENGTH_MS).toISOString() }), []);
+  const stored = useEvents(MAX_LENGTH_MS);
   const [accepted, setAccepted] = useState('');
   const names = new Set(planned.map(({ name }) => name));
   // A new event has not been at the server yet, and all events have one default.

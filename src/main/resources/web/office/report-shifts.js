@@ -2,11 +2,10 @@
 import { nameOfTill, tillOf } from '../counter/till.js';
 import { t as counterWords } from '../counter/words.js';
 import { html } from '../shared/preact.js';
-import { useLoaded } from '../shared/store.js';
 import { isFree } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { Badge, Card } from '../staff/layout.js';
-import { Table } from '../staff/table.js';
+import { joinedLists, Table, useWholeList } from '../staff/table.js';
 import { toLocal } from '../staff/typed.js';
 import { houseZone, when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
@@ -27,23 +26,21 @@ const listShifts = (till, pageToken) =>
   api('counter.CounterService', 'ListShifts', { parent: `tills/${till}`, pageSize: PAGE_SIZE, pageToken });
 
 /** @param {DayRangeJson} days the shifts that were open on one of them */
-async function shiftsOf({ firstDay = '', lastDay }) {
-  const found = [];
-  for (const newest of (await listShifts('-')).shifts ?? []) {
-    let pageToken = '';
-    do {
-      const { shifts = [], nextPageToken = '' } = await listShifts(tillOf(newest), pageToken);
+const shiftsOf = ({ firstDay = '', lastDay }) =>
+  joinedLists(
+    async () => ((await listShifts('-')).shifts ?? []).map(tillOf),
+    async (till, pageToken) => {
+      const { shifts = [], nextPageToken } = await listShifts(till, pageToken);
       const since = shifts.filter(({ closeTime }) => dayOf(closeTime) >= firstDay);
-      found.push(...since.filter(({ openTime }) => !lastDay || dayOf(openTime) <= lastDay));
-      pageToken = since.length === shifts.length ? nextPageToken : '';
-    } while (pageToken);
-  }
-  return found;
-}
+      const rows = since.filter(({ openTime }) => !lastDay || dayOf(openTime) <= lastDay);
+      return { rows, nextPageToken: since.length === shifts.length ? nextPageToken : '' };
+    },
+  );
 
 /** @param {{ days: DayRangeJson }} props shows nothing if there was no shift */
 export function ShiftsCard({ days }) {
-  const { value: shifts, error, reload } = useLoaded(() => shiftsOf(days), []);
+  const list = useWholeList(shiftsOf(days), []);
+  const shifts = list.rows?.toSorted((a, b) => tillOf(a).localeCompare(tillOf(b)));
   /** @type {Column<ShiftJson>[]} */
   const columns = [
     {
@@ -67,6 +64,6 @@ export function ShiftsCard({ days }) {
           : html`<${Badge}>${t.stillOpen}<//>`,
     },
   ];
-  if (!error && !shifts?.length) return null;
-  return html`<${Card} title=${t.shifts}><${Table} label=${t.shifts} rows=${shifts} href=${(/** @type {ShiftJson} */ { name }) => `/office/${name}`} ...${{ columns, error, reload }} /><//>`;
+  if (!list.error && !shifts?.length) return null;
+  return html`<${Card} title=${t.shifts}><${Table} label=${t.shifts} ...${list} rows=${shifts} href=${(/** @type {ShiftJson} */ { name }) => `/office/${name}`} columns=${columns} /><//>`;
 }

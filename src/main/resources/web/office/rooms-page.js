@@ -7,34 +7,28 @@ import { api, hasRole } from '../staff/api.js';
 import { Confirm } from '../staff/dialog.js';
 import { CheckField, TextField, TimeField, useValues } from '../staff/fields.js';
 import { Badge, Card, Empty, Facts, Figures, Loaded, PageHeader } from '../staff/layout.js';
+import { Problem } from '../staff/notice.js';
+import { Listing } from '../staff/table.js';
 import { houseZone, s, when } from '../staff/words.js';
+import { useEvents } from './catalog.js';
 import { t } from './rooms-words.js';
 
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { RoomJson } from '@api/room/v1/room_service_pb.js' */
+
+/** @typedef {ReturnType<typeof useEvents>} Events */
 
 const ROOMS = 'room.RoomService';
 const POLL_MS = 2_000;
 
 const listRooms = async () => (await api(ROOMS, 'ListRooms', {})).rooms ?? [];
 
-async function listEvents() {
-  /** @type {EventJson[]} */
-  const all = [];
-  let pageToken = '';
-  do {
-    const page = await api('catalog.CatalogService', 'ListEvents', { pageToken, orderBy: 'start_time' });
-    all.push(...(page.events ?? []));
-    pageToken = page.nextPageToken ?? '';
-  } while (pageToken);
-  return all;
-}
-
 /** @param {EventJson} event */
 const labelOf = ({ displayName, startTime, timeZone }) => `${displayName}, ${when(startTime, timeZone)}`;
 
 export function RoomsPage() {
-  const loaded = useLoaded(() => Promise.all([listRooms(), listEvents()]), []);
+  const loaded = useLoaded(listRooms, []);
+  const events = useEvents();
   const [polled, setPolled] = useState(/** @type {RoomJson[] | undefined} */ (undefined));
   const [isAnnouncing, setAnnouncing] = useState(false);
   const refresh = () => listRooms().then(setPolled, () => {});
@@ -49,17 +43,20 @@ export function RoomsPage() {
       timer = 0;
     };
   }, []);
-  /** @param {[RoomJson[], EventJson[]]} loaded */
-  const content = ([first, events]) => {
+  /** @param {RoomJson[]} first */
+  const content = (first) => {
     const rooms = polled ?? first;
     const taken = rooms.flatMap((room) => (room.state === 'STATE_ENDED' ? [] : (room.events ?? [])));
-    const free = events.filter(({ name = '', saleState }) => saleState !== 'SALE_STATE_ENDED' && !taken.includes(name));
+    const free = events.rows?.filter(
+      ({ name = '', saleState }) => saleState !== 'SALE_STATE_ENDED' && !taken.includes(name),
+    );
     return html`
       <div class="stack">
+        <${Problem} error=${events.error} retry=${events.reload} />
         ${rooms.length === 0 && html`<${Empty} text=${t.none} />`}
-        ${rooms.map((room) => html`<${RoomCard} key=${room.name} room=${room} events=${events} onChange=${refresh} />`)}
+        ${rooms.map((room) => html`<${RoomCard} key=${room.name} room=${room} events=${events.value} onChange=${refresh} />`)}
       </div>
-      ${isAnnouncing && html`<${Announce} events=${free} onDone=${refresh} onClose=${() => setAnnouncing(false)} />`}`;
+      ${isAnnouncing && html`<${Announce} events=${{ ...events, rows: free }} onDone=${refresh} onClose=${() => setAnnouncing(false)} />`}`;
   };
   return html`
     <${PageHeader} title=${t.title} text=${t.text}>
@@ -68,11 +65,11 @@ export function RoomsPage() {
     <${Loaded} state=${loaded}>${content}<//>`;
 }
 
-/** @param {{ events: EventJson[], onDone: () => Promise<void>, onClose: () => void }} props */
+/** @param {{ events: Events, onDone: () => Promise<void>, onClose: () => void }} props */
 function Announce({ events, onDone, onClose }) {
   const { values, field } = useValues({ roomId: '', closeTime: /** @type {string | undefined} */ (undefined) });
   const [chosen, setChosen] = useState(/** @type {string[]} */ ([]));
-  const zone = events.find(({ name }) => name === chosen[0])?.timeZone ?? houseZone();
+  const zone = events.rows?.find(({ name }) => name === chosen[0])?.timeZone ?? houseZone();
   const announce = async () => {
     if (chosen.length === 0) throw new Error(t.chooseEvents);
     const roomId = values.roomId.trim().toLowerCase().replace(/\s+/g, '-') || lastPart(chosen[0] ?? '');
@@ -86,13 +83,13 @@ function Announce({ events, onDone, onClose }) {
   return html`
     <${Confirm} title=${t.announce} text=${t.announceText} label=${t.announceNow} action=${announce} texts=${t.problems}
       onClose=${onClose}>
-      <fieldset><legend>${s.events}</legend>${events.map(choice)}</fieldset>
+      <fieldset><legend>${s.events}</legend><${Listing} ...${events}>${(/** @type {EventJson[]} */ rows) => rows.map(choice)}<//></fieldset>
       <${TimeField} label=${t.close} zone=${zone} required ...${field('closeTime')} />
       <${TextField} label="${t.id} (${s.optional})" hint=${t.idHint} maxlength="63" ...${field('roomId')} />
     <//>`;
 }
 
-/** @param {{ room: RoomJson, events: EventJson[], onChange: () => Promise<void> }} props */
+/** @param {{ room: RoomJson, events?: EventJson[], onChange: () => Promise<void> }} props `events` is unset while they load */
 function RoomCard({ room, events, onChange }) {
   const [dialog, setDialog] = useState('');
   const {
@@ -103,7 +100,7 @@ function RoomCard({ room, events, onChange }) {
     entryCount = 0,
     admittedCount = 0,
   } = room;
-  const own = events.filter((event) => room.events?.includes(event.name ?? ''));
+  const own = events?.filter((event) => room.events?.includes(event.name ?? ''));
   const hasEnded = state === 'STATE_ENDED';
   const waiting = hasEnded ? 0 : entryCount - admittedCount;
   const status =
@@ -120,10 +117,10 @@ function RoomCard({ room, events, onChange }) {
     { label: t.turns, value: number(admittedCount), hint: t.perMinute(number(room.turnsPerMinute ?? 0)) },
     { label: t.waiting, value: number(waiting) },
   ];
-  const links = own.map((event) => html`<div><a href="/office/${event.name}">${labelOf(event)}</a></div>`);
+  const links = own?.map((event) => html`<div><a href="/office/${event.name}">${labelOf(event)}</a></div>`);
   const rows = [
-    [s.events, links],
-    [t.close, when(room.closeTime, own[0]?.timeZone)],
+    [s.events, links ?? '…'],
+    [t.close, own ? when(room.closeTime, own[0]?.timeZone) : '…'],
     [t.draw, beacon ? t.byBeacon(beacon.round ?? '') : t.byLeader],
   ];
   /** @param {'EndRoom' | 'DeleteRoom'} method */

@@ -11,7 +11,7 @@ import { api, hasRole } from '../staff/api.js';
 import { inArea } from '../staff/area.js';
 import { Confirm } from '../staff/dialog.js';
 import { Badge, Card, Facts, Loaded, PageHeader } from '../staff/layout.js';
-import { Table } from '../staff/table.js';
+import { Table, useWholeList } from '../staff/table.js';
 import { houseZone, s, when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
 import { pathOf } from './catalog.js';
@@ -53,7 +53,10 @@ const badgeOf = ({ published }) =>
   html`<${Badge} tone=${published && 'good'}>${published ? t.online : t.counterOnly}<//>`;
 
 export function SeriesListPage() {
-  const { value: rows, error, reload } = useLoaded(() => listSeries(api), []);
+  const list = useWholeList(async (pageToken) => {
+    const { series, nextPageToken } = await api(SERIES, 'ListSeries', { pageToken });
+    return { rows: series, nextPageToken };
+  }, []);
   /** @type {Column<SeriesJson>[]} */
   const columns = [
     { title: t.labels.displayName, cell: ({ displayName }) => html`<bdi>${displayName}</bdi>` },
@@ -62,7 +65,7 @@ export function SeriesListPage() {
   ];
   return html`
     <${PageHeader} title=${t.title}>${hasRole('ORGANIZER') && html`<a class="button primary" href="/office/series/_new">${t.add}</a>`}<//>
-    <${Table} label=${t.title} ...${{ rows, columns, error, reload }} href=${(/** @type {SeriesJson} */ { name }) => inArea(name)} empty=${t.none} />`;
+    <${Table} label=${t.title} ...${list} columns=${columns} href=${(/** @type {SeriesJson} */ { name }) => inArea(name)} empty=${t.none} />`;
 }
 
 /** @param {{ id: string }} props */

@@ -14,9 +14,8 @@ import { CheckField, Form, TextField, useValues } from '../staff/fields.js';
 import { Icon } from '../staff/icons.js';
 import { Badge, Loaded, PageHeader } from '../staff/layout.js';
 import { notify } from '../staff/notice.js';
-import { Table, usePaged } from '../staff/table.js';
+import { joinedLists, Table, useWholeList } from '../staff/table.js';
 import { s, when } from '../staff/words.js';
-import { allPages } from './catalog.js';
 import { useEditing } from './editing.js';
 import { Task } from './parts.js';
 
@@ -142,15 +141,20 @@ const rolesOf = (person) => ROLES.filter((role) => person?.roles?.includes(inApi
 /** @param {UserJson} person */
 const nameOf = ({ displayName, email = '' }) => displayName || email;
 
-async function loadStaff() {
-  const pages = await Promise.all(
-    ROLES.map((role) =>
-      allPages((pageToken) => api(AUTH, 'ListUsers', { role: inApi(role), pageSize: USERS_PER_PAGE, pageToken })),
-    ),
+const loadStaff = joinedLists(
+  () => ROLES.map(inApi),
+  async (role, pageToken) => {
+    const request = { role: /** @type {RoleJson} */ (role), pageSize: USERS_PER_PAGE, pageToken };
+    const { users, nextPageToken } = await api(AUTH, 'ListUsers', request);
+    return { rows: users, nextPageToken };
+  },
+);
+
+/** Somebody with several roles is listed for each of them. @param {UserJson[]} listed */
+const eachOnce = (listed) =>
+  [...new Map(listed.map((person) => [person.name, person])).values()].sort((a, b) =>
+    nameOf(a).localeCompare(nameOf(b)),
   );
-  const people = new Map(pages.flat().flatMap(({ users = [] }) => users.map((person) => [person.name, person])));
-  return { rows: [...people.values()].sort((a, b) => nameOf(a).localeCompare(nameOf(b))) };
-}
 
 /**
  * Everybody keeps the role customer, so that an account always has one.
@@ -189,7 +193,7 @@ const ACTIONS = {
 };
 
 export function StaffPage() {
-  const people = usePaged(loadStaff, []);
+  const people = useWholeList(loadStaff, []);
   const [dialog, setDialog] = useState(
     /** @type {{ person?: UserJson, action?: keyof typeof ACTIONS } | undefined} */ (undefined),
   );
@@ -235,7 +239,7 @@ export function StaffPage() {
     <${PageHeader} title=${t.title} text=${t.text}>
       ${mayChange && html`<button class="primary" onClick=${() => setDialog({})}><${Icon} name="plus" />${t.add}</button>`}
     <//>
-    <${Table} label=${t.title} ...${people} columns=${columns} />
+    <${Table} label=${t.title} ...${people} rows=${people.rows && eachOnce(people.rows)} columns=${columns} />
     ${dialog && !person && html`<${AddDialog} ...${{ onDone, onClose }} />`}
     ${person && !action && html`<${PersonDialog} ...${{ person, onDone, onClose }} onAction=${(/** @type {typeof action} */ key) => setDialog({ person, action: key })} />`}
     ${

@@ -16,7 +16,7 @@ import { CheckField, Form, SelectField, TextField, TimeField, useValues } from '
 import { Icon } from '../staff/icons.js';
 import { Card } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
-import { Table } from '../staff/table.js';
+import { Table, useWholeList } from '../staff/table.js';
 import { houseZone } from '../staff/words.js';
 import { allPages } from './catalog.js';
 import { contactWords, savePeople } from './contact-columns.js';
@@ -25,19 +25,29 @@ import { SCAN } from './report-parts.js';
 import { t } from './series-words.js';
 
 /** @import { RenewSeriesResponseJson, SeriesJson, SubscriberJson } from '@api/order/v1/series_service_pb.js' */
-/** @import { Column } from '../staff/table.js' */
+/** @import { Column, Page } from '../staff/table.js' */
 
 const ROWS_PER_PAGE = 50;
 /** The limits of GetBookingsPdf. */
 const BOOKINGS_PER_FILE = 200;
 const TICKETS_PER_FILE = 500;
 
-/** By name. @param {string} [name] of the series @param {string} [renewingSeries] */
-export async function listSubscribers(name, renewingSeries) {
-  const pages = await allPages((pageToken) =>
-    api(SERIES, 'ListSubscribers', { name, renewingSeries, pageToken }, SCAN),
-  );
-  return pages.flatMap(({ subscribers = [] }) => subscribers).sort((a, b) => nameOf(a).localeCompare(nameOf(b)));
+/** @type {(name: string | undefined, renewingSeries: string | undefined, pageToken: string) => Promise<Page<SubscriberJson>>} */
+async function pageOfSubscribers(name, renewingSeries, pageToken) {
+  const page = await api(SERIES, 'ListSubscribers', { name, renewingSeries, pageToken }, SCAN);
+  return { rows: page.subscribers, nextPageToken: page.nextPageToken };
+}
+
+/**
+ * Lists a series' subscribers by name.
+ *
+ * @param {string} [name] of the series; without one the list is empty
+ * @param {string} [renewingSeries]
+ */
+export function useSubscribers(name, renewingSeries) {
+  const list = useWholeList(async (pageToken) => (name ? pageOfSubscribers(name, renewingSeries, pageToken) : {}), []);
+  const rows = useMemo(() => list.rows?.toSorted((a, b) => nameOf(a).localeCompare(nameOf(b))), [list.rows]);
+  return { ...list, rows, value: list.value && rows };
 }
 
 /** @param {SubscriberJson} subscriber */
@@ -67,11 +77,8 @@ export function useSeatNames({ events = [] }) {
 
 /** @param {{ series: SeriesJson, renewed?: string }} props with `renewed`, how far that series' subscribers have got with this one */
 export function Subscribers({ series, renewed }) {
-  const {
-    value: all,
-    error,
-    reload,
-  } = useLoaded(() => (renewed ? listSubscribers(renewed, series.name) : listSubscribers(series.name)), []);
+  const list = useSubscribers(renewed ?? series.name, renewed && series.name);
+  const all = list.value;
   const [stage, setStage] = useState('');
   const seatNames = useSeatNames(series);
   const [query, setQuery] = useState('');
@@ -104,7 +111,7 @@ export function Subscribers({ series, renewed }) {
     );
   /** @type {Column<SubscriberJson>} */
   const telephone = { title: contactWords.telephone, isMinor: true, cell: ({ contact }) => contact?.telephone };
-  const found = all?.filter(matching(query)).filter((each) => !stage || stageOf(each) === stage);
+  const found = list.rows?.filter(matching(query)).filter((each) => !stage || stageOf(each) === stage);
   /** @type {Column<SubscriberJson>} */
   const renewal = {
     title: t.renewal,
@@ -113,11 +120,11 @@ export function Subscribers({ series, renewed }) {
   };
   return html`
     <${Card} title="${title}${all ? `: ${all.length}` : ''}" text=${stages.map(([, text]) => text).join(' · ')} actions=${all?.[0] && html`<button class="quiet" onClick=${download}><${Icon} name="download" />CSV</button>`}>
-      ${all?.[0] && html`<${TextField} label=${t.find} type="search" value=${query} onChange=${setQuery} />`}
+      ${list.rows?.[0] && html`<${TextField} label=${t.find} type="search" value=${query} onChange=${setQuery} />`}
       ${stages.length > 1 && html`<${SelectField} label=${t.renewal} options=${[['', t.allStages], ...stages]} value=${stage} onChange=${setStage} />`}
       ${unsure[0] && html`<div class="note"><strong>${t.unsure}: ${unsure.length}</strong><p>${t.unsureText}</p><div class="cluster">${unsure.map((each) => html`<a href="/office/${each.booking}/subscription"><bdi>${nameOf(each)}</bdi></a>`)}</div></div>`}
       <${Letters} subscribers=${all ?? []} />
-      <${Table} label=${title} rows=${found?.slice(0, count)} columns=${[...columns, Boolean(renewed) && renewal, telephone]} ...${{ error, reload }} empty=${query ? undefined : t.noSubscribers}
+      <${Table} label=${title} ...${list} rows=${found?.slice(0, count)} columns=${[...columns, Boolean(renewed) && renewal, telephone]} isFiltered=${query.trim() !== ''} empty=${query ? undefined : t.noSubscribers}
         href=${(/** @type {SubscriberJson} */ { booking, renewalBooking }) => `/office/${renewalBooking ?? booking}/subscription`} more=${found?.[count] && (() => setCount(2 * count))} />
     <//>`;
 }
@@ -137,7 +144,8 @@ function ReserveAgain({ series: { name, renewBlockEndTime = '' }, renewed, subsc
     const request = { name, renewedSeries: renewed, renewEndTime, reserve: true, subscriber: subscriber.user };
     const answer = await api(SERIES, 'RenewSeries', { ...request, requestId: requestId.current }, SCAN);
     requestId.current = newRequestId();
-    const now = (await listSubscribers(renewed, name)).find(({ user }) => user === subscriber.user);
+    const pages = await allPages((pageToken) => pageOfSubscribers(renewed, name, pageToken));
+    const now = pages.flatMap(({ rows = [] }) => rows).find(({ user }) => user === subscriber.user);
     if (now?.renewalBooking && now.renewal !== 'RENEWAL_ENDED') navigate(`/office/${now.renewalBooking}/subscription`);
     else setProblems(answer.problems ?? [t.notReserved]);
   };

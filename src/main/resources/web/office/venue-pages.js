@@ -9,9 +9,9 @@ import { Form, TextField } from '../staff/fields.js';
 import { Icon } from '../staff/icons.js';
 import { Card, Loaded, PageHeader } from '../staff/layout.js';
 import { notify } from '../staff/notice.js';
-import { Table } from '../staff/table.js';
+import { Table, useWholeList } from '../staff/table.js';
 import { s } from '../staff/words.js';
-import { CATALOG, listVenues, pathOf } from './catalog.js';
+import { byVenueName, CATALOG, pageOfVenues, pathOf } from './catalog.js';
 import { useEditing } from './editing.js';
 import { e } from './event-words.js';
 import { ZoneField } from './parts.js';
@@ -23,7 +23,7 @@ import { labels, v } from './venue-words.js';
 /** @import { Column } from '../staff/table.js' */
 
 export function VenuesPage() {
-  const { value: rows, ...state } = useLoaded(listVenues, []);
+  const venues = useWholeList(pageOfVenues, []);
   /** @type {Column<VenueJson>[]} */
   const columns = [
     { title: labels.displayName, cell: (venue) => venue.displayName },
@@ -33,7 +33,7 @@ export function VenuesPage() {
   ];
   return html`
     <${PageHeader} title=${e.venues}><a class="primary" href="/office/venues/_new"><${Icon} name="plus" />${e.newVenue}</a><//>
-    <${Table} label=${e.venues} ...${state} rows=${rows} columns=${columns} href=${pathOf} empty=${v.none} />`;
+    <${Table} label=${e.venues} ...${venues} rows=${venues.rows?.toSorted(byVenueName)} columns=${columns} href=${pathOf} empty=${v.none} />`;
 }
 
 /** @param {{ id: string }} props */

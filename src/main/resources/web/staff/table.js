@@ -4,6 +4,8 @@
  *     return { rows: venues, nextPageToken };
  *   }, []);
  *   html`<${Table} label="Venues" ...${venues} columns=${[{ title: 'Name', cell: (venue) => venue.displayName }]} />`
+ *
+ * A page that sorts, filters or counts the rows itself takes `useWholeList` in place of `usePaged`.
  */
 import { Waiting } from '../shared/parts.js';
 import { html, useLayoutEffect, useRef, useState } from '../shared/preact.js';
@@ -25,13 +27,26 @@ import { s } from './words.js';
  */
 
 /**
+ * @template Row
+ * @typedef {{ rows?: Row[], nextPageToken?: string }} Page
+ */
+
+/**
+ * @typedef {object} Progress
+ * @property {boolean} [isPartial] rows are still to come, or a later page has failed
+ * @property {Error} [error]
+ * @property {() => void} [reload]
+ */
+
+/**
  * Loads the first page, again when one of `inputs` changes. `reload` keeps the rows in sight until it has new ones.
  *
  * @template Row
- * @param {(pageToken: string) => Promise<{ rows?: Row[], nextPageToken?: string }>} load
+ * @param {(pageToken: string) => Promise<Page<Row>>} load
  * @param {unknown[]} inputs
+ * @param {boolean} [readsOn] loads the further pages unasked, until the component is left
  */
-export function usePaged(load, inputs) {
+export function usePaged(load, inputs, readsOn = false) {
   const [state, setState] = useState(
     /** @type {{ rows?: Row[], next?: string, error?: Error, isLoading?: boolean }} */ ({}),
   );
@@ -41,9 +56,13 @@ export function usePaged(load, inputs) {
     const turn = ++latest.current;
     setState((shown) => ({ ...shown, error: undefined, isLoading: true }));
     try {
-      let page = await load(token);
-      while (!page.rows?.length && page.nextPageToken && turn === latest.current) page = await load(page.nextPageToken);
-      if (turn === latest.current) setState({ rows: [...before, ...(page.rows ?? [])], next: page.nextPageToken });
+      let [rows, next] = [before, token];
+      do {
+        const page = await load(next);
+        if (turn !== latest.current) return;
+        [rows, next] = [[...rows, ...(page.rows ?? [])], page.nextPageToken ?? ''];
+        if (page.rows?.length || !next) setState({ rows, next, isLoading: readsOn && next !== '' });
+      } while (next && (readsOn || rows.length === before.length));
     } catch (error) {
       if (turn === latest.current)
         setState((shown) => ({ ...shown, error: /** @type {Error} */ (error), isLoading: false }));
@@ -55,19 +74,77 @@ export function usePaged(load, inputs) {
     return () => latest.current++;
   }, inputs);
   const { rows, next, error, isLoading } = state;
-  return { rows, error, isLoading, reload: () => read([], ''), more: next ? () => read(rows ?? [], next) : undefined };
+  const more = next && !readsOn ? () => read(rows ?? [], next) : undefined;
+  return { rows, error, isLoading, isPartial: readsOn && Boolean(next), reload: () => read([], ''), more };
 }
+
+/**
+ * Loads all pages. `rows` grows with each page, and is for showing. `value` is unset until it has all rows, and is for
+ * counting them and acting on them.
+ *
+ * @template Row
+ * @param {(pageToken: string) => Promise<Page<Row>>} load
+ * @param {unknown[]} inputs
+ */
+export function useWholeList(load, inputs) {
+  const list = usePaged(load, inputs, true);
+  return { ...list, value: list.isPartial ? undefined : list.rows };
+}
+
+/**
+ * Reads several lists as one. A page has the next page of each list that has not ended.
+ *
+ * @template Row
+ * @param {() => string[] | Promise<string[]>} keysOf names the lists
+ * @param {(key: string, pageToken: string) => Promise<Page<Row>>} load
+ * @returns {(pageToken: string) => Promise<Page<Row>>}
+ */
+export const joinedLists = (keysOf, load) => async (pageToken) => {
+  /** @type {string[][]} */
+  const open = pageToken ? JSON.parse(pageToken) : (await keysOf()).map((key) => [key, '']);
+  const pages = await Promise.all(open.map(([key, token]) => load(key, token)));
+  const left = open.map(([key], i) => [key, pages[i].nextPageToken]).filter(([, token]) => token);
+  return { rows: pages.flatMap(({ rows = [] }) => rows), nextPageToken: left.length > 0 ? JSON.stringify(left) : '' };
+};
+
+/**
+ * Shows its children for the rows that have come, and says if rows are missing. A partial list shows neither that it is
+ * empty, nor what a filter has found.
+ *
+ * @template Row
+ * @param {Progress & { rows?: Row[], isFiltered?: boolean, children: (rows: Row[]) => Content }} props `isFiltered` says
+ *   that the user has chosen a filter or an order
+ */
+export function Listing({ rows, isPartial, isFiltered, error, reload, children }) {
+  const problem = html`<${Problem} error=${error} retry=${reload} />`;
+  if (!rows || (isPartial && (isFiltered || rows.length === 0))) return error ? problem : html`<${Waiting} />`;
+  return html`
+    ${isPartial && error && html`${problem}<p class="hint">${s.incomplete}</p>`}
+    ${children(rows)}
+    ${!isPartial && problem}
+    ${isPartial && !error && html`<p class="loading-rest" role="status">${s.loadingRest}</p>`}`;
+}
+
+/**
+ * @template Row
+ * @typedef {{ label: string, columns: (Column<Row> | false)[], href?: (row: Row) => string | undefined, empty?: Content,
+ *   more?: () => void, isLoading?: boolean, isFiltered?: boolean } & Progress} TableProps
+ */
 
 /**
  * Without `rows` it is loading. With `href`, the first cell is a link, and a click on the row follows it.
  *
  * @template Row
- * @param {{ label: string, columns: (Column<Row> | false)[], rows?: Row[], href?: (row: Row) => string | undefined, empty?: Content,
- *   error?: Error, reload?: () => void, more?: () => void, isLoading?: boolean }} props
+ * @param {TableProps<Row> & { rows?: Row[] }} props
  */
-export function Table({ label, columns: given, rows, href, empty, error, reload, more, isLoading }) {
-  const problem = html`<${Problem} error=${error} retry=${reload} />`;
-  if (!rows) return error ? problem : html`<${Waiting} />`;
+export const Table = (props) =>
+  html`<${Listing} ...${props}>${(/** @type {Row[]} */ rows) => html`<${Rows} ...${props} rows=${rows} />`}<//>`;
+
+/**
+ * @template Row
+ * @param {TableProps<Row> & { rows: Row[] }} props
+ */
+function Rows({ label, columns: given, rows, href, empty, error, more, isLoading, isPartial }) {
   if (rows.length === 0 && !more && !error) {
     return typeof empty === 'object' ? empty : html`<${Empty} text=${empty ?? s.nothingHere} />`;
   }
@@ -101,11 +178,11 @@ export function Table({ label, columns: given, rows, href, empty, error, reload,
           )}
         </tbody>
         ${
+          !isPartial &&
           columns.some(({ total }) => total !== undefined) &&
           html`<tfoot><tr>${columns.map((column) => html`<td ...${look(column)}>${column.total}</td>`)}</tr></tfoot>`
         }
       </table>
     </div>
-    ${problem}
-    ${more && html`<button class="quiet more" disabled=${isLoading} onClick=${more}>${s.more}</button>`}`;
+    ${more && html`<button class="quiet more" disabled=${isLoading && !isPartial} onClick=${more}>${s.more}</button>`}`;
 }

@@ -411,9 +411,66 @@ class ReportsIT {
         .getByRole(AriaRole.CHECKBOX, new Page.GetByRoleOptions().setName("row D, seat " + seat));
   }
 
+  /** The first page of bookings is real, and says that more follow. The test answers those. */
+  private static void readTheBookingsWhileTheRestLoads(BrowserOffice office) {
+    var page = office.page();
+    var later = new ArrayList<Route>();
+    page.route(
+        "**/ListEventBookings",
+        route -> {
+          if (route.request().postData().contains("later")) {
+            later.add(route);
+          } else {
+            var first = JsonParser.parseString(route.fetch().text()).getAsJsonObject();
+            first.addProperty("nextPageToken", "later");
+            answer(route, 200, first.toString());
+          }
+        });
+    var row = PlaywrightAssertions.assertThat(page.locator("td").getByText(BUYER));
+    var count = PlaywrightAssertions.assertThat(page.locator(".list-tools [role=status]"));
+    var filter = office.field("Filter by name, number or seat");
+
+    page.locator("a.back").click();
+    page.getByText("Loading the rest of the list").waitFor();
+    row.isVisible();
+    count.isEmpty();
+    filter.fill("nobody");
+    page.locator("main .waiting").waitFor();
+    PlaywrightAssertions.assertThat(page.getByText("Nobody on the list matches")).isHidden();
+    filter.fill("");
+
+    page.waitForCondition(() -> later.size() == 1);
+    answer(later.getLast(), 400, "{\"code\": \"invalid_argument\", \"message\": \"No page.\"}");
+    page.getByText("The list below is incomplete.").waitFor();
+    row.isVisible();
+    count.isEmpty();
+
+    office.button("Try again").click();
+    page.waitForCondition(() -> later.size() == 2);
+    office.button("Door list").click();
+    page.getByText("Tickets: 2").waitFor();
+    page.waitForRequestFinished(
+        new Page.WaitForRequestFinishedOptions().setPredicate(later.getLast().request()::equals),
+        () -> answer(later.getLast(), 200, "{\"nextPageToken\": \"later, but left\"}"));
+    office.button("Bookings").click();
+    page.waitForCondition(() -> later.size() == 3);
+    assertThat(later.getLast().request().postData()).doesNotContain("left");
+    answer(later.getLast(), 200, "{}");
+    count.hasText("1 of 1");
+    page.unroute("**/ListEventBookings");
+  }
+
+  private static void answer(Route route, int status, String json) {
+    route.fulfill(
+        new Route.FulfillOptions()
+            .setStatus(status)
+            .setContentType("application/json")
+            .setBody(json));
+  }
+
   private static void readTheEventsLists(BrowserOffice office) {
     var page = office.page();
-    page.locator("a.back").click();
+    readTheBookingsWhileTheRestLoads(office);
     var filter = office.field("Filter by name, number or seat");
     filter.fill("nobody");
     page.getByText("Nobody on the list matches").waitFor();
