@@ -24,6 +24,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -81,8 +82,11 @@ final class ReaderProcesses {
   /** Only {@link #thread} uses it. */
   private final SequencedMap<UploadJob, UploadResult> latest = new LinkedHashMap<>();
 
-  /** The process that waits for a job. Guarded by this object. */
-  private @Nullable Process ready;
+  /** A new thread may begin its first job while the idle one ends the process. */
+  private final ReentrantLock lock = new ReentrantLock();
+
+  /** The process that waits for a job. It changes only under {@link #lock}. */
+  private volatile @Nullable Process ready;
 
   ReaderProcesses(Budget budget, Duration idle) {
     this.budget = budget;
@@ -101,7 +105,12 @@ final class ReaderProcesses {
     try {
       work.run();
     } finally {
-      endReady();
+      lock.lock();
+      try {
+        endReady();
+      } finally {
+        lock.unlock();
+      }
     }
   }
 
@@ -126,7 +135,8 @@ final class ReaderProcesses {
     return result;
   }
 
-  private synchronized UploadResult run(UploadJob job) {
+  private UploadResult run(UploadJob job) {
+    lock.lock();
     try {
       requireOpen();
       var kept = takeReady(job);
@@ -154,6 +164,8 @@ final class ReaderProcesses {
     } catch (IOException | ExecutionException | InterruptedException e) {
       log.warn("cannot read an upload: cause={}", e.toString());
       throw new UnavailableException("the reader did not run: " + e.getMessage());
+    } finally {
+      lock.unlock();
     }
   }
 
@@ -167,7 +179,7 @@ final class ReaderProcesses {
     return job.getKindCase() == UploadJob.KindCase.PICTURE_USE;
   }
 
-  private synchronized Optional<Process> takeReady(UploadJob job) {
+  private Optional<Process> takeReady(UploadJob job) {
     var taken = Optional.ofNullable(ready).filter(process -> process.isAlive() && !isPicture(job));
     if (taken.isEmpty()) {
       endReady();
@@ -176,15 +188,13 @@ final class ReaderProcesses {
     return taken;
   }
 
-  synchronized Optional<ProcessHandle> ready() {
+  Optional<ProcessHandle> ready() {
     return Optional.ofNullable(ready).map(Process::toHandle);
   }
 
-  private synchronized void endReady() {
-    if (ready != null) {
-      end(ready);
-      ready = null;
-    }
+  private void endReady() {
+    Optional.ofNullable(ready).ifPresent(ReaderProcesses::end);
+    ready = null;
   }
 
   private static void end(Process process) {
