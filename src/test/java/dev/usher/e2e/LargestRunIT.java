@@ -75,7 +75,8 @@ class LargestRunIT {
     var result = act.get();
     long millis = (System.nanoTime() - startNanos) / 1_000_000;
     sale.awaitBookings(2);
-    System.out.printf("%s: %d ms; longest booking %d ms%n", what, millis, sale.longestWait().toMillis());
+    System.out.printf(
+        "%s: %d ms; longest booking %d ms%n", what, millis, sale.longestWait().toMillis());
     return result;
   }
 
@@ -83,7 +84,8 @@ class LargestRunIT {
   private void importArena(String id) {
     organizer.call(
         "CreateVenue",
-        "venue_id: '%s' venue { display_name: 'Arena' } seating_plan: 'Section,Row,Seat,Category\\n%s'",
+        "venue_id: '%s' venue { display_name: 'Arena' } seating_plan: 'Section,Row,Seat,Category\\n"
+            + "%s'",
         id,
         join(SECTIONS, i -> "Block %d,A-T,1-25,%s\\n".formatted(i, id)));
   }

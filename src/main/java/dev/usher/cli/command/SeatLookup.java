@@ -330,7 +330,10 @@ public final class SeatLookup {
 
   private SeatWords words() {
     if (words == null) {
-      words = wordsByPlan == null ? readWords() : wordsByPlan.computeIfAbsent(plan(), any -> readWords());
+      words =
+          wordsByPlan == null
+              ? readWords()
+              : wordsByPlan.computeIfAbsent(plan(), any -> readWords());
     }
     return words;
   }

@@ -55,7 +55,8 @@ final class BlockCommands {
      * @param id of the request for this event
      * @param later see {@link RunProgress#each}
      */
-    abstract Outcome change(UsherClient client, Event found, SeatLookup lookup, String id, List<String> later);
+    abstract Outcome change(
+        UsherClient client, Event found, SeatLookup lookup, String id, List<String> later);
 
     @Override
     protected boolean actsOnRun() {
@@ -83,7 +84,11 @@ final class BlockCommands {
                 events,
                 (each, later) ->
                     change(
-                        client, each, lookups.apply(each.getName()), requestId.id() + "/" + ShortNames.id(each.getName()), later));
+                        client,
+                        each,
+                        lookups.apply(each.getName()),
+                        requestId.id() + "/" + ShortNames.id(each.getName()),
+                        later));
       } catch (CallFailedException e) {
         // Without the id, a repetition would block further standing places on the first dates.
         throw e.progress()
@@ -159,7 +164,8 @@ final class BlockCommands {
     }
 
     @Override
-    Outcome change(UsherClient client, Event found, SeatLookup lookup, String id, List<String> later) {
+    Outcome change(
+        UsherClient client, Event found, SeatLookup lookup, String id, List<String> later) {
       var request =
           BlockSeatsRequest.newBuilder()
               .addAllLaterEvents(later)
@@ -221,7 +227,8 @@ final class BlockCommands {
     }
 
     @Override
-    Outcome change(UsherClient client, Event found, SeatLookup lookup, String id, List<String> later) {
+    Outcome change(
+        UsherClient client, Event found, SeatLookup lookup, String id, List<String> later) {
       var request =
           UnblockSeatsRequest.newBuilder()
               .setParent(found.getName())

@@ -104,7 +104,8 @@ final class PriceOptions {
    * can be repeated.
    */
   void noteKindsOf(List<Event> run) {
-    run.forEach(date -> date.getTicketKindsList().forEach(kind -> kindsOfRun.add(kind.getKindId())));
+    run.forEach(
+        date -> date.getTicketKindsList().forEach(kind -> kindsOfRun.add(kind.getKindId())));
   }
 
   private boolean namesKinds() {

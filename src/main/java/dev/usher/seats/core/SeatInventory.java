@@ -112,7 +112,9 @@ public final class SeatInventory {
     var source = isCompact() ? new SeatPages(plan.count(), compactRevision) : pages;
     positions.stretches().forEach(stretch -> next.pages.takeRevisions(source, stretch));
     next.pages.trim();
-    source.withHolder().forEach(from -> next.pages.setHolder(positions.target(from), source.holder(from)));
+    source
+        .withHolder()
+        .forEach(from -> next.pages.setHolder(positions.target(from), source.holder(from)));
     next.booked.or(positions.targets(booked));
     next.blocked.or(positions.targets(blocked));
     positions.targets(taken()).stream().forEach(to -> next.setFree(to, false));

@@ -103,7 +103,7 @@ class CapacityCheckTest {
     var others =
         IntStream.range(0, 200)
             .mapToObj(i -> "other-" + i)
-            .filter(id -> edge.seats.groupOf(id) != home)
+            .filter(id -> !edge.seats.groupOf(id).equals(home))
             .limit(32)
             .toList();
     var content = ByteString.copyFrom(new byte[SeatLimits.MAX_PICTURE_BYTES - 32]);
