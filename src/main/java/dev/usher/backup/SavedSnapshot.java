@@ -16,6 +16,7 @@ import dev.usher.raft.log.SnapshotStore;
 import dev.usher.raft.log.UnsupportedFormatException;
 import dev.usher.replica.statemachine.SnapshotContent;
 import dev.usher.seats.proto.SeatSnapshotPiece;
+import dev.usher.seats.proto.SeatStates;
 import dev.usher.upgrade.FirstReleaseBackup;
 import dev.usher.upgrade.FirstReleaseSnapshots;
 import java.io.FilterInputStream;
@@ -189,12 +190,18 @@ public record SavedSnapshot(
     return counts;
   }
 
+  private static int seatCount(SeatStates seats) {
+    return seats.getRunLengthsCount() == 0
+        ? seats.getChangedRevisionsCount()
+        : seats.getRunLengthsList().stream().mapToInt(Integer::intValue).sum();
+  }
+
   private static void count(SeatSnapshotPiece piece, Map<String, Long> counts) {
     switch (piece.getPieceCase()) {
       case CLOCK, PLAN, UNUSED_HOLDS, LEDGER_BLOCK, LEDGER_END -> {}
       case VENUE -> add("venues", 1, counts);
       case EVENT -> add("events", 1, counts);
-      case SEATS -> add("seats", piece.getSeats().getChangedRevisionsCount(), counts);
+      case SEATS -> add("seats", seatCount(piece.getSeats()), counts);
       case HOLD -> add(piece.getHold().getExpired() ? "expired holds" : "holds", 1, counts);
       case TABLE_ROWS -> {
         var table = piece.getTableRows().getTable();

@@ -214,7 +214,7 @@ class CorrectPlanCommandTest {
     assertThat(events).allMatch(id -> seats(id).size() == 7);
   }
 
-  @SuppressWarnings("unchecked") // a proxy of the same interface
+  @SuppressWarnings({"unchecked", "ReferenceEquality"}) // a proxy of the same interface
   private static Replica<SeatGroupView> beforeProposals(
       Replica<SeatGroupView> group, Runnable action) {
     return (Replica<SeatGroupView>)
@@ -225,7 +225,9 @@ class CorrectPlanCommandTest {
               if (method.getName().equals("propose")) {
                 action.run();
               }
-              return method.invoke(group, arguments);
+              return method.getName().equals("equals")
+                  ? proxy == arguments[0]
+                  : method.invoke(group, arguments);
             });
   }
 

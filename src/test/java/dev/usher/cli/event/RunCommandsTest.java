@@ -60,7 +60,7 @@ class RunCommandsTest {
 
   @Test
   void seatsOfARunAreBlockedAtEachDate() {
-    ok("block lear --run --label desk --seats A1");
+    ok("block lear --run --label desk --seats stalls-a-1");
 
     assertThat(ok("event show " + FIRST)).containsPattern("desk +1 ");
     assertThat(ok("event show " + SECOND)).containsPattern("desk +1 ");
