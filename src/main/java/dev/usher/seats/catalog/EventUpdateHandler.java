@@ -5,6 +5,7 @@ import dev.usher.replica.ClusterFeature;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.EventPreview;
 import dev.usher.seats.core.Bookkeeper;
+import dev.usher.seats.core.EventChecks;
 import dev.usher.seats.core.EventTable;
 import dev.usher.seats.core.EventTable.LiveEvent;
 import dev.usher.seats.core.GroupVersion;
@@ -80,7 +81,7 @@ public final class EventUpdateHandler {
     boolean hasTickets = !event.seats().map().booked().isEmpty();
     var row = EventEdit.apply(event.row(), command, hasTickets, timeMs);
     var prices = PriceLists.next(event.priceList(), command.getPrices());
-    return EventTable.check(row)
+    return EventChecks.check(row)
         .or(() -> events.priceLists().checkUpdate(event, command.getPrices(), prices))
         .or(() -> checkTimes(event.row(), row, timeMs))
         .<EventPreview>map(SeatGroupView.Refused::new)

@@ -24,7 +24,6 @@ import dev.usher.seats.proto.EventState;
 import dev.usher.seats.proto.Plan;
 import dev.usher.seats.proto.PlanCorrectionRecord;
 import dev.usher.seats.proto.PriceList;
-import dev.usher.seats.proto.PriceRecord;
 import dev.usher.seats.proto.PromoTerms;
 import dev.usher.seats.proto.PublishEvent;
 import dev.usher.seats.proto.Refusal;
@@ -36,25 +35,19 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.IntConsumer;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The events of the group with their seats. */
 public final class EventTable {
-  private static final Pattern CURRENCY = Pattern.compile("[A-Z]{3}");
-
   private final GroupVersion version;
   private final TreeMap<String, LiveEvent> events = new TreeMap<>();
   private final PlanTable plans;
@@ -89,7 +82,7 @@ public final class EventTable {
   public SeatResult create(long index, CreateEvent command) {
     var problem =
         command.getPlanId().isEmpty()
-            ? check(command, command.getPlan(), SeatCommandChecks::plan)
+            ? EventChecks.check(command, command.getPlan(), SeatCommandChecks::plan)
             : checkWithNamedPlan(command);
     if (problem.isPresent()) {
       return SeatResults.refused(problem.get());
@@ -131,7 +124,7 @@ public final class EventTable {
             .map(SeatPlan::definition)
             .filter(found -> found.getFormerCount() == 0);
     return plan.isPresent()
-        ? check(command, plan.get(), stored -> Optional.empty())
+        ? EventChecks.check(command, plan.get(), stored -> Optional.empty())
         : Optional.of(SeatResults.notFound("seatingPlans/" + command.getPlanId()));
   }
 
@@ -259,69 +252,6 @@ public final class EventTable {
         watches.end(eventId, toRevision, WatchEnd.PLAN_CORRECTED);
       }
     }
-  }
-
-  public static Optional<Refusal> check(EventRecord row) {
-    if (row.getSerializedSize() > SeatLimits.MAX_EVENT_BYTES) {
-      return SeatCommandChecks.malformed(
-          "event", "at most " + SeatLimits.MAX_EVENT_BYTES + " bytes");
-    }
-    return checkLimits(row.getSeatLimitPerBooking(), row.getSeatLimitPerUser())
-        .or(() -> SeatCommandChecks.text("display_name", row.getDisplayName()));
-  }
-
-  private static Optional<Refusal> checkLimits(int limit, int userLimit) {
-    if (limit < 0 || limit > SeatLimits.MAX_SEATS_PER_BOOKING) {
-      return SeatCommandChecks.malformed(
-          "seat_limit_per_booking", "0 to " + SeatLimits.MAX_SEATS_PER_BOOKING);
-    }
-    if (userLimit < 0 || userLimit > SeatLimits.MAX_SEATS_PER_PLAN) {
-      return SeatCommandChecks.malformed(
-          "seat_limit_per_user", "0 to " + SeatLimits.MAX_SEATS_PER_PLAN);
-    }
-    return Optional.empty();
-  }
-
-  private static Optional<Refusal> check(
-      CreateEvent command, Plan plan, Function<Plan, Optional<Refusal>> checkPlan) {
-    var limits = checkLimits(command.getSeatLimitPerBooking(), command.getSeatLimitPerUser());
-    if (limits.isPresent()) {
-      return limits;
-    }
-    if (!CURRENCY.matcher(command.getCurrency()).matches()) {
-      return SeatCommandChecks.malformed("currency", "an ISO 4217 code is needed, such as EUR");
-    }
-    return SeatCommandChecks.ids("event_id", command.getEventId(), "venue_id", command.getVenueId())
-        .or(() -> SeatCommandChecks.text("display_name", command.getDisplayName()))
-        .or(() -> SeatCommandChecks.text("venue_display_name", command.getVenueDisplayName()))
-        .or(() -> SeatCommandChecks.text("city", command.getCity()))
-        .or(() -> SeatCommandChecks.info(command.getInfo()))
-        .or(() -> check(EventRows.of(command)))
-        .or(() -> checkPlan.apply(plan))
-        .or(() -> checkPrices(command, plan))
-        .or(
-            () ->
-                command.hasPriceTerms()
-                    ? PriceListTable.check(PriceLists.first(command), plan.getCategoriesList())
-                    : Optional.empty());
-  }
-
-  private static Optional<Refusal> checkPrices(CreateEvent command, Plan plan) {
-    Set<String> missing = new HashSet<>(plan.getCategoriesList());
-    for (PriceRecord price : command.getPricesList()) {
-      if (!missing.remove(price.getCategory())) {
-        return SeatCommandChecks.malformed(
-            "prices", "'" + price.getCategory() + "' is not a category of the plan, or repeated");
-      }
-      if (price.getPriceMinor() < 0 || price.getPriceMinor() > SeatLimits.MAX_PRICE_MINOR) {
-        return SeatCommandChecks.malformed(
-            "prices", "0 to " + SeatLimits.MAX_PRICE_MINOR + " minor units");
-      }
-    }
-    return missing.stream()
-        .sorted()
-        .findFirst()
-        .map(category -> SeatResults.malformed("prices", "'" + category + "' has no price"));
   }
 
   public SeatResult publish(long index, PublishEvent command) {
