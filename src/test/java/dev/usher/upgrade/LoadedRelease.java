@@ -1,5 +1,6 @@
 package dev.usher.upgrade;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedReader;
@@ -12,6 +13,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -21,8 +23,37 @@ final class LoadedRelease implements AutoCloseable {
   private final URLClassLoader jar;
 
   LoadedRelease(Path file) throws IOException {
-    jar =
-        new URLClassLoader(new URL[] {file.toUri().toURL()}, ClassLoader.getPlatformClassLoader());
+    jar = new ReleaseLoader(file);
+  }
+
+  /**
+   * A release starts its reader of uploads from the JVM's class path, which has this build. This
+   * loader makes it read another property, so that it starts the reader of its own jar.
+   */
+  private static final class ReleaseLoader extends URLClassLoader {
+    private static final String STARTS_READER = "dev.usher.upload.ReaderProcesses";
+
+    /** The name is as long as the one that it replaces in the class file. */
+    private static final String CLASS_PATH = "usher.last.path";
+
+    ReleaseLoader(Path file) throws IOException {
+      super(new URL[] {file.toUri().toURL()}, ClassLoader.getPlatformClassLoader());
+      System.setProperty(CLASS_PATH, file.toString());
+    }
+
+    @Override
+    protected Class<?> findClass(String name) throws ClassNotFoundException {
+      if (!name.equals(STARTS_READER)) {
+        return super.findClass(name);
+      }
+      try (var in =
+          Objects.requireNonNull(getResourceAsStream(name.replace('.', '/') + ".class"))) {
+        var code = new String(in.readAllBytes(), ISO_8859_1).replace("java.class.path", CLASS_PATH);
+        return defineClass(name, code.getBytes(ISO_8859_1), 0, code.length());
+      } catch (IOException e) {
+        throw new ClassNotFoundException(name, e);
+      }
+    }
   }
 
   ReleaseCli.Output run(Map<String, String> environment, String... args) {

@@ -19,6 +19,7 @@ import dev.usher.replica.statemachine.EnvelopeCodec;
 import dev.usher.replica.statemachine.StateMachine;
 import dev.usher.replica.statemachine.StateMachineHost;
 import dev.usher.seats.SeatGroupView;
+import dev.usher.seats.plan.PlanCorrections;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.state.SeatGroupState;
 import dev.usher.seats.state.SeatGroupStateFixture;
@@ -152,13 +153,11 @@ class ReleaseReplayIT {
             (group, log) -> {
               var both = group.equals("system") ? directory(group) : seats(group);
               both.raise(ClusterVersion.NEWEST);
-              log.stream()
-                  .skip(1)
-                  .forEach(
-                      entry ->
-                          both.append(
-                              entry.timeMs(),
-                              both.hasOrders() ? entry.payload() : withoutOrder(entry.payload())));
+              for (var entry : log.subList(1, log.size())) {
+                var payload = both.hasOrders() ? entry.payload() : withoutOrder(entry.payload());
+                withoutSharedPlans(payload, both)
+                    .forEach(each -> both.append(entry.timeMs(), each));
+              }
               done.addAll(both.done);
             });
     assertThat(done)
@@ -174,6 +173,38 @@ class ReleaseReplayIT {
     return new String(payload.toArray(), StandardCharsets.ISO_8859_1).contains(BookingName.ORDERS)
         ? Bytes.EMPTY
         : payload;
+  }
+
+  /**
+   * Returns what a node proposes in place of an entry while a release without shared plans is a
+   * member: an event that carries its plan, or one correction for each event.
+   */
+  private static List<Bytes> withoutSharedPlans(Bytes payload, Replicas<?> both) {
+    if (!(both.host.view() instanceof SeatGroupView view)
+        || ClusterFeature.SHARED_PLANS.isOn(both.release.newestVersion())) {
+      return List.of(payload);
+    }
+    var envelope = parse(Envelope.getDefaultInstance(), payload);
+    var command =
+        parse(SeatCommand.getDefaultInstance(), EnvelopeCodec.toBytes(envelope.getCommand()));
+    var commands = new ArrayList<SeatCommand>();
+    if (!command.getCreateEvent().getPlanId().isEmpty()) {
+      // A group that lacks the plan gets the event again, with its plan.
+      view.seatingPlan(command.getCreateEvent().getPlanId())
+          .map(plan -> command.getCreateEvent().toBuilder().clearPlanId().setPlan(plan))
+          .ifPresent(create -> commands.add(command.toBuilder().setCreateEvent(create).build()));
+    } else if (command.getCorrectEventPlan().getOtherEventIdsCount() > 0) {
+      var correction = command.getCorrectEventPlan().toBuilder().clearOtherEventIds();
+      for (var id : PlanCorrections.eventIds(command.getCorrectEventPlan())) {
+        commands.add(command.toBuilder().setCorrectEventPlan(correction.setId(id)).build());
+      }
+    } else {
+      return List.of(payload);
+    }
+    return commands.stream()
+        .map(each -> envelope.toBuilder().setCommand(each.toByteString()).build().toByteArray())
+        .map(Bytes::wrap)
+        .toList();
   }
 
   /** A release cannot read the samples that have a later cluster version than its own. */
