@@ -215,6 +215,9 @@ final class GroupOutbox {
                 outcomes.size() == left.size()
                     ? readAhead.last()
                     : left.get(outcomes.size() - 1).getKey());
+    if (ClusterFeature.SHARED_PLANS.isOn(group)) {
+      step.setEventId(notice.getJob().getEventId());
+    }
     record(AdvanceMail.newBuilder().setNotice(step).addAllOutcomes(brief(outcomes)).build());
     return true;
   }

@@ -20,12 +20,14 @@ import java.util.stream.Stream;
  * The next readers of a notice. A walk visits the event's bookings by id, its open orders, and then
  * its wishes by number; its positions are strings that sort in this order.
  *
+ * @param job the notice's job, which names its revision and event
  * @param after the position at which the page was read
  * @param last empty if the page reaches the walk's end
  * @param jobs by position
  */
-record NoticePage(long revision, String after, String last, NavigableMap<String, MailJob> jobs) {
-  static final NoticePage NONE = new NoticePage(0, "", "", Collections.emptyNavigableMap());
+record NoticePage(MailJob job, String after, String last, NavigableMap<String, MailJob> jobs) {
+  static final NoticePage NONE =
+      new NoticePage(MailJob.getDefaultInstance(), "", "", Collections.emptyNavigableMap());
 
   /** Each read scans the event's archive, so a walk reads ahead. */
   private static final int SIZE = 500;
@@ -37,7 +39,7 @@ record NoticePage(long revision, String after, String last, NavigableMap<String,
 
   boolean covers(MailNotice notice) {
     var position = notice.getAfterBookingId();
-    return revision == notice.getJob().getRevision()
+    return job.equals(notice.getJob())
         && position.compareTo(after) >= 0
         && (last.isEmpty() || position.compareTo(last) < 0);
   }
@@ -95,7 +97,7 @@ record NoticePage(long revision, String after, String last, NavigableMap<String,
     }
     var last =
         bookings.size() < SIZE ? end : position(bookings.getLast(), TicketHolders.MAX_ISSUES + 1);
-    return new NoticePage(job.getRevision(), after, last, jobs);
+    return new NoticePage(job, after, last, jobs);
   }
 
   private static List<Integer> readers(SeatGroupView view, MailJob job, BookingRecord booking) {
@@ -125,7 +127,7 @@ record NoticePage(long revision, String after, String last, NavigableMap<String,
       }
     }
     var last = wishes.size() < SIZE ? "" : wishPosition(wishes.getLast().getNumber());
-    return new NoticePage(job.getRevision(), after, last, jobs);
+    return new NoticePage(job, after, last, jobs);
   }
 
   /** The owner of a booked offer is told as a buyer. */

@@ -67,10 +67,26 @@ public final class MailTables implements MailView {
   private static final int MAX_ID_LENGTH = 128;
   private static final int MAX_STATUS_LENGTH = 32;
 
+  /** An entry that corrects the plan of several events causes a notice for each. */
+  private record NoticeKey(long revision, String eventId) implements Comparable<NoticeKey> {
+    private static final Comparator<NoticeKey> ORDER =
+        Comparator.comparingLong(NoticeKey::revision).thenComparing(NoticeKey::eventId);
+
+    static NoticeKey of(MailNotice notice) {
+      return new NoticeKey(notice.getJob().getRevision(), notice.getJob().getEventId());
+    }
+
+    @Override
+    public int compareTo(NoticeKey other) {
+      return ORDER.compare(this, other);
+    }
+  }
+
   private final GroupVersion version;
   private final LedgerView ledger;
   private final RowTable<String, MailCursor> cursor;
-  private final RowTable<Long, MailNotice> notices;
+  private final RowTable<NoticeKey, MailNotice> notices;
+  private final RowTable<NoticeKey, MailNotice>.Index<Long> noticesByRevision;
   private final RowTable<String, WaitingMail> waiting;
   private final RowTable<String, WaitingMail>.Index<String> waitingByBooking;
   private final RowTable<String, WaitingMail>.Index<Long> waitingByRevision;
@@ -86,10 +102,8 @@ public final class MailTables implements MailView {
     cursor = tables.declare("mail_cursor", MailCursor.parser(), row -> "", Tables.Limit.ofRows(1));
     notices =
         tables.declare(
-            "mail_notices",
-            MailNotice.parser(),
-            row -> row.getJob().getRevision(),
-            Tables.Limit.ofRows(MAX_NOTICES));
+            "mail_notices", MailNotice.parser(), NoticeKey::of, Tables.Limit.ofRows(MAX_NOTICES));
+    noticesByRevision = notices.index(row -> row.getJob().getRevision());
     waiting =
         tables.declare(
             "mail_waiting",
@@ -273,7 +287,7 @@ public final class MailTables implements MailView {
 
   private void skip() {
     startBehind(ledger.lastNumber());
-    notices().forEach(notice -> notices.remove(notice.getJob().getRevision()));
+    notices().forEach(notice -> notices.remove(NoticeKey.of(notice)));
     List.copyOf(waiting.all()).forEach(mail -> waiting.remove(keyOf(mail.getJob())));
   }
 
@@ -310,7 +324,7 @@ public final class MailTables implements MailView {
       return refusal(
           ErrorReason.OVERLOADED, "Too many notices are being sent; see usher mail status.");
     }
-    notices.put(
+    add(
         MailNotice.newBuilder()
             .setJob(
                 MailJob.newBuilder()
@@ -343,12 +357,28 @@ public final class MailTables implements MailView {
         row ->
             row.setLedgerNumber(step.getToNumber())
                 .setLedgerMailCount(row.getLedgerMailCount() + outcomes.size()));
-    step.getNoticesList().forEach(notices::put);
+    step.getNoticesList().forEach(this::add);
     outcomes.forEach(outcome -> record(timeMs, outcome, timeMs));
   }
 
+  /** Before plans were shared, a notice replaced any other of its revision. */
+  private void add(MailNotice notice) {
+    if (!version.has(ClusterFeature.SHARED_PLANS)) {
+      firstNotice(notice.getJob().getRevision()).map(NoticeKey::of).ifPresent(notices::remove);
+    }
+    notices.put(notice);
+  }
+
+  private Optional<MailNotice> firstNotice(long revision) {
+    return noticesByRevision.find(revision).findFirst();
+  }
+
   private void advanceWalk(long timeMs, AdvanceMail.NoticeStep step, List<MailOutcome> outcomes) {
-    var notice = notices.find(step.getRevision()).orElse(null);
+    var found =
+        step.getEventId().isEmpty()
+            ? firstNotice(step.getRevision())
+            : notices.find(new NoticeKey(step.getRevision(), step.getEventId()));
+    var notice = found.orElse(null);
     if (notice == null
         || notice.getComplete()
         || !notice.getAfterBookingId().equals(step.getFromBookingId())) {
@@ -374,11 +404,13 @@ public final class MailTables implements MailView {
   }
 
   private void removeIfUnused(long revision) {
-    notices
+    noticesByRevision
         .find(revision)
         .filter(MailNotice::getComplete)
         .filter(notice -> notice.getText().isEmpty() || waitingByRevision.count(revision) == 0)
-        .ifPresent(notice -> notices.remove(revision));
+        .map(NoticeKey::of)
+        .toList()
+        .forEach(notices::remove);
   }
 
   /**
@@ -438,7 +470,7 @@ public final class MailTables implements MailView {
             .setStatus(outcome.getStatus())
             .build();
     if (version.has(ClusterFeature.MAIL_RETRIES)) {
-      failures.add(failure, notices.find(outcome.getJob().getRevision()));
+      failures.add(failure, firstNotice(outcome.getJob().getRevision()));
     } else {
       failures.replace(failure);
     }
@@ -456,7 +488,7 @@ public final class MailTables implements MailView {
 
   @Override
   public Optional<MailNotice> notice(long revision) {
-    return notices.find(revision).or(() -> failures.message(revision));
+    return firstNotice(revision).or(() -> failures.message(revision));
   }
 
   @Override

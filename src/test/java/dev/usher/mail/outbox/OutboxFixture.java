@@ -227,7 +227,7 @@ final class OutboxFixture implements AutoCloseable {
         SeatCommand.newBuilder()
             .setRecordCapture(
                 RecordCapture.newBuilder()
-                    .setEventId(EVENT)
+                    .setEventId(order.getEventId())
                     .setBookingId(order.getBookingId())
                     .setCapturedMinor(order.getTotalMinor())));
   }

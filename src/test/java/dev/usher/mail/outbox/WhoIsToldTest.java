@@ -230,6 +230,49 @@ class WhoIsToldTest {
   }
 
   @Test
+  void oneCorrectionOfTwoEventsIsMailedToTheHoldersOfBoth() {
+    var plan =
+        box.group
+            .readStale(view -> view.planOfEvent(EVENT).orElseThrow())
+            .toCompletableFuture()
+            .join();
+    var other =
+        IntStream.range(0, 100)
+            .mapToObj(i -> "lear-" + i)
+            .filter(id -> box.edge.seats.groupOf(id).equals(box.edge.seats.groupOf(EVENT)))
+            .findFirst()
+            .orElseThrow();
+    propose(
+        c ->
+            c.getCreateEventBuilder()
+                .setEventId(other)
+                .setDisplayName("Lear")
+                .setVenueId("globe")
+                .setStartTimeMillis(OutboxFixture.START_MS)
+                .setCurrency("EUR")
+                .setPlanId(plan.id())
+                .addPricesBuilder()
+                .setCategory("Standard")
+                .setPriceMinor(3350));
+    propose(c -> c.getPublishEventBuilder().setEventId(other));
+    box.sell(
+        OutboxFixture.order(BOB, 3).setEventId(other).setPaymentId("pi_lear").setTotalMinor(3350));
+    readMail();
+
+    propose(
+        c ->
+            c.getCorrectEventPlanBuilder()
+                .setId(EVENT)
+                .addOtherEventIds(other)
+                .setPlanId(plan.id())
+                .addSeats(plan.seat(2).toBuilder().setRow("G")));
+    drain(sender);
+
+    assertThat(inbox.take("alice@example.org").text()).contains("Hamlet", "Row G, Seat 3");
+    assertThat(inbox.take("bob@example.org").text()).contains("Lear", "Row G, Seat 3");
+  }
+
+  @Test
   void aWishIsConfirmedWithItsPlaceAndALink() {
     assertThat(inbox.take("waiter@example.org").text())
         .contains("on the waiting list for Hamlet", "Your place: 1", "/events/hamlet/waitlist#");
