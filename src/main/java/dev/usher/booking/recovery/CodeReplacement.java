@@ -252,7 +252,11 @@ public record CodeReplacement(AccountDirectoryClient directory, SeatGroups seats
       }
       if ((each.hasValidTickets() && each.isComing()) || !vouchers.isEmpty()) {
         var order = Orders.ref(booking.getOrderId());
-        toMail.add(Orders.isPart(booking) && refs.contains(order) ? order : each.ref());
+        if (Orders.isPart(booking) && refs.contains(order)) {
+          toMail.add(order);
+        } else if (!vouchers.isEmpty() || !isMailed(booking, tickets.getAddressVersion())) {
+          toMail.add(each.ref());
+        }
         mailed.add(each.ref());
       }
     }
@@ -268,6 +272,17 @@ public record CodeReplacement(AccountDirectoryClient directory, SeatGroups seats
           all.thenCompose(isDone -> isDone ? step.get() : CompletableFuture.completedStage(false));
     }
     return all.thenApply(isComplete -> new Result(isComplete, mailed, withOldCodes));
+  }
+
+  /**
+   * Whether a call has renewed and mailed the tickets before it broke off. Only a renewal with a
+   * mail of its own ends the link.
+   */
+  private static boolean isMailed(BookingRecord booking, int addressVersion) {
+    return addressVersion > 0
+        && booking.getIssuesList().stream()
+            .filter(issue -> issue.getHolderId().equals(booking.getUserId()))
+            .anyMatch(issue -> issue.getEndsLink() && issue.getAddressVersion() >= addressVersion);
   }
 
   /** Returns the ids of the gifts that an order has bought, and of the credit for its refunds. */

@@ -157,6 +157,30 @@ class MailMoveTest {
     assertThat(oldCodes()).isEmpty();
   }
 
+  @Test
+  void recoveryDoesNotMailAgainWhatACallHasMailedBeforeItBrokeOff() {
+    edge.system.beforeProposal(
+        () -> {
+          if (!withNewCodes().isEmpty()) {
+            edge.system.timeOutNext(false);
+          }
+        });
+    try {
+      assertThat(callOf("correct one booking", List.of()).get()).isEqualTo("OUTCOME_UNKNOWN");
+    } finally {
+      edge.system.beforeProposal(() -> {});
+    }
+    outbox.send();
+    assertThat(edge.inbox.to(scene.get("$next"))).hasSize(1);
+    assertThat(oldCodes()).isNotEmpty();
+
+    recover();
+    outbox.send();
+
+    assertThat(edge.inbox.to(scene.get("$next"))).hasSize(1);
+    assertThat(oldCodes()).isEmpty();
+  }
+
   private void move(String way, List<String> choices) {
     assertThat(callOf(way, choices).get()).isEmpty();
   }
