@@ -174,6 +174,7 @@ final class AccountService {
       case DisableTotp disable -> disableTotp(disable, call);
       case AuthActorMessages.CreateGuest create -> contacts.createGuest(create, call);
       case AuthActorMessages.ResumeGuest resume -> contacts.resumeGuest(resume.guest(), call);
+      case AuthActorMessages.OpenSiteSession open -> contacts.openSiteSession(open.buyer(), call);
       case AuthActorMessages.SignUp signUp -> contacts.signUp(signUp, call);
       case AuthActorMessages.SetContact set -> contacts.setContact(set, call);
       case AuthActorMessages.ConfirmEmail confirm -> contacts.confirmEmail(confirm, call);

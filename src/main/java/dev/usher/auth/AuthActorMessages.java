@@ -3,6 +3,7 @@ package dev.usher.auth;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.proto.ApiKeyGrant;
+import dev.usher.directory.proto.CreateSiteSession;
 import dev.usher.directory.proto.MoveMail;
 import java.time.Duration;
 import java.util.List;
@@ -266,6 +267,15 @@ public final class AuthActorMessages {
 
   /** Reply: {@link LoggedIn}. */
   public record CreateGuest(String language, Duration timeout, ActorRef<AccountReply> replyTo)
+      implements AccountRequest {}
+
+  /**
+   * A session for the buyer of a site, who is created or changed. Replies {@link LoggedIn}.
+   *
+   * @param buyer without its session
+   */
+  public record OpenSiteSession(
+      CreateSiteSession buyer, Duration timeout, ActorRef<AccountReply> replyTo)
       implements AccountRequest {}
 
   /** A session for a guest whom a link has identified. Replies {@link LoggedIn}. */

@@ -14,6 +14,7 @@ import dev.usher.auth.link.LinkKind;
 import dev.usher.auth.link.LinkSigner;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.proto.CheckedCredentials;
+import dev.usher.directory.proto.CreateSiteSession;
 import dev.usher.directory.proto.CreateUser;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.SetPassword;
@@ -56,6 +57,10 @@ final class ContactService {
 
   CompletionStage<LoggedIn> resumeGuest(User guest, DeadlineDirectoryClient call) {
     return sessions.resumeGuest(guest, call);
+  }
+
+  CompletionStage<LoggedIn> openSiteSession(CreateSiteSession buyer, DeadlineDirectoryClient call) {
+    return sessions.createForSite(buyer.toBuilder().setEmail(address(buyer.getEmail())), call);
   }
 
   CompletionStage<LoggedIn> signUp(SignUp request, DeadlineDirectoryClient call) {

@@ -8,5 +8,17 @@ public enum Role {
   ORGANIZER,
   FINANCE,
   OPERATOR,
-  AUDITOR
+  AUDITOR,
+  SITE,
+  READER;
+
+  /** Whether only an API key can have this role, and then no other. */
+  public boolean isForKeysAlone() {
+    return this == SITE || this == READER;
+  }
+
+  /** Whether the role works for the house. A site acts for its buyers. */
+  public boolean isStaff() {
+    return this != CUSTOMER && this != SITE;
+  }
 }

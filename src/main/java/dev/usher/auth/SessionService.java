@@ -22,6 +22,7 @@ import dev.usher.directory.proto.ApiKeyState;
 import dev.usher.directory.proto.CheckedCredentials;
 import dev.usher.directory.proto.CreateGuest;
 import dev.usher.directory.proto.CreateSession;
+import dev.usher.directory.proto.CreateSiteSession;
 import dev.usher.directory.proto.DeleteSession;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.RenewSessions;
@@ -43,6 +44,9 @@ import java.util.stream.Collectors;
 final class SessionService {
   private static final int MAX_TOKEN_LENGTH = 256;
   private static final int MAX_LOOKUPS_PER_READ = 4_096;
+
+  /** A site can always get a new token, so those of a revoked key need not last long. */
+  private static final Duration SITE_SESSION_LIFETIME = Duration.ofHours(1);
 
   private final AccountDirectoryClient directory;
   private final CredentialCheck check;
@@ -107,6 +111,14 @@ final class SessionService {
     var session = guestSession(CredentialFormat.id("u", environment.random()), token);
     var command = CreateGuest.newBuilder().setSession(session).setLanguage(language);
     return open(DirectoryCommand.newBuilder().setCreateGuest(command), token, call);
+  }
+
+  CompletionStage<LoggedIn> createForSite(
+      CreateSiteSession.Builder buyer, DeadlineDirectoryClient call) {
+    var token = CredentialFormat.token(environment.random());
+    var newId = CredentialFormat.id("u", environment.random());
+    buyer.setSession(newSession(newId, token, SITE_SESSION_LIFETIME));
+    return open(DirectoryCommand.newBuilder().setCreateSiteSession(buyer), token, call);
   }
 
   /** Refused if the guest has become an account meanwhile, which a link must not open. */

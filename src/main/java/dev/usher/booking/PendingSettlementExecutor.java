@@ -5,11 +5,13 @@ import dev.usher.booking.tender.SeatSteps;
 import dev.usher.booking.tender.TicketTender;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.Exchanges;
+import dev.usher.seats.booking.SiteMoney;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.RefundRecord;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -40,6 +42,9 @@ public record PendingSettlementExecutor(CardTender card, TicketTender tickets) {
           .thenCompose(made -> settle(made).thenApply(rest -> rest.or(() -> Optional.of(made))))
           .exceptionallyCompose(
               failure -> SeatSteps.pending(booking, String.valueOf(failure.getMessage())));
+    }
+    if (SiteMoney.awaitsOnlySite(booking)) {
+      return CompletableFuture.completedStage(Optional.of(booking));
     }
     if (Exchanges.handBacks(booking, RefundRecord.State.STATE_DUE).isEmpty()) {
       return card.refund(booking);

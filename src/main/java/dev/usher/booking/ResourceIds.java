@@ -40,6 +40,14 @@ public final class ResourceIds {
     return "c" + digest("counter request", staffUserId, requestId);
   }
 
+  /**
+   * Returns the id of the booking that a site makes of a hold with one payment. It needs no request
+   * id, so a site that has lost its notes still gets its booking, and not a refusal.
+   */
+  public static String siteBookingId(String siteId, String holdId, String paymentReference) {
+    return "b" + digest("site booking", siteId, holdId, paymentReference);
+  }
+
   /** The new booking of an exchange: {@code b} and 32 hex digits. */
   public static String exchangeId(
       String userId, String oldBookingId, String newEventId, String requestId) {

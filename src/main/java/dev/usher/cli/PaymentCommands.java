@@ -334,6 +334,9 @@ final class PaymentCommands {
     }
 
     private static String failure(PendingSettlement refund) {
+      if (!refund.getSite().isEmpty()) {
+        return ", owed by " + refund.getSite();
+      }
       if (!refund.getRefundFailed()) {
         return refund.getProviderMessage().isEmpty() ? "" : ", refused";
       }
@@ -522,6 +525,11 @@ final class PaymentCommands {
                       report.getBookedSeatCount(),
                       report.getPendingSettlementCount(),
                       report.getPendingSagaCount()));
+      if (report.getSiteRefundCount() > 0) {
+        text.append(
+            "Bookings whose refund a site has yet to confirm: %d%n"
+                .formatted(report.getSiteRefundCount()));
+      }
       for (var difference : report.getDifferencesList()) {
         text.append(
             "%s%n  %s%n  %s%n"

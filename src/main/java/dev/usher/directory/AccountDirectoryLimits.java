@@ -27,6 +27,12 @@ public final class AccountDirectoryLimits {
   /** A guest who has bought nothing is erased this long after its creation. */
   public static final Duration FIRST_GUEST_REVIEW = Duration.ofDays(1);
 
+  /** The buyer of a site is not reviewed for this long after each new session. */
+  public static final Duration SITE_BUYER_REVIEW = Duration.ofDays(30);
+
+  /** The erased buyers that wait for the ledger. Beyond that, the oldest is never recorded. */
+  public static final int MAX_ERASED_BUYERS = 200_000;
+
   /** An account that expires is erased this long after its creation if it has bought nothing. */
   public static final Duration ACCOUNT_REVIEW = Duration.ofDays(7);
 

@@ -13,6 +13,7 @@ import dev.usher.directory.proto.OldCodes;
 import dev.usher.directory.proto.ReceiptBuyer;
 import dev.usher.directory.proto.ReservationContact;
 import dev.usher.directory.proto.SaveCustomer;
+import dev.usher.directory.proto.SiteUser;
 import dev.usher.directory.proto.UpdateUser;
 import dev.usher.directory.proto.WebhookState;
 import dev.usher.directory.room.RoomView;
@@ -151,6 +152,12 @@ public interface AccountDirectoryView {
   Stream<OldCodes> oldCodes();
 
   Optional<OldCodes> oldCodesOf(String userId);
+
+  /** The buyer whom a site knows by this id. */
+  Optional<User> siteBuyer(SiteUser id);
+
+  /** The ids of the erased buyers that the ledger has yet to record, oldest first. */
+  List<String> erasedBuyers(int limit);
 
   /** The user whose {@code ImportMarks} have this key. */
   default Optional<User> userByImportKey(String key) {
@@ -294,6 +301,11 @@ public interface AccountDirectoryView {
 
     public boolean guest() {
       return account.getGuest();
+    }
+
+    /** Whether this guest is a user of a company's own site, which has verified its address. */
+    public boolean isSiteBuyer() {
+      return account.hasSiteUser();
     }
 
     public boolean hasEmail() {

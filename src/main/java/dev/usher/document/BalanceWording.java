@@ -237,7 +237,9 @@ public record BalanceWording(
             Map.entry("balance.charged-back", balance.get(Line.CHARGED_BACK)),
             Map.entry("balance.uncredited", balance.uncredited()),
             Map.entry("order.due", balance.toPay()),
-            Map.entry("balance.owed.provider", balance.get(Line.OWED_THROUGH_PROVIDER)),
+            Map.entry(
+                "balance.owed.provider",
+                balance.get(Line.OWED_THROUGH_PROVIDER) + balance.get(Line.OWED_BY_SITE)),
             Map.entry("balance.owed.voucher", balance.get(Line.OWED_TO_VOUCHER)),
             Map.entry("balance.owed.counter", toCollect()),
             Map.entry("balance.owed.transfer", toTransfer()),

@@ -294,6 +294,7 @@ public record OrderPapers(
       case METHOD_LOST_PAYMENT -> paidOnline(words, WayToPay.ofField(payment.getWayToPay()));
       case METHOD_TERMINAL -> words.say("paid.terminal", payment.getReference());
       case METHOD_CASH -> words.say("paid.cash");
+      case METHOD_SITE -> words.say("paid.site");
       case METHOD_EXCHANGE -> words.say("paid.exchange");
       case METHOD_BANK_TRANSFER -> words.say("paid.transfer");
       case METHOD_ORDER -> words.say("paid.order");

@@ -327,7 +327,7 @@ public final class CallAuthorizer {
     }
     return requireCaller(anonymous, policy, token)
         .thenApply(call -> noteStaff(requireScope(call, policy, request), metadata))
-        .thenApply(call -> count(call, policy.name()))
+        .thenApply(call -> count(ReaderKeys.admit(policy, call), policy.name()))
         .thenCompose(call ->
             policy.declared().getBookingLink().isEmpty()
                 ? CompletableFuture.completedStage(call)
@@ -392,9 +392,11 @@ public final class CallAuthorizer {
 
   @SuppressWarnings("unchecked") // a message's builder builds the same class
   private static <T> T withinScope(CallContext call, T response) {
-    return response instanceof Message message
-        ? call.eventScope().map(scope -> (T) scope.filter(message)).orElse(response)
-        : response;
+    if (!(response instanceof Message message)) {
+      return response;
+    }
+    var shown = call.has(Role.READER) ? ReaderKeys.withoutSecrets(message) : message;
+    return (T) call.eventScope().map(scope -> scope.filter(shown)).orElse(shown);
   }
 
   private CompletionStage<CallContext> findGuest(CallContext anonymous, Metadata metadata) {
@@ -405,7 +407,8 @@ public final class CallAuthorizer {
                 .orElse(CompletableFuture.completedStage(anonymous)))
         .handle((call, failure) -> {
           if (failure == null) {
-            return call.isGuest() ? call : anonymous;
+            // A site's buyer never becomes an account, which the site could then open.
+            return call.isGuest() && !call.isSiteBuyer() ? call : anonymous;
           }
           var cause = ExceptionMapper.unwrap(failure);
           if (cause instanceof ApiErrors.CallException error
@@ -488,7 +491,9 @@ public final class CallAuthorizer {
           "This method requires the role " + String.join(" or ", roles) + ".",
           Map.of("method", method, "roles", String.join(",", roles)));
     }
-    if (required.declared().getAccountsOnly() && call.isGuest()) {
+    if (required.declared().getAccountsOnly()
+        && call.isGuest()
+        && !(required.declared().getAlsoSiteBuyers() && call.isSiteBuyer())) {
       throw ApiErrors.of(
           ErrorReason.ACCOUNT_REQUIRED, "A guest cannot do this. Log in, or create an account.");
     }

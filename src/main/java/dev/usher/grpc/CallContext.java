@@ -12,6 +12,7 @@ import dev.usher.backup.SalesClosure;
 import dev.usher.booking.tender.SeatSteps;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.proto.ApiKeyGrant;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.environment.Environment;
 import dev.usher.error.ErrorReason;
@@ -168,6 +169,26 @@ public final class CallContext {
     return user.isPresent() && user.get().guest();
   }
 
+  /** Whether the caller is a guest whom a company's own site has vouched for. */
+  public boolean isSiteBuyer() {
+    return user.isPresent() && user.get().isSiteBuyer();
+  }
+
+  /** The id of the site whose key calls; empty for any other caller. */
+  public String siteId() {
+    return caller
+        .flatMap(AuthActorMessages.Principal::apiKey)
+        .map(ApiKeyGrant::getSiteId)
+        .orElse("");
+  }
+
+  /** For a caller who may act for a buyer without that buyer's session. */
+  public CallContext asBuyer(AccountDirectoryView.User buyer) {
+    return withCaller(
+        new AuthActorMessages.Principal(buyer.userId(), "", Set.of(Role.CUSTOMER)),
+        Optional.of(buyer));
+  }
+
   /** Whether the caller acts as a customer without being logged in as that one. */
   public boolean isByLink() {
     return caller
@@ -205,10 +226,9 @@ public final class CallContext {
     return caller.isPresent() && caller.get().has(role);
   }
 
-  /** Whether the caller has a role other than that of a customer. */
+  /** Whether the caller has a role of staff. */
   boolean isStaff() {
-    return caller.isPresent()
-        && caller.get().roles().stream().anyMatch(role -> role != Role.CUSTOMER);
+    return caller.isPresent() && caller.get().roles().stream().anyMatch(Role::isStaff);
   }
 
   /** Present if the caller is an API key that is limited to events. */

@@ -86,6 +86,11 @@ public final class ResourceNames {
     return "users/" + id;
   }
 
+  /** Returns an empty name for an empty id. */
+  public static String site(String id) {
+    return id.isEmpty() ? "" : "sites/" + id;
+  }
+
   public static String session(String userId, String id) {
     return user(userId) + "/sessions/" + id;
   }

@@ -148,6 +148,8 @@ public enum ClusterFeature {
   WHOLE_HANDOVERS(ClusterVersion.V12),
   /** One address of a user can be erased, while its purchases at other addresses stay. */
   ERASED_ADDRESSES(ClusterVersion.V12),
+  /** The ledger records each buyer that is erased. */
+  ERASED_BUYERS(ClusterVersion.V12),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

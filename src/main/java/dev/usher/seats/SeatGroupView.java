@@ -279,6 +279,12 @@ public interface SeatGroupView {
   /** All pending settlements by kind; a kind without any is absent. */
   Map<SettlementKind, SettlementBacklog> settlementBacklog();
 
+  /** The bookings with a refund that this site has yet to confirm, oldest first. */
+  List<BookingRecord> owedBySite(String siteId, int limit);
+
+  /** The number of bookings with a refund that some site has yet to confirm. */
+  int owedBySitesCount();
+
   /** The same without the refunds that wait for the provider or a dispute. */
   Map<SettlementKind, SettlementBacklog> dueSettlementBacklog();
 

@@ -169,5 +169,8 @@ public final class SeatLimits {
   /** Refunds and disputes of one booking: a page of each at the provider. */
   public static final int MAX_REVERSALS = 200;
 
+  /** The erased buyers that one entry records in the ledger. */
+  public static final int MAX_ERASED_PER_ENTRY = 500;
+
   private SeatLimits() {}
 }

@@ -47,7 +47,12 @@ public record WebhookMessage(String id, String body) {
   public static boolean isWanted(WebhookState endpoint, LedgerRecord record) {
     var types = endpoint.getTarget().getTypesList();
     return (types.isEmpty() || types.contains(typeName(record.getType())))
-        && !(isForEventsOnly(endpoint) && Orders.isOrder(record.getEvent().getEventId()));
+        && (isErasure(record)
+            || !(isForEventsOnly(endpoint) && Orders.isOrder(record.getEvent().getEventId())));
+  }
+
+  private static boolean isErasure(LedgerRecord record) {
+    return record.getType() == LedgerRecord.Type.TYPE_BUYER_ERASED;
   }
 
   /** An order repeats its parts' refunds, which a program from before orders would count twice. */
@@ -77,10 +82,11 @@ public record WebhookMessage(String id, String body) {
         VoucherStatus.isAboutVoucher(record)
             ? VoucherStatus.name(booking)
             : BookingName.of(record.getEvent().getEventId(), booking);
+    var subject = isErasure(record) ? "users/" + record.getErasedUserId() : event;
     var body =
         envelope(typeName(record.getType()), Instant.ofEpochMilli(record.getTimeMillis()), id);
     body.putObject("data")
-        .put("name", booking.isEmpty() ? event : name)
+        .put("name", booking.isEmpty() ? subject : name)
         .put("event", event)
         .put("group", group)
         .put("number", record.getNumber())

@@ -36,6 +36,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -91,7 +92,8 @@ class RequestGuardTest {
 
   @AutoClose private static final EdgeFixture edge = EdgeFixture.withEvent("hamlet");
   @AutoClose private static final Vertx vertx = Vertx.vertx();
-  private static final String STAFF = edge.accounts.add("staff", Role.values());
+  private static final String STAFF =
+      edge.accounts.add("staff", EnumSet.range(Role.CUSTOMER, Role.AUDITOR).toArray(Role[]::new));
 
   private final List<HttpClient> clients = new ArrayList<>();
   private HttpClient client = client(HttpVersion.HTTP_2);

@@ -3,7 +3,6 @@ package dev.usher.app.account;
 import static dev.usher.environment.Waiting.await;
 
 import com.google.common.collect.Lists;
-import dev.usher.auth.AuthActorMessages.Principal;
 import dev.usher.auth.Role;
 import dev.usher.auth.link.LinkKind;
 import dev.usher.auth.link.LinkSigner;
@@ -45,8 +44,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Gives access to a booking without its buyer's session: by the booking's link, or to an account
- * that has confirmed the booking's email address.
+ * Gives access to a booking without its buyer's session: by the booking's link, to an account that
+ * has confirmed the booking's email address, or to the buyer's site.
  */
 public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, InstantSource clock)
     implements BookingCallers {
@@ -70,6 +69,9 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, 
   @Override
   public CompletionStage<CallContext> identify(CallContext call, String token, String name) {
     var ids = BOOKING_NAME.matcher(name);
+    if (token.isEmpty() && call.has(Role.SITE)) {
+      return call.start(() -> bySite(call, name, ids));
+    }
     if (token.isEmpty()) {
       var reach = reachOf(call);
       // Staff reach every booking, and act as themselves.
@@ -86,6 +88,15 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, 
           "This is not the link of a booking; copy the whole link, and open it again.");
     }
     return call.start(() -> byLink(call, token, ids));
+  }
+
+  private CallContext bySite(CallContext call, String name, Matcher ids) {
+    var buyerId = ids.matches() ? read(eventOf(ids), ids.group(2), call).getUserId() : "";
+    return call.readDirectory(view -> view.user(buyerId))
+        .filter(User::isSiteBuyer)
+        .filter(buyer -> buyer.account().getSiteUser().getSiteId().equals(call.siteId()))
+        .map(call::asBuyer)
+        .orElseThrow(() -> ApiErrors.notFound(name));
   }
 
   private CallContext byLink(CallContext call, String token, Matcher ids) {
@@ -105,7 +116,7 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, 
           ErrorReason.LINK_INVALID,
           "This link is incomplete or no longer valid; ask for a new one.");
     }
-    var opened = as(user.get(), call);
+    var opened = call.asBuyer(user.get());
     return LinkSigner.isOfOneSale(token) ? opened.withinSale(saleOf(booking, call)) : opened;
   }
 
@@ -162,7 +173,7 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, 
         .filter(buyer ->
             buyer.lists(
                 isBill ? BookingRefs.of(booking) : PurchaseAddress.of(buyer.user(), booking)))
-        .map(buyer -> as(buyer.user(), call))
+        .map(buyer -> call.asBuyer(buyer.user()))
         .orElse(call);
   }
 
@@ -181,11 +192,6 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, 
             .hasSameEmail(
                 User.bookingKey(opened.getEventId(), opened.getBookingId()),
                 User.bookingKey(payer.getEventId(), payer.getBookingId()));
-  }
-
-  private static CallContext as(User user, CallContext call) {
-    return call.withCaller(
-        new Principal(user.userId(), "", Set.of(Role.CUSTOMER)), Optional.of(user));
   }
 
   /** Absent if the caller can list nobody else's purchases. */

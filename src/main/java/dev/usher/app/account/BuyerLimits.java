@@ -18,8 +18,8 @@ import java.util.Optional;
 
 /**
  * Applies the limits of guests to every call that holds seats or tries a card. They also bind an
- * account whose address is unproved, since it costs as little as a guest. Methods throw
- * RATE_LIMITED, and do nothing for other callers.
+ * account whose address is unproved, since it costs as little as a guest. They do not bind the
+ * buyer of a site. Methods throw RATE_LIMITED, and do nothing for other callers.
  */
 public record BuyerLimits(GuestLimiter guests, LinkMailer links, Environment environment) {
   private static final Duration CARD_PAUSE = Duration.ofMillis(50);
@@ -29,7 +29,8 @@ public record BuyerLimits(GuestLimiter guests, LinkMailer links, Environment env
   }
 
   boolean bind(ClientAddress client, User user) {
-    return user.guest() || (client.isLimited() && user.isUnproved() && links.isAvailable());
+    return (user.guest() && !user.isSiteBuyer())
+        || (client.isLimited() && user.isUnproved() && links.isAvailable());
   }
 
   /** Counts a new account as a guest, unless it was one, and says whether it is to expire. */

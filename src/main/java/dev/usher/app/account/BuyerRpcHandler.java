@@ -42,7 +42,7 @@ import java.util.regex.Pattern;
 /** Guests, sign-up, addresses, and the calls that take the token of a mailed link. */
 public final class BuyerRpcHandler {
   private static final int MAX_PASSWORD_LENGTH = 128;
-  static final int MAX_NAME_LENGTH = 200;
+  public static final int MAX_NAME_LENGTH = 200;
   private static final int MAX_CODE_LENGTH = 64;
   private static final int MAX_TOKEN_LENGTH = 512;
   private static final Pattern LANGUAGE = Pattern.compile("[a-zA-Z]{2,3}([-_][a-zA-Z0-9]{1,8})*");
@@ -110,6 +110,9 @@ public final class BuyerRpcHandler {
     call.fields().limited("password", in.getPassword(), MAX_PASSWORD_LENGTH);
     var email = in.getEmail().isEmpty() ? "" : email(in.getEmail());
     boolean byStaff = !userId.equals(call.userId());
+    if (!email.isEmpty()) {
+      refuseSiteBuyer(call);
+    }
     if (!byStaff && in.hasMove()) {
       call.fields().add("move", "is only for staff; an account sends it with ConfirmEmail");
     }
@@ -157,6 +160,14 @@ public final class BuyerRpcHandler {
       move.replaceCodes(Set.of());
     }
     return UserMapper.user(changed.user());
+  }
+
+  /** Only the site, which has verified a buyer's address, gives it another one. */
+  public static void refuseSiteBuyer(CallContext call) {
+    if (call.isSiteBuyer()) {
+      throw ApiErrors.invalidField(
+          ErrorReason.FIELD_INVALID, "email", "comes from the buyer's site; change it there");
+    }
   }
 
   private static void removeEmail(

@@ -44,6 +44,8 @@ public final class UserMapper {
             .setDisabled(user.account().getDisabled())
             .setEtag(user.etag())
             .setGuest(user.guest())
+            .setSite(ResourceNames.site(user.account().getSiteUser().getSiteId()))
+            .setSiteUserId(user.account().getSiteUser().getSiteUserId())
             .setLanguage(user.language())
             .setEmailConfirmed(user.emailConfirmed())
             .setPendingEmail(user.pendingEmail())

@@ -498,6 +498,8 @@ public final class AuthGrpcService {
         case ROLE_FINANCE -> roles.add(Role.FINANCE);
         case ROLE_OPERATOR -> roles.add(Role.OPERATOR);
         case ROLE_AUDITOR -> roles.add(Role.AUDITOR);
+        case ROLE_SITE, ROLE_READER ->
+            violations.add(field + "[" + i + "]", "is a role that only an API key can have");
         case ROLE_UNSPECIFIED, UNRECOGNIZED ->
             violations.add(field + "[" + i + "]", "is not a role");
       }

@@ -44,6 +44,7 @@ public final class BalanceMessages {
     set(message::setBadDebt, balance.get(Line.BAD_DEBT), currency);
     set(message::setOwed, balance.owed(), currency);
     set(message::setOwedThroughProvider, balance.get(Line.OWED_THROUGH_PROVIDER), currency);
+    set(message::setOwedBySite, balance.get(Line.OWED_BY_SITE), currency);
     set(message::setOwedToVoucher, balance.get(Line.OWED_TO_VOUCHER), currency);
     set(message::setOwedAtCounter, balance.get(Line.OWED_AT_COUNTER), currency);
     set(message::setOwedAfterFailure, balance.get(Line.OWED_AFTER_FAILURE), currency);
@@ -63,6 +64,7 @@ public final class BalanceMessages {
   public static PurchaseBalance.Builder of(BookingRecord sole, Balance share, String name) {
     return of(share)
         .setPurchase(name)
+        .setBuyerOrderNumber(sole.getCounter().getPurchase().getBuyerOrderNumber())
         .setPaidByTransfer(Purchase.isPaidByTransfer(List.of(sole), share));
   }
 

@@ -59,6 +59,7 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
     }
     call.checkWithRequestId();
     var email = BuyerRpcHandler.email(in.getEmail());
+    BuyerRpcHandler.refuseSiteBuyer(call);
     mails.requireAvailable();
 
     var booking =

@@ -271,7 +271,7 @@ public final class BookingProtoMapper {
     }
     var share = Balance.shareOf(record);
     BalanceMessages.set(message::setRefundPending, share.refundsDue(), currency);
-    if (record.hasCounter()) {
+    if (record.hasCounter() && CounterMoney.involvesCounter(record)) {
       message.setCounter(counter(record, share));
     }
     if (Invoices.has(record)) {

@@ -222,7 +222,7 @@ public final class BuyerRules {
   private static void checkGuestOrder(
       CreateBookingRequest in, BookingTerms order, CallContext call) {
     // The limits for guests are those of holds.
-    if (in.getHold().isEmpty() && !Orders.isOrder(order.eventId())) {
+    if (in.getHold().isEmpty() && !Orders.isOrder(order.eventId()) && !call.isSiteBuyer()) {
       throw ApiErrors.invalidField(
           ErrorReason.FIELD_INVALID, "hold", "is required for a guest; call CreateHold first");
     }
@@ -270,7 +270,7 @@ public final class BuyerRules {
    *
    * @param record absent while the payment is unfinished
    */
-  Booking withLink(Booking booking, Optional<BookingRecord> record, CallContext call) {
+  public Booking withLink(Booking booking, Optional<BookingRecord> record, CallContext call) {
     if (call.user().isEmpty()
         || !(booking.getUser().equals(ResourceNames.user(call.userId()))
             || booking.getReceived())) {

@@ -14,6 +14,7 @@ import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.RefundTrail.Destination;
 import dev.usher.seats.booking.RefundTrail.Share;
+import dev.usher.seats.booking.SiteMoney;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.RefundRecord;
@@ -90,11 +91,16 @@ final class CancellationTotals {
             : Destination.COUNTER;
       }
       // An exchange without pay_later does not trace its refunds, but its old tickets were paid.
-      case ORDER, OLD_TICKETS ->
-          BookingPayments.takenAtProvider(purchase.first()) > 0
-              ? Destination.PROVIDER
-              : Destination.COUNTER;
-      case PROVIDER, SPENT_VOUCHER, CREDIT, COUNTER, OWED, UNPAID, WITHHELD -> share.destination();
+      case ORDER, OLD_TICKETS -> {
+        if (SiteMoney.payment(purchase.first()).isPresent()) {
+          yield Destination.SITE;
+        }
+        yield BookingPayments.takenAtProvider(purchase.first()) > 0
+            ? Destination.PROVIDER
+            : Destination.COUNTER;
+      }
+      case PROVIDER, SITE, SPENT_VOUCHER, CREDIT, COUNTER, OWED, UNPAID, WITHHELD ->
+          share.destination();
     };
   }
 
@@ -103,6 +109,7 @@ final class CancellationTotals {
         .setDestinations(
             RefundDestinations.newBuilder()
                 .setCards(sum(Destination.PROVIDER))
+                .setSites(sum(Destination.SITE))
                 .setVouchers(sum(Destination.SPENT_VOUCHER, Destination.CREDIT))
                 .setCounter(sum(Destination.COUNTER))
                 .setOutside(sum(Destination.OWED)))

@@ -121,7 +121,7 @@ public final class ChatbotGrpcService {
           limits.countConversation(
               conversation,
               call.client(),
-              call.isGuest() ? call.client().network() : user.userId()));
+              call.isGuest() && !call.isSiteBuyer() ? call.client().network() : user.userId()));
     }
     var code =
         PromoCodeMention.in(text)

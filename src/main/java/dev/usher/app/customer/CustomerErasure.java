@@ -72,6 +72,12 @@ public record CustomerErasure(PaymentMethodRpcHandler cards) {
     return erasure;
   }
 
+  /** Erases exactly what the caller, a buyer, lists. */
+  public void eraseCaller(CallContext call) {
+    var person = WholePerson.ofBuyer(call.user().orElseThrow(), call).erasable(call);
+    erase(person, named(person, call), person.erasure(), call);
+  }
+
   /**
    * Erases all of a person but this user, which AuthService.EraseUser erases afterwards. So a
    * repeated call still has its session, and finds what is left.

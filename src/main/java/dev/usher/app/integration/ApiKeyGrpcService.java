@@ -59,10 +59,13 @@ public final class ApiKeyGrpcService {
   }
 
   private ApiKey create(CreateApiKeyRequest in, CallContext call) {
-    var grant = parseGrant(in.getApiKey(), call.fields()).setCreatorId(call.userId()).build();
+    var grant = parseGrant(in.getApiKey(), call.fields()).setCreatorId(call.userId());
     call.checkWithRequestId();
-    requireManager(call, grant);
+    requireManager(call, grant.build());
     var writer = new DirectoryWriter(call, in);
+    if (grant.getRolesList().contains(Role.SITE.name()) && grant.getSiteId().isEmpty()) {
+      grant.setSiteId(writer.newId("s"));
+    }
     var command = ApiKeyCommand.newBuilder().setKeyId(writer.newId("k")).setCreate(grant);
     requireEvents(grant.getEventIdsList(), call);
     return withNewSecret(writer, command);
@@ -85,6 +88,11 @@ public final class ApiKeyGrpcService {
         default -> grant.addRoles(role.name().substring(ROLE_PREFIX.length()));
       }
     }
+    if (grant.getRolesCount() > 1
+        && grant.getRolesList().stream().map(Role::valueOf).anyMatch(Role::isForKeysAlone)) {
+      violations.add("api_key.roles", "cannot combine site or reader with another role");
+    }
+    parseSite(key, grant, violations);
     if (key.getEventsCount() > ApiKeyTable.MAX_EVENTS) {
       violations.add(
           "api_key.events",
@@ -100,6 +108,21 @@ public final class ApiKeyGrpcService {
       grant.setExpireTimeMillis(millis("api_key.expire_time", key.getExpireTime(), violations));
     }
     return grant;
+  }
+
+  private static void parseSite(ApiKey key, ApiKeyGrant.Builder grant, Violations violations) {
+    boolean isSite = grant.getRolesList().contains(Role.SITE.name());
+    if (isSite && key.getEventsCount() > 0) {
+      violations.add("api_key.events", "must be empty for a site, whose buyers see all events");
+    }
+    if (key.getSite().isEmpty()) {
+      return;
+    }
+    if (isSite) {
+      grant.setSiteId(ResourceNames.parse(key.getSite(), "sites", "api_key.site", violations));
+    } else {
+      violations.add("api_key.site", "is only for a key with the role site");
+    }
   }
 
   private static long millis(String field, Timestamp time, Violations violations) {
@@ -235,6 +258,7 @@ public final class ApiKeyGrpcService {
             .setDisplayName(grant.getDisplayName())
             .setServiceAccount(ResourceNames.user(row.getKeyId()))
             .setCreator(ResourceNames.user(grant.getCreatorId()))
+            .setSite(ResourceNames.site(grant.getSiteId()))
             .setCreateTime(Timestamps.fromMillis(row.getCreateTimeMillis()))
             .setExpired(row.getSecretSha256().isEmpty());
     grant

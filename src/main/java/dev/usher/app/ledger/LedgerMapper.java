@@ -81,6 +81,9 @@ public final class LedgerMapper {
           .setBooking(ResourceNames.booking(event.getEventId(), record.getBookingId()))
           .setBookingNumber(BookingNumber.of(event.getEventId(), record.getBookingId()));
     }
+    if (!record.getErasedUserId().isEmpty()) {
+      message.setErasedUser(ResourceNames.user(record.getErasedUserId()));
+    }
     if (!record.getHoldId().isEmpty()) {
       message.setHold(ResourceNames.hold(event.getEventId(), record.getHoldId()));
     }
@@ -326,6 +329,7 @@ public final class LedgerMapper {
             movement(money.getMethod(), money.getAmountMinor(), currency)
                 .setReference(money.getReference())
                 .setWayToPay(money.getWayToPay())
+                .setSite(ResourceNames.site(money.getSiteId()))
                 .setShift(
                     money.getTillId().isEmpty()
                         ? ""

@@ -141,7 +141,10 @@ public final class PaymentGrpcService {
       ReconcilePaymentsRequest in, CallContext call) {
     try {
       var report = await(reconciliation.run(in.getRepair(), startMs(in, call), call::isExpired));
-      return response(report, reportCheck.apply(call));
+      var owedBySites = call.readAllStale(view -> List.of(view.owedBySitesCount()));
+      return response(report, reportCheck.apply(call)).toBuilder()
+          .setSiteRefundCount(owedBySites.stream().reduce(0, Integer::sum))
+          .build();
     } catch (PaymentReconciliation.PaymentsUnavailableException unavailable) {
       throw PaymentMessages.providerUnavailable();
     }

@@ -21,6 +21,7 @@ import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.FailedRefunds;
+import dev.usher.seats.booking.SiteMoney;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.MoneyMovement;
@@ -144,6 +145,10 @@ public final class SettlementRpcHandler {
           refund(booking, refund.getNumber(), refund.getAmountMinor(), isFailed).toBuilder()
               .setFailureReason(isFailed ? FailedRefunds.reason(booking, refund) : "")
               .setResendable(resendable.contains(refund))
+              .setSite(
+                  SiteMoney.due(booking).contains(refund)
+                      ? ResourceNames.site(SiteMoney.siteId(booking))
+                      : "")
               .build());
     }
     if (found.isEmpty()) {
@@ -188,11 +193,12 @@ public final class SettlementRpcHandler {
   }
 
   private static PendingSettlement message(BookingRecord booking, Kind kind, long minor) {
+    var paymentId = BookingPayments.idAtProvider(booking);
     return PendingSettlement.newBuilder()
         .setBooking(ResourceNames.booking(booking.getEventId(), booking.getBookingId()))
         .setKind(kind)
         .setAmount(MoneyCodec.toProto(minor, booking.getCurrency()))
-        .setPayment(ResourceNames.payment(BookingPayments.idAtProvider(booking)))
+        .setPayment(paymentId.isEmpty() ? "" : ResourceNames.payment(paymentId))
         .build();
   }
 

@@ -134,8 +134,10 @@ final class OwedReports {
     var share = Balance.shareOf(booking);
     long failed = share.get(Balance.Line.OWED_AFTER_FAILURE);
     long atCounter = share.get(Balance.Line.OWED_AT_COUNTER);
+    long atSite = share.get(Balance.Line.OWED_BY_SITE);
     return Stream.of(
-            new Item(booking, Kind.KIND_PENDING, share.refundsDue() - failed - atCounter),
+            new Item(booking, Kind.KIND_PENDING, share.refundsDue() - failed - atCounter - atSite),
+            new Item(booking, Kind.KIND_AT_SITE, atSite),
             new Item(booking, Kind.KIND_AT_COUNTER, atCounter),
             new Item(booking, Kind.KIND_RETURNED_BY_BANK, failed))
         .filter(item -> item.minor() > 0);
@@ -155,6 +157,7 @@ final class OwedReports {
         .setPending(sum(own, Kind.KIND_PENDING::equals, currency))
         .setReturnedByBank(sum(own, Kind.KIND_RETURNED_BY_BANK::equals, currency))
         .setAtCounter(sum(own, Kind.KIND_AT_COUNTER::equals, currency))
+        .setAtSite(sum(own, Kind.KIND_AT_SITE::equals, currency))
         .build();
   }
 

@@ -18,6 +18,7 @@ import dev.usher.seats.SeatGroupView.SeatState;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingStatus;
+import dev.usher.seats.booking.SiteMoney;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.KeptScan;
@@ -446,7 +447,7 @@ public final class PaymentReconciliation {
       if (BookingInvariantChecker.isMade(booking)) {
         madeBookingCount++;
       }
-      if (BookingPayments.hasPendingSettlement(booking)) {
+      if (BookingPayments.hasPendingSettlement(booking) && !SiteMoney.awaitsOnlySite(booking)) {
         pendingSettlementCount++;
       }
     }

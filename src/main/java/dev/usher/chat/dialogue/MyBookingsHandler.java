@@ -677,7 +677,7 @@ record MyBookingsHandler(
         state =
             formatter.text(ReplyId.STATE_PARTLY_REFUNDED, state, money(balance, Line.PAID_BACK));
       }
-      if (balance.get(Line.OWED_THROUGH_PROVIDER) > 0 || balance.get(Line.OWED_TO_VOUCHER) > 0) {
+      if (balance.refunding() > 0) {
         state = formatter.text(ReplyId.STATE_REFUND_UNDER_WAY, state);
       }
       if (balance.get(Line.OWED_AFTER_FAILURE) > 0) {

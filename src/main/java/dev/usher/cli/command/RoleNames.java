@@ -19,7 +19,9 @@ public final class RoleNames {
     return Arrays.stream(Role.values())
         .filter(role -> role.name().equals(constant) && role != Role.ROLE_UNSPECIFIED)
         .findFirst()
-        .orElseThrow(() -> CliException.usage("unknown role '" + name + "'; use " + ALL));
+        .orElseThrow(() ->
+            CliException.usage(
+                "unknown role '" + name + "'; use " + ALL + " A key can also be site or reader."));
   }
 
   public static String text(List<Role> roles) {

@@ -117,6 +117,7 @@ final class CancelEventCommand extends ApiCommand {
   private static String destinations(CancelEventResponse preview) {
     var to = preview.getDestinations();
     return line("Refunds of online payments", to.getCards())
+        + line("Refunds by your own site", to.getSites())
         + line("Refunds to vouchers", to.getVouchers())
         + line("Owed at the counter", to.getCounter())
         + line("Owed for payments too old for the provider", to.getOutside())

@@ -68,6 +68,7 @@ public final class ApiKeyCommands {
         "",
         "Examples:",
         "  usher api-key create Accounting --role finance > accounting.key",
+        "  usher api-key create Website --role site --site shop > site.key",
         "  usher api-key create 'North door' --role gate --event hamlet"
       })
   static final class CreateKey extends ApiCommand {
@@ -81,7 +82,7 @@ public final class ApiKeyCommands {
         split = ",",
         description =
             "Role of the key: customer, box-office, gate, organizer, finance or auditor."
-                + " Repeatable.")
+                + " Repeatable. The roles site and reader stand alone.")
     List<String> roles = new ArrayList<>();
 
     @Option(
@@ -89,6 +90,14 @@ public final class ApiKeyCommands {
         paramLabel = "EVENT",
         description = "Limit the key to this event. Repeatable.")
     List<String> events = new ArrayList<>();
+
+    @Option(
+        names = "--site",
+        paramLabel = "SITE",
+        description =
+            "Name of the site whose buyers and payments a key with the role site reaches, such as"
+                + " shop (default: a new site).")
+    Optional<String> site = Optional.empty();
 
     @Option(
         names = "--expires",
@@ -102,6 +111,7 @@ public final class ApiKeyCommands {
     protected int run(UsherClient client) {
       var key = ApiKey.newBuilder().setDisplayName(name);
       roles.forEach(role -> key.addRoles(RoleNames.parse(role)));
+      site.ifPresent(id -> key.setSite(id.contains("/") ? id : "sites/" + id));
       events.forEach(event -> key.addEvents(NameResolver.event(client, event)));
       expires.ifPresent(time -> key.setExpireTime(Times.parse(time, ZoneId.systemDefault())));
       var request = CreateApiKeyRequest.newBuilder().setApiKey(key).setRequestId(requestId.id());
@@ -125,7 +135,8 @@ public final class ApiKeyCommands {
         table.row(
             ShortNames.id(key.getName()),
             key.getDisplayName(),
-            RoleNames.text(key.getRolesList()),
+            RoleNames.text(key.getRolesList())
+                + (key.getSite().isEmpty() ? "" : " " + ShortNames.id(key.getSite())),
             key.getEventsCount() == 0
                 ? "all"
                 : key.getEventsList().stream()

@@ -108,12 +108,15 @@ final class ReportText {
     }
     for (var totals : report.getTotalsList()) {
       text.append(
-          "Owed: %s. Pending: %s. Returned by the bank: %s. At the counter: %s.\n"
+          "Owed: %s. Pending: %s. Returned by the bank: %s. At the counter: %s.%s\n"
               .formatted(
                   Amounts.text(totals.getTotal()),
                   Amounts.text(totals.getPending()),
                   Amounts.text(totals.getReturnedByBank()),
-                  Amounts.text(totals.getAtCounter())));
+                  Amounts.text(totals.getAtCounter()),
+                  Amounts.minor(totals.getAtSite()) == 0
+                      ? ""
+                      : " At your own site: " + Amounts.text(totals.getAtSite()) + "."));
     }
     for (var open : report.getVouchersList()) {
       text.append(

@@ -111,6 +111,7 @@ public final class BalanceText {
     return Stream.of(
             Map.entry(isPaying ? "%s being paid" : "%s to pay", sums.getToPay()),
             Map.entry("refund of %s pending", sums.getOwedThroughProvider()),
+            Map.entry("%s owed by the site", sums.getOwedBySite()),
             Map.entry("credit of %s pending", sums.getOwedToVoucher()),
             Map.entry("refund of %s failed", sums.getOwedAfterFailure()),
             Map.entry("%s owed at the counter", sums.getOwedAtCounter()))

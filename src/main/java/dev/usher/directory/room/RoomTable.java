@@ -30,7 +30,7 @@ public final class RoomTable implements RoomView {
 
   /**
    * @param confirmedAccounts gives the stored instance of a user id, to save memory; empty unless
-   *     the user is an account with a confirmed address
+   *     the user is an account with a confirmed address, or the buyer of a site
    */
   public RoomTable(Function<String, Optional<String>> confirmedAccounts) {
     this.confirmedAccounts = confirmedAccounts;

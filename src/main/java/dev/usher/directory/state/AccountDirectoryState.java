@@ -23,6 +23,7 @@ import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.DirectoryResult;
 import dev.usher.directory.proto.DirectorySnapshotPiece;
 import dev.usher.directory.proto.DoctorReport;
+import dev.usher.directory.proto.EraseAddresses;
 import dev.usher.directory.proto.EraseUser;
 import dev.usher.directory.proto.OldCodes;
 import dev.usher.directory.proto.ReceiptBuyer;
@@ -32,6 +33,7 @@ import dev.usher.directory.proto.SaveCustomer;
 import dev.usher.directory.proto.SetContact;
 import dev.usher.directory.proto.SetPassword;
 import dev.usher.directory.proto.SetTotp;
+import dev.usher.directory.proto.SiteUser;
 import dev.usher.directory.proto.UpdateUser;
 import dev.usher.directory.proto.WebhookState;
 import dev.usher.directory.room.RoomTable;
@@ -77,6 +79,9 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
   private final AddressErasure addressErasure =
       new AddressErasure(users, customers, contacts, sessions, receiptBuyers, reservationContacts);
   private final StandIns standIns = new StandIns(users, guests, customers, contacts, linkCounts);
+  private final SiteBuyerHandler siteBuyers =
+      new SiteBuyerHandler(users, guests, sessions, contacts);
+  private final ErasedBuyerTable erasedBuyers = new ErasedBuyerTable();
   private final ImportedPersonHandler importedPeople =
       new ImportedPersonHandler(users, contacts, customers, this::saveCustomer, this::setContact);
   private final JournalTable journal = new JournalTable();
@@ -96,7 +101,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       new RoomTable(userId ->
           users
               .find(userId)
-              .filter(user -> user.emailConfirmed() && !user.guest())
+              .filter(user -> user.guest() ? user.isSiteBuyer() : user.emailConfirmed())
               .map(AccountDirectoryView.User::userId));
   private final AccountDirectoryView view = new View();
 
@@ -185,7 +190,9 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       case SET_PASSWORD -> setPassword(timeMs, command.getSetPassword());
       case UPDATE_USER -> updateUser(command.getUpdateUser());
       case ERASE_USER -> eraseUser(command.getEraseUser());
-      case ERASE_ADDRESSES -> addressErasure.apply(timeMs, command.getEraseAddresses());
+      case ERASE_ADDRESSES -> eraseAddresses(command.getEraseAddresses());
+      case FORGET_ERASED_BUYERS -> erasedBuyers.forget(command.getForgetErasedBuyers());
+      case CREATE_SITE_SESSION -> siteBuyers.createSession(timeMs, command.getCreateSiteSession());
       case SET_TOTP -> setTotp(command.getSetTotp());
       case RENEW_SESSIONS -> sessions.renew(timeMs, command.getRenewSessions());
       case ADD_PAYMENT_METHOD -> paymentMethods.add(command.getAddPaymentMethod());
@@ -343,7 +350,30 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     return result;
   }
 
+  private DirectoryResult eraseAddresses(EraseAddresses command) {
+    var before = users.find(command.getUserId());
+    var result = addressErasure.apply(timeMs, command);
+    if (result.hasDone() && command.getOwn()) {
+      buyerErased(before.orElseThrow());
+    }
+    return result;
+  }
+
+  private void buyerErased(User buyer) {
+    if (buyer.isSiteBuyer()) {
+      rooms.erase(buyer.userId());
+    }
+    if (buyer.mayBeCustomer()
+        && !buyer.hasErasedAddress()
+        && ClusterFeature.ERASED_BUYERS.isOn(clusterVersion)) {
+      erasedBuyers.add(buyer.userId());
+    }
+  }
+
   private void afterErasure(User user, boolean hasBought) {
+    if (hasBought || user.isSiteBuyer()) {
+      buyerErased(user);
+    }
     receiptBuyers.erase(user.userId(), hasBought);
     reservationContacts.erase(user.userId());
     oldCodes.erase(user.userId());
@@ -454,6 +484,8 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
                 .map(row -> DirectorySnapshotPiece.newBuilder().setOldCodes(row).build()),
             List.copyOf(standIns.erased()).stream()
                 .map(row -> DirectorySnapshotPiece.newBuilder().setErasedStandIn(row).build()),
+            List.copyOf(erasedBuyers.all()).stream()
+                .map(id -> DirectorySnapshotPiece.newBuilder().setErasedBuyerId(id).build()),
             linkSecret.stream()
                 .map(secret -> DirectorySnapshotPiece.newBuilder().setLinkSecret(secret).build()))
         .reduce(Stream.empty(), Stream::concat)
@@ -482,6 +514,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     doctorReports.clear();
     oldCodes.clear();
     standIns.clear();
+    erasedBuyers.clear();
     var clock = DirectoryClock.getDefaultInstance();
     while (pieces.hasNext()) {
       var piece = parse(pieces.next());
@@ -511,6 +544,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
         case DOCTOR_REPORT -> doctorReports.put(piece.getDoctorReport());
         case OLD_CODES -> oldCodes.add(piece.getOldCodes());
         case ERASED_STAND_IN -> standIns.restore(piece.getErasedStandIn());
+        case ERASED_BUYER_ID -> erasedBuyers.add(piece.getErasedBuyerId());
         case PIECE_NOT_SET ->
             throw new IllegalArgumentException("an empty piece of a directory snapshot");
       }
@@ -550,6 +584,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     doctorReports.all().forEach(digest::add);
     oldCodes.all().forEach(digest::add);
     standIns.erased().forEach(digest::add);
+    erasedBuyers.all().forEach(digest::add);
     return digest.finish();
   }
 
@@ -607,6 +642,16 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     @Override
     public Optional<OldCodes> oldCodesOf(String userId) {
       return oldCodes.find(userId);
+    }
+
+    @Override
+    public Optional<User> siteBuyer(SiteUser id) {
+      return guests.find(id);
+    }
+
+    @Override
+    public List<String> erasedBuyers(int limit) {
+      return erasedBuyers.all().stream().limit(limit).toList();
     }
 
     @Override
@@ -781,6 +826,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
         TableSize.estimate("booking_addresses", guests.addresses().count(), 400),
         TableSize.estimate("receipt_buyers", receiptBuyers.count(), 500),
         TableSize.estimate("reservation_contacts", reservationContacts.count(), 600),
+        TableSize.estimate("erased_buyers", erasedBuyers.all().size(), 150),
         TableSize.estimate("old_codes", oldCodes.all().size(), 300),
         TableSize.estimate("erased_stand_ins", standIns.erased().size(), 200),
         TableSize.estimate("consents", consents.count(), 600),

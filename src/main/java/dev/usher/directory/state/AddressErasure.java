@@ -90,6 +90,7 @@ record AddressErasure(
             .clearKeptApart()
             .clearStandsFor()
             .clearImportMarks()
+            .clearSiteUser()
             .clearFormerEmails();
     return guest.withEmail(ERASED).withDisplayName("").withAccount(account);
   }

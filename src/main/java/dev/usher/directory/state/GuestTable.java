@@ -5,9 +5,12 @@ import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.BookingAddresses;
 import dev.usher.directory.UserChanges;
 import dev.usher.directory.proto.AccountState;
+import dev.usher.directory.proto.SiteUser;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -32,6 +35,8 @@ final class GuestTable {
   private final TreeSet<User> known = new TreeSet<>(BY_REVIEW);
   private final BookingAddresses addresses = new BookingAddresses();
   private final ImportKeys importKeys = new ImportKeys();
+  // A hash map: never iterate over it, its order may differ between replicas.
+  private final Map<SiteUser, String> idsBySiteUser = new HashMap<>();
   private final UserChanges changes;
   private int customers;
 
@@ -59,6 +64,9 @@ final class GuestTable {
     (isKnown ? known : unknown).add(guest);
     addresses.add(guest);
     importKeys.add(guest);
+    if (guest.isSiteBuyer()) {
+      idsBySiteUser.put(guest.account().getSiteUser(), guest.userId());
+    }
     customers += guest.isCustomer() ? 1 : 0;
   }
 
@@ -73,12 +81,17 @@ final class GuestTable {
       known.remove(guest);
       addresses.remove(guest);
       importKeys.remove(guest);
+      idsBySiteUser.remove(guest.account().getSiteUser());
       customers -= guest.isCustomer() ? 1 : 0;
     }
   }
 
   Optional<User> find(String userId) {
     return Optional.ofNullable(guests.get(userId));
+  }
+
+  Optional<User> find(SiteUser id) {
+    return Optional.ofNullable(idsBySiteUser.get(id)).map(guests::get);
   }
 
   /** Also has the accounts that were guests. */
@@ -123,6 +136,7 @@ final class GuestTable {
     known.clear();
     addresses.clear();
     importKeys.clear();
+    idsBySiteUser.clear();
     customers = 0;
   }
 }

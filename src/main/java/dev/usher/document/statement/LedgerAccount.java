@@ -24,6 +24,7 @@ public record LedgerAccount(Kind kind, String part) implements Comparable<Ledger
     CASH,
     TERMINAL,
     TRANSFERS,
+    SITE,
     PAID_OUTSIDE,
     INVOICES,
     VOUCHERS,

@@ -143,6 +143,7 @@ public final class PostingRules {
       case METHOD_CASH -> new LedgerAccount(Kind.CASH, money.getTillId());
       case METHOD_TERMINAL -> Kind.TERMINAL.whole();
       case METHOD_BANK_TRANSFER -> Kind.TRANSFERS.whole();
+      case METHOD_SITE -> Kind.SITE.whole();
       case METHOD_VOUCHER -> Kind.VOUCHERS.whole();
       case METHOD_ORDER, METHOD_EXCHANGE, METHOD_SET_OFF -> Kind.CLEARING.whole();
       case METHOD_ELSEWHERE -> Kind.OLD_SYSTEM.whole();

@@ -56,7 +56,7 @@ public enum AuditRule {
       return STAFF;
     }
     // A method that is not for staff shows its caller's own data.
-    boolean isForStaff = roles.stream().anyMatch(role -> role != Role.CUSTOMER);
+    boolean isForStaff = roles.stream().anyMatch(Role::isStaff);
     return isForStaff
             && !QUOTES.contains(method.getName())
             && hasPersonalData(method.getOutputType(), new HashSet<>())

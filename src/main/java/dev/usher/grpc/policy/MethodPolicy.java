@@ -28,6 +28,7 @@ import dev.usher.api.policy.v1.PolicyProto;
 import dev.usher.api.report.v1.ReportService;
 import dev.usher.api.restore.v1.RestoreService;
 import dev.usher.api.room.v1.RoomService;
+import dev.usher.api.site.v1.SiteService;
 import dev.usher.api.waitlist.v1.WaitlistService;
 import dev.usher.api.webhook.v1.WebhookService;
 import dev.usher.auth.Role;
@@ -58,6 +59,7 @@ public record MethodPolicy(
           CatalogService.description,
           HouseService.description,
           BookingService.description,
+          SiteService.description,
           CounterService.description,
           ExchangeService.description,
           OrderService.description,
@@ -132,6 +134,10 @@ public record MethodPolicy(
     if (!declared.getBookingLink().isEmpty()
         && method.getInputType().findFieldByName(declared.getBookingLink()) == null) {
       throw new IllegalArgumentException(name + " has no field " + declared.getBookingLink());
+    }
+    if (declared.getRolesList().contains(Role.READER.name())
+        && declared.getEffect() != Policy.Effect.EFFECT_READ) {
+      throw new IllegalArgumentException(name + " writes, so a READER must not call it");
     }
     var roles =
         declared.getSession() == Policy.Session.SESSION_REQUIRED

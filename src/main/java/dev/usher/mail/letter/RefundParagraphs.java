@@ -116,6 +116,7 @@ public record RefundParagraphs(
           Optional.of(
               BookingPayments.way(share.payer()) == WayToPay.CARD ? "refund.card" : "refund.way");
       case SPENT_VOUCHER -> Optional.of("refund.voucher");
+      case SITE -> Optional.of("refund.site");
       case CREDIT -> Optional.of(keyOfCredit(share));
       case COUNTER, UNPAID -> Optional.empty();
       case OWED ->

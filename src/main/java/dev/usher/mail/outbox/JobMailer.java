@@ -172,6 +172,9 @@ public record JobMailer(
     if (MailRules.isForWish(job)) {
       return prepareForWish(group, job, recipient);
     }
+    if (new SiteDelivery(this, seats).replaces(job, recipient)) {
+      return Optional::empty;
+    }
     var orders = new OrderMailer(this, seats, job);
     if (orders.isToldByAct(recipient)) {
       return Optional::empty;

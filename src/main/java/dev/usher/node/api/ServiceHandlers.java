@@ -25,6 +25,7 @@ import dev.usher.app.cluster.ClusterWatch;
 import dev.usher.app.cluster.MemberRpcHandler;
 import dev.usher.app.cluster.SnapshotExportRpcHandler;
 import dev.usher.app.counter.CounterGrpcService;
+import dev.usher.app.customer.CustomerErasure;
 import dev.usher.app.customer.CustomerListImport;
 import dev.usher.app.customer.CustomerRpcHandler;
 import dev.usher.app.doctor.SetupRpcHandler;
@@ -59,6 +60,8 @@ import dev.usher.app.restore.RestoreGrpcService;
 import dev.usher.app.room.RoomGrpcService;
 import dev.usher.app.search.UserIndex;
 import dev.usher.app.seatmap.SeatWatch;
+import dev.usher.app.site.SiteBuyerRpcHandler;
+import dev.usher.app.site.SiteSaleRpcHandler;
 import dev.usher.app.subscription.SeriesRpcHandler;
 import dev.usher.app.subscription.SubscriptionRpcHandler;
 import dev.usher.app.voucher.OwnVoucherRpcHandler;
@@ -166,6 +169,8 @@ final class ServiceHandlers {
     new AuthGrpcService(auth, new BuyerRpcHandler(auth, buyerLimits, limits), links, cards)
         .register(rpcs);
     new ApiKeyGrpcService(environment.random()).register(rpcs);
+    new SiteBuyerRpcHandler(auth, new CustomerErasure(cards)).register(rpcs);
+    new SiteSaleRpcHandler(buyerRules(), ticketCodes).register(rpcs);
     new WebhookGrpcService(deps.webhooks(), environment).register(rpcs);
     new CustomerGrpcService(directory, environment.random()).register(rpcs);
     new CustomerRpcHandler(links::isUnproved)

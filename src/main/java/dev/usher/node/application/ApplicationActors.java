@@ -20,6 +20,7 @@ import dev.usher.booking.SagaBookingCoordinator;
 import dev.usher.booking.SagaFlow;
 import dev.usher.booking.audit.PaymentReconciliation;
 import dev.usher.booking.recovery.CodeReplacement;
+import dev.usher.booking.recovery.ErasureRecording;
 import dev.usher.booking.recovery.ExchangeRecovery;
 import dev.usher.booking.recovery.GuestErasure;
 import dev.usher.booking.recovery.LatePaymentRecovery;
@@ -253,6 +254,7 @@ public final class ApplicationActors implements AutoCloseable {
                     latePayments,
                     new CodeReplacement(directory, seats),
                     new WishErasure(directory, seats),
+                    new ErasureRecording(directory, seats),
                     new SubscriptionUpgrade(seats),
                     new GuestErasure(
                         directory, seats, environment::millis, mail.backend().accounts().isOn())),

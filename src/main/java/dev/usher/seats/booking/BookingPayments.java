@@ -164,8 +164,8 @@ public final class BookingPayments {
 
   /**
    * Divides an amount that becomes due among the ways by which the booking was paid: its order or
-   * old tickets first, then the till, then the provider, then vouchers. The refunds have no numbers
-   * yet, and some no amount.
+   * old tickets first, then the till, then the provider or the site, then vouchers. The refunds
+   * have no numbers yet, and some no amount.
    */
   public static List<RefundRecord.Builder> divide(BookingRecordOrBuilder booking, long minor) {
     var byPayer = Exchanges.methodOfPayer(booking);
@@ -179,8 +179,9 @@ public final class BookingPayments {
     var toVouchers = Orders.toVouchers(booking, minor - toPayer);
     long rest =
         minor - toPayer - toVouchers.stream().mapToLong(RefundRecord.Builder::getAmountMinor).sum();
+    boolean isPaidAtSite = SiteMoney.payment(booking).isPresent();
     long atTill =
-        takenAtProvider(booking) == 0
+        takenAtProvider(booking) == 0 && !isPaidAtSite
             ? rest
             : Math.clamp(
                 notRefunded(booking, CounterMoney::goesBackAtCounter), 0, Math.max(0, rest));
@@ -197,7 +198,8 @@ public final class BookingPayments {
         Stream.of(
             due(toPayer).setMethod(byPayer),
             due(atTill).setMethod(till).setState(RefundRecord.State.STATE_AT_COUNTER),
-            due(rest - atTill));
+            due(rest - atTill)
+                .setMethod(isPaidAtSite ? Method.METHOD_SITE : Method.METHOD_UNSPECIFIED));
     return Stream.concat(first, toVouchers.stream()).toList();
   }
 

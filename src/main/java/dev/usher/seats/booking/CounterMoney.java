@@ -41,6 +41,17 @@ public final class CounterMoney {
     return booking.hasCounter() && !booking.getCounter().getOnline();
   }
 
+  /** Whether the counter has sold, reserved or changed it. A site's terms alone do not count. */
+  public static boolean involvesCounter(BookingRecordOrBuilder booking) {
+    return isSoldAtCounter(booking)
+        || booking.getCounter().toBuilder()
+                .clearOnline()
+                .clearPurchase()
+                .build()
+                .getSerializedSize()
+            > 0;
+  }
+
   public static long sum(List<MoneyMovement> money) {
     return money.stream().mapToLong(MoneyMovement::getAmountMinor).sum();
   }

@@ -26,6 +26,8 @@ public record RefundTrail(BookingRecord booking, Optional<RefundTrail> payer) {
   public enum Destination {
     /** The card, or another way to pay online. */
     PROVIDER,
+    /** The site that has taken the payment refunds it. */
+    SITE,
     SPENT_VOUCHER,
     CREDIT,
     /** It waits to be collected. */
@@ -61,6 +63,7 @@ public record RefundTrail(BookingRecord booking, Optional<RefundTrail> payer) {
     private Destination byMethod() {
       return switch (BookingPayments.methodOf(refund)) {
         case METHOD_CARD -> Destination.PROVIDER;
+        case METHOD_SITE -> Destination.SITE;
         case METHOD_ORDER -> Destination.ORDER;
         case METHOD_EXCHANGE -> Destination.OLD_TICKETS;
         case METHOD_VOUCHER ->

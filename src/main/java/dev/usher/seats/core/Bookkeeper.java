@@ -11,6 +11,7 @@ import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Reservations;
+import dev.usher.seats.booking.SiteMoney;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.ledger.Ledger;
@@ -294,6 +295,7 @@ public final class Bookkeeper {
       long index, long timeMs, BookingRecord.Builder changed, List<LedgerRecord.Builder> records) {
     if (hasLedger()) {
       records.forEach(record -> append(index, timeMs, changed, record));
+      announceSiteRefunds(index, timeMs, changed);
     }
     Invoices.updateAsked(changed);
     Invoices.updateBadDebt(changed);
@@ -304,6 +306,18 @@ public final class Bookkeeper {
     bookings.put(booking, timeMs);
     observers.forEach(observer -> observer.accept(booking));
     return booking;
+  }
+
+  /** Appends a record for each new refund that a site owes, so that a webhook tells the site. */
+  private void announceSiteRefunds(long index, long timeMs, BookingRecord.Builder changed) {
+    for (var refund : SiteMoney.due(changed)) {
+      var stored = bookings.get(new ResourceKey(changed.getEventId(), changed.getBookingId()));
+      if (stored.getRefundsList().stream()
+          .noneMatch(old -> old.getNumber() == refund.getNumber())) {
+        var due = record(Type.TYPE_SITE_REFUND_DUE, refund.getNumber(), refund.getAmountMinor());
+        append(index, timeMs, changed, due);
+      }
+    }
   }
 
   private boolean closesReservation(BookingRecord.Builder changed) {

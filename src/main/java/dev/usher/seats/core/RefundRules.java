@@ -26,6 +26,7 @@ import java.util.stream.IntStream;
  * <pre>
  *   DUE → PENDING → MADE → FAILED      as the provider reports it, by number
  *   DUE → FAILED                       the provider refuses it, or the payment is too old
+ *   DUE → MADE                         the site that has taken the payment confirms it
  *   DUE, FAILED → WRITTEN_OFF          by finance
  *   AT_COUNTER → MADE, WRITTEN_OFF     by a payout, or by finance
  *   DUE, FAILED → REPLACED             see {@link #balance} and {@link #resend}

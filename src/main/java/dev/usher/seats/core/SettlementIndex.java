@@ -5,6 +5,7 @@ import dev.usher.seats.SeatGroupView.SettlementKind;
 import dev.usher.seats.booking.BookingMoney;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.PaymentStandings;
+import dev.usher.seats.booking.SiteMoney;
 import dev.usher.seats.core.SeatResourceName.ResourceKey;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.RefundRecord;
@@ -15,6 +16,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -37,6 +39,7 @@ public final class SettlementIndex {
   private final TreeSet<Pending> settlements = new TreeSet<>(OLDEST_FIRST);
   private final TreeSet<Pending> capturesAndVoids = new TreeSet<>(OLDEST_FIRST);
   private final TreeSet<Pending> dueRefunds = new TreeSet<>(OLDEST_FIRST);
+  private final Map<String, TreeSet<Pending>> owedBySite = new TreeMap<>();
   // These two include archived bookings.
   private final TreeSet<ResourceKey> openReversals = new TreeSet<>(BookingTable.BY_EVENT);
   private final TreeSet<ResourceKey> toPassOn = new TreeSet<>(BookingTable.BY_EVENT);
@@ -72,6 +75,11 @@ public final class SettlementIndex {
     index(settlements, pending, BookingPayments.hasPendingSettlement(booking));
     index(capturesAndVoids, pending, BookingPayments.isUndecided(booking));
     index(dueRefunds, pending, hasRefundToSend(booking));
+    if (booking.getRefundsCount() > 0 && SiteMoney.payment(booking).isPresent()) {
+      var ofSite =
+          owedBySite.computeIfAbsent(SiteMoney.siteId(booking), _ -> new TreeSet<>(OLDEST_FIRST));
+      index(ofSite, pending, !SiteMoney.due(booking).isEmpty());
+    }
   }
 
   private static void index(TreeSet<Pending> set, Pending pending, boolean belongs) {
@@ -86,6 +94,7 @@ public final class SettlementIndex {
   private static boolean hasRefundToSend(BookingRecord booking) {
     return BookingPayments.awaitsRefund(booking)
         && !BookingPayments.isUndecided(booking)
+        && !SiteMoney.awaitsOnlySite(booking)
         && (booking.getRefundsCount() == 0
             || booking.getRefundsList().stream()
                 .anyMatch(refund -> refund.getState() == RefundRecord.State.STATE_DUE));
@@ -139,6 +148,15 @@ public final class SettlementIndex {
     return oldest(dueRefunds, except, limit);
   }
 
+  /** Oldest first. */
+  public List<BookingRecord> owedBySite(String siteId, int limit) {
+    return oldest(owedBySite.getOrDefault(siteId, new TreeSet<>()), _ -> false, limit);
+  }
+
+  public int owedBySitesCount() {
+    return owedBySite.values().stream().mapToInt(TreeSet::size).sum();
+  }
+
   private List<BookingRecord> oldest(
       TreeSet<Pending> pending, Predicate<String> except, int limit) {
     return pending.stream()
@@ -190,6 +208,7 @@ public final class SettlementIndex {
     settlements.clear();
     capturesAndVoids.clear();
     dueRefunds.clear();
+    owedBySite.clear();
     openReversals.clear();
     toPassOn.clear();
   }

@@ -55,6 +55,7 @@ public final class Balance {
     /** Finance has written off this much of what is invoiced. It is no part of the equation. */
     BAD_DEBT,
     OWED_THROUGH_PROVIDER,
+    OWED_BY_SITE,
     OWED_TO_VOUCHER,
     OWED_AT_COUNTER,
     OWED_AFTER_FAILURE,
@@ -179,6 +180,8 @@ public final class Balance {
       add(Line.OWED_AT_COUNTER, minor);
     } else if (refund.getMethod() == Method.METHOD_VOUCHER && isDue) {
       add(Line.OWED_TO_VOUCHER, minor);
+    } else if (refund.getMethod() == Method.METHOD_SITE && isDue) {
+      add(Line.OWED_BY_SITE, minor);
     }
   }
 
@@ -251,7 +254,12 @@ public final class Balance {
   }
 
   public long owed() {
-    return get(Line.OWED_THROUGH_PROVIDER) + get(Line.OWED_TO_VOUCHER) + waitingForStaff();
+    return refunding() + waitingForStaff();
+  }
+
+  /** Returns the part of {@link #owed} that is on its way without the help of staff. */
+  public long refunding() {
+    return get(Line.OWED_THROUGH_PROVIDER) + get(Line.OWED_BY_SITE) + get(Line.OWED_TO_VOUCHER);
   }
 
   /** Returns {@link #owed} with the refunds that a member has yet to hand to its payer. */

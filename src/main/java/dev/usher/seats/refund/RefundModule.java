@@ -45,6 +45,8 @@ public record RefundModule(CreditHandler credits, EventCancellationHandler cance
         Stage.CREDIT_CANCELLED_EVENTS,
         cancellations::advance,
         timeMs -> cancellations.hasWalks() ? OptionalLong.of(timeMs) : OptionalLong.empty());
+    var sites = new SiteRefundHandler(core.books());
+    on.command(CommandCase.RECORD_SITE_REFUND, SeatCommand::getRecordSiteRefund, sites::record);
     return new RefundModule(credits, cancellations);
   }
 }

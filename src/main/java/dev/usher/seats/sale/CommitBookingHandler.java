@@ -7,6 +7,7 @@ import dev.usher.seats.SeatLimits;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.Reservations;
+import dev.usher.seats.booking.SiteMoney;
 import dev.usher.seats.booking.Subscriptions;
 import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.core.Bookkeeper;
@@ -100,7 +101,8 @@ public final class CommitBookingHandler {
       long index, long timeMs, BookingRecord existing, CommitBooking command) {
     var key = BookingTable.keyOf(existing);
     var name = SeatResourceName.booking(key);
-    boolean isOwner = existing.getUserId().equals(command.getUserId());
+    // The id of a site's booking follows from the site, which may have erased the buyer since.
+    boolean isOwner = existing.getUserId().equals(command.getUserId()) || command.hasSitePayment();
     if (isOwner && isOtherOrder(existing, command)) {
       return SeatResults.refused(
           ErrorReason.REQUEST_ID_REUSED,
@@ -289,10 +291,14 @@ public final class CommitBookingHandler {
       return SeatCommandChecks.malformed(
           "payment_id", "at most " + SeatLimits.MAX_ID_LENGTH + " characters");
     }
-    if (command.getPaymentId().isEmpty() != (command.getTotalMinor() == 0)) {
+    boolean needsProvider = command.getTotalMinor() > 0 && !command.hasSitePayment();
+    if (command.getPaymentId().isEmpty() == needsProvider) {
       return SeatCommandChecks.malformed("payment_id", "needed exactly when the total is above 0");
     }
-    return Optional.empty();
+    var site = command.getSitePayment();
+    return SeatCommandChecks.text("purchase", command.getPurchase().getBuyerOrderNumber())
+        .or(() -> SeatCommandChecks.text("site_payment", site.getReference()))
+        .or(() -> SeatCommandChecks.text("site_id", site.getSiteId()));
   }
 
   private Decision decideSeats(
@@ -428,16 +434,27 @@ public final class CommitBookingHandler {
           .addAllLines(accepted.price().lines());
       holds.codes().countSale(command.getEventId(), promo, accepted.seatIds().size());
     }
-    List<MoneyMovement> payments =
-        command.getTotalMinor() == 0
-            ? List.of()
-            : List.of(BookingPayments.byCard(command.getTotalMinor(), command.getPaymentId()));
-    var booking = books.sell(index, timeMs, committed, payments, Bookkeeper.byBuyer());
+    if (reservation.isEmpty() && (command.hasPurchase() || command.hasSitePayment())) {
+      committed.getCounterBuilder().setOnline(true).setPurchase(command.getPurchase());
+    }
+    var booking = books.sell(index, timeMs, committed, payments(command), Bookkeeper.byBuyer());
     attempts.remove(AttemptTable.keyOf(command));
     for (var rival : attempts.ofHold(AttemptTable.holdOf(command), command.getUserId())) {
       rejections.end(index, timeMs, rival, SeatResults.holdBooked(booking, index));
     }
     return SeatResults.done(booking);
+  }
+
+  private static List<MoneyMovement> payments(CommitBooking command) {
+    long minor = command.getTotalMinor();
+    if (minor == 0) {
+      return List.of();
+    }
+    var site = command.getSitePayment();
+    return List.of(
+        command.hasSitePayment()
+            ? SiteMoney.movement(site.getSiteId(), minor, site.getReference())
+            : BookingPayments.byCard(minor, command.getPaymentId()));
   }
 
   /** Ends a reservation and its other payments, and gives its terms to the booking that pays it. */

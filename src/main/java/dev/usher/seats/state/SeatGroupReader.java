@@ -367,6 +367,16 @@ final class SeatGroupReader implements SeatGroupView {
   }
 
   @Override
+  public List<BookingRecord> owedBySite(String siteId, int limit) {
+    return core.bookings().settlements().owedBySite(siteId, limit);
+  }
+
+  @Override
+  public int owedBySitesCount() {
+    return core.bookings().settlements().owedBySitesCount();
+  }
+
+  @Override
   public List<BookingRecord> dueRefunds(Predicate<String> except, int limit) {
     return upgraded(core.bookings().settlements().dueRefunds(except, limit));
   }

@@ -103,7 +103,12 @@ public final class AotTrainingRun {
     visitPage(anonymous, organizer);
     try (var bench =
         BookingBench.open(
-            BENCH, anonymous, layout.clientAddresses(), organizer, Optional.empty())) {
+            BENCH,
+            BookingBench.cardBuyers(BENCH, anonymous),
+            anonymous,
+            layout.clientAddresses(),
+            organizer,
+            Optional.empty())) {
       return bench.run(
           System.nanoTime() + MAX_DURATION.toNanos(),
           new ProgressDisplay(Terminal.ofProcess(), System.err));

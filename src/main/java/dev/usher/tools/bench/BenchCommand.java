@@ -15,6 +15,7 @@ import dev.usher.cli.term.ProgressDisplay;
 import dev.usher.tools.scenario.Buyer;
 import dev.usher.tools.scenario.LocalClusterOptions;
 import dev.usher.tools.scenario.OrganizerClient;
+import dev.usher.tools.scenario.SiteShopper;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -116,6 +117,13 @@ public final class BenchCommand implements Callable<Integer> {
               + SeatMapLoadGenerator.LOADS_PER_SECOND
               + " times per second (default: ${DEFAULT-VALUE}, without loads).")
   int watchers;
+
+  @Option(
+      names = "--site",
+      description =
+          "Sell as a company's own site does: each buyer holds a seat, and the site books that hold"
+              + " with its own payment. With --nodes, this also needs the role operator.")
+  boolean atSite;
 
   @Option(names = "--nodes", paramLabel = "HOST:PORT,…", description = "Use this running cluster.")
   Optional<String> nodes = Optional.empty();
@@ -220,13 +228,17 @@ public final class BenchCommand implements Callable<Integer> {
       Optional<LocalCluster> cluster,
       ProgressDisplay progress) {
     progress.begin("Creating " + settings.accounts() + " accounts and events");
-    try (var bench =
-        BookingBench.open(
-            settings,
-            client(channels),
-            channels.nodes(),
-            new OrganizerClient(organizer),
-            cluster)) {
+    try (var site = atSite ? SiteShopper.Site.create(organizer) : null;
+        var bench =
+            BookingBench.open(
+                settings,
+                site == null
+                    ? BookingBench.cardBuyers(settings, client(channels))
+                    : site.shoppers(settings.accounts()),
+                client(channels),
+                channels.nodes(),
+                new OrganizerClient(organizer),
+                cluster)) {
       progress.done("Created " + settings.accounts() + " accounts and events");
       return bench.run(startedNanos + timeLimit().toNanos(), progress);
     }

@@ -10,6 +10,7 @@ import dev.usher.cli.term.ProgressDisplay;
 import dev.usher.tools.scenario.Buyer;
 import dev.usher.tools.scenario.OrganizerClient;
 import dev.usher.tools.scenario.SeatSupply;
+import dev.usher.tools.scenario.Shopper;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -96,7 +97,7 @@ final class BookingBench implements AutoCloseable {
   private static final Duration WARM_UP_SLICE = Duration.ofSeconds(5);
 
   private final BenchSettings settings;
-  private final List<Buyer> buyers;
+  private final List<? extends Shopper> buyers;
   private final SeatSupply seats;
   private final Optional<LocalCluster> cluster;
   private final LoadGenerator.LatencyRecorder latencies;
@@ -104,7 +105,7 @@ final class BookingBench implements AutoCloseable {
 
   private BookingBench(
       BenchSettings settings,
-      List<Buyer> buyers,
+      List<? extends Shopper> buyers,
       SeatSupply seats,
       Optional<LocalCluster> cluster,
       LoadGenerator.LatencyRecorder latencies,
@@ -117,8 +118,14 @@ final class BookingBench implements AutoCloseable {
     this.seatMaps = seatMaps;
   }
 
+  /** Creates accounts that pay by card. */
+  static List<Buyer> cardBuyers(BenchSettings settings, UsherClient anonymous) {
+    return Buyer.createAll(
+        anonymous, "bench", settings.accounts(), CONCURRENT_SIGN_UPS, TestCard.OK.card());
+  }
+
   /**
-   * Creates buyers and puts events on sale.
+   * Puts events on sale.
    *
    * @param anonymous calls without a session
    * @param nodes addresses for the watchers, which have connections of their own
@@ -126,14 +133,12 @@ final class BookingBench implements AutoCloseable {
    */
   static BookingBench open(
       BenchSettings settings,
+      List<? extends Shopper> buyers,
       UsherClient anonymous,
       List<NodeAddress> nodes,
       OrganizerClient organizer,
       Optional<LocalCluster> cluster) {
     int freeSeats = Math.max(MIN_FREE_SEATS, settings.ratePerSecond().orElse(0) * 4);
-    var buyers =
-        Buyer.createAll(
-            anonymous, "bench", settings.accounts(), CONCURRENT_SIGN_UPS, TestCard.OK.card());
     var seats = SeatSupply.open(organizer, PRICE, freeSeats);
     var latencies = new LoadGenerator.LatencyRecorder();
     Optional<SeatMapLoadGenerator> seatMaps =

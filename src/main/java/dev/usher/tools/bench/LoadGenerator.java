@@ -3,8 +3,8 @@ package dev.usher.tools.bench;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.cli.client.CallFailedException;
 import dev.usher.tools.scenario.BookingOutcome;
-import dev.usher.tools.scenario.Buyer;
 import dev.usher.tools.scenario.SeatSupply;
+import dev.usher.tools.scenario.Shopper;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,7 @@ final class LoadGenerator {
   /** How long bookings may take after the window. */
   private static final Duration MAX_LATE = Duration.ofSeconds(10);
 
-  private final List<Buyer> buyers;
+  private final List<Shopper> buyers;
   private final SeatSupply seats;
   private final double soldShare;
   private final LatencyRecorder latencies;
@@ -56,7 +56,7 @@ final class LoadGenerator {
    * @param onBooked called after each successful booking, on its thread
    */
   LoadGenerator(
-      List<Buyer> buyers,
+      List<? extends Shopper> buyers,
       SeatSupply seats,
       double soldShare,
       LatencyRecorder latencies,
@@ -74,7 +74,7 @@ final class LoadGenerator {
   void runClosedLoop(int clients) {
     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int client = 0; client < clients; client++) {
-        Buyer buyer = buyers.get(client % buyers.size()).startingAt(client);
+        Shopper buyer = buyers.get(client % buyers.size()).startingAt(client);
         threads.execute(() -> {
           while (!isOver()) {
             book(buyer, System.nanoTime(), false);
@@ -117,7 +117,7 @@ final class LoadGenerator {
           finish(threads);
           return;
         }
-        Buyer buyer = buyers.get((int) (i % buyers.size()));
+        Shopper buyer = buyers.get((int) (i % buyers.size()));
         threads.execute(() -> {
           try {
             book(buyer, due, true);
@@ -150,7 +150,7 @@ final class LoadGenerator {
    * @param due scheduled start
    * @param byDue whether the start or the end must be inside the window
    */
-  private void book(Buyer buyer, long due, boolean byDue) {
+  private void book(Shopper buyer, long due, boolean byDue) {
     BookingOutcome outcome = attempt(buyer);
     long end = System.nanoTime();
     if (!window.contains(byDue ? due : end)) {
@@ -163,7 +163,7 @@ final class LoadGenerator {
     }
   }
 
-  private BookingOutcome attempt(Buyer buyer) {
+  private BookingOutcome attempt(Shopper buyer) {
     Optional<SeatSupply.Target> sold =
         soldShare > 0 && ThreadLocalRandom.current().nextDouble() < soldShare
             ? seats.anySold()

@@ -27,7 +27,7 @@ import java.util.UUID;
  *
  * @param client calls with the buyer's session
  */
-public record Buyer(String email, UsherClient client, String paymentMethod) {
+public record Buyer(String email, UsherClient client, String paymentMethod) implements Shopper {
   private static final long HOLD_SECONDS = 300;
   private static final int CONCURRENT_CARDS = 8;
   private static final java.time.Duration PAYMENT_TIMEOUT = java.time.Duration.ofMinutes(1);
@@ -124,11 +124,13 @@ public record Buyer(String email, UsherClient client, String paymentMethod) {
   }
 
   /** The same buyer starting its calls at another node. */
+  @Override
   public Buyer startingAt(int node) {
     return new Buyer(email, client.startingAt(node), paymentMethod);
   }
 
   /** Books one seat; see {@link #bookUntilDecided}. */
+  @Override
   public Booking book(String event, String seat) {
     return bookUntilDecided(bookingRequest(event, seat));
   }

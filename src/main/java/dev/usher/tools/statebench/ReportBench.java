@@ -154,7 +154,11 @@ final class ReportBench {
         .setUserId(BenchReplica.STAFF)
         .setEmail("staff@example.org")
         .setPasswordHash("none")
-        .addAllRoles(Arrays.stream(Role.values()).map(Role::name).toList());
+        .addAllRoles(
+            Arrays.stream(Role.values())
+                .filter(role -> !role.isForKeysAlone())
+                .map(Role::name)
+                .toList());
     apply.accept(command);
     command
         .getCreateSessionBuilder()

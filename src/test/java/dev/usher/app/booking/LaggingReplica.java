@@ -370,6 +370,16 @@ record LaggingReplica(Replica<SeatGroupView> origin, long knownFrom)
     }
 
     @Override
+    public List<BookingRecord> owedBySite(String siteId, int limit) {
+      return empty ? List.of() : now.owedBySite(siteId, limit);
+    }
+
+    @Override
+    public int owedBySitesCount() {
+      return empty ? 0 : now.owedBySitesCount();
+    }
+
+    @Override
     public CancellationPreview previewCancellation(
         CancelEvent command, String afterBookingId, long nowMs) {
       return now.previewCancellation(command, afterBookingId, nowMs);

@@ -219,6 +219,10 @@ public final class ApiScene {
           case "anonymous" -> "";
           case "owner" -> get("$token");
           case "key" -> "usk_key";
+          case "site" -> edge.accounts.addKeyOnce("site", Role.SITE);
+          case "SITE" -> edge.accounts.addKeyOnce("other-site", Role.SITE);
+          case "READER" -> edge.accounts.addKeyOnce("reader", Role.READER);
+          case "siteBuyer" -> get("$siteToken");
           default -> caller.toLowerCase(Locale.ROOT).replace('_', '-');
         });
   }

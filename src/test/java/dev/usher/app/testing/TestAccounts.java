@@ -11,6 +11,7 @@ import dev.usher.directory.AccountDirectoryOutcome;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.raft.Bytes;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -32,6 +33,7 @@ public final class TestAccounts {
 
   private final AccountDirectoryClient directory;
   private final Set<String> loggedIn = ConcurrentHashMap.newKeySet();
+  private final Map<String, String> secrets = new ConcurrentHashMap<>();
 
   TestAccounts(AccountDirectoryClient directory) {
     this.directory = directory;
@@ -120,10 +122,16 @@ public final class TestAccounts {
         .getCreateBuilder()
         .setDisplayName(keyId)
         .setCreatorId(OPERATOR)
+        .setSiteId(roles.contains(Role.SITE) ? keyId : "")
         .addAllRoles(roles.stream().map(Role::name).toList())
         .addAllEventIds(eventIds);
     propose(command);
     return secret;
+  }
+
+  /** Returns the secret of a key for all events, which the first call creates. */
+  String addKeyOnce(String keyId, Role role) {
+    return secrets.computeIfAbsent(keyId, id -> addKey(id, Set.of(role), List.of()));
   }
 
   /** Fails unless the command is applied. */

@@ -140,6 +140,16 @@ public final class RandomDirectoryCommands {
       case ADD_PAYMENT_METHOD -> card("c" + userId + random.nextInt(2), userId, "4242");
       case REMOVE_PAYMENT_METHOD -> remove("c" + userId + random.nextInt(2), userId);
       case CREATE_GUEST -> command(c -> c.getCreateGuestBuilder().setSession(newSession(newId)));
+      case CREATE_SITE_SESSION ->
+          command(c ->
+              c.getCreateSiteSessionBuilder()
+                  .setSession(newSession(newId))
+                  .setEmail("u" + random.nextInt(12) + "@example.org")
+                  .getSiteUserBuilder()
+                  .setSiteId("site")
+                  .setSiteUserId("user-" + random.nextInt(3)));
+      case FORGET_ERASED_BUYERS ->
+          command(c -> c.getForgetErasedBuyersBuilder().addAllUserIds(view.erasedBuyers(2)));
       case CREATE_RECIPIENT ->
           command(
               c -> c.getCreateRecipientBuilder().setUserId(newId).setEmail("friend@example.org"));

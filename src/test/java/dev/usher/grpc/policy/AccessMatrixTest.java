@@ -53,7 +53,8 @@ class AccessMatrixTest {
           "LINK_INVALID",
           "RESOURCE_NOT_FOUND");
 
-  private static final Set<Role> KEY_ROLES = EnumSet.complementOf(EnumSet.of(Role.OPERATOR));
+  private static final Set<Role> KEY_ROLES =
+      EnumSet.complementOf(EnumSet.of(Role.OPERATOR, Role.SITE, Role.READER));
   private static final Pattern EVENT_NAME = Pattern.compile("events/([a-z]+(-[0-9]+)?)");
 
   /** The id of an event that has sales, and belongs to no request. */
@@ -65,6 +66,7 @@ class AccessMatrixTest {
     RIGHTFUL,
     SESSION,
     GUEST,
+    SITE_BUYER,
     KEY,
     /** Limited to the events of the scenes. */
     KEY_FOR_THE_EVENT,
@@ -114,9 +116,15 @@ class AccessMatrixTest {
 
     strangers.add(Caller.withToken("anonymous", Kind.SESSION, Set.of(), ""));
     for (var role : Role.values()) {
-      strangers.add(
-          new Caller(role.name(), Kind.SESSION, Set.of(role), other.headersOf(role.name())));
+      var kind = role.isForKeysAlone() ? Kind.KEY : Kind.SESSION;
+      strangers.add(new Caller(role.name(), kind, Set.of(role), other.headersOf(role.name())));
     }
+    strangers.add(
+        new Caller(
+            "a site's buyer",
+            Kind.SITE_BUYER,
+            Set.of(Role.CUSTOMER),
+            other.headersOf("siteBuyer")));
     var guest = other.field("anonymous", "CreateGuestSession token", "");
     var asGuest = Caller.withToken("a guest", Kind.GUEST, Set.of(Role.CUSTOMER), guest);
     other.call(asGuest.headers(), "UpdateContact", "name: 'users/me' email: 'guest@example.org'");
@@ -301,6 +309,7 @@ class AccessMatrixTest {
       return hasRole
           && switch (caller.kind()) {
             case GUEST -> !declared.getAccountsOnly();
+            case SITE_BUYER -> !declared.getAccountsOnly() || declared.getAlsoSiteBuyers();
             case KEY_FOR_THE_EVENT -> isInScope(eventId);
             case KEY_FOR_ANOTHER_EVENT -> isInScope(ELSEWHERE);
             case ANOTHER_BOOKINGS_LINK -> false;
@@ -350,13 +359,13 @@ class AccessMatrixTest {
     }
 
     private Stream<String> hiddenFrom(Caller caller) {
-      boolean isStaff = caller.roles().stream().anyMatch(role -> role != Role.CUSTOMER);
+      boolean isStaff = caller.roles().stream().anyMatch(Role::isStaff);
       var asked = bytesOf(List.of(request));
       return switch (caller.kind()) {
         case KEY_FOR_THE_EVENT -> ignoresKeys() ? Stream.empty() : Stream.of(ELSEWHERE);
         case KEY_FOR_ANOTHER_EVENT -> ignoresKeys() ? Stream.empty() : Stream.of("play-", "draft-");
         case RIGHTFUL, BUYERS_LINK -> Stream.empty();
-        case SESSION, GUEST, KEY, HOLDERS_LINK, ANOTHER_BOOKINGS_LINK ->
+        case SESSION, GUEST, SITE_BUYER, KEY, HOLDERS_LINK, ANOTHER_BOOKINGS_LINK ->
             isStaff ? Stream.empty() : scene.secrets().filter(secret -> !asked.contains(secret));
       };
     }

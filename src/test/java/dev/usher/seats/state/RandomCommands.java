@@ -17,6 +17,7 @@ import dev.usher.seats.booking.Exchanges;
 import dev.usher.seats.booking.ImportPart;
 import dev.usher.seats.booking.Invoices;
 import dev.usher.seats.booking.Reservations;
+import dev.usher.seats.booking.SiteMoney;
 import dev.usher.seats.booking.TicketHolders;
 import dev.usher.seats.core.BookingTable;
 import dev.usher.seats.plan.SeatPlan;
@@ -103,7 +104,7 @@ final class RandomCommands {
       case CREATE_HOLD, SELL_TICKETS, RETURN_TICKETS, UPDATE_HOLD, ADOPT_HOLDS, PAY_BOOKING -> 6;
       case RECORD_REFUND, RECORD_FAILED_REFUND, LEAVE_WAITLIST, HOLD_AT_COUNTER -> 4;
       case MAIL, SETTLE_BOOKING, CORRECT_KIND, CHANGE_BOOKINGS -> 7;
-      case ACCEPT_SET_OFF, RESEND_REFUNDS, CLEAR_REFUND, PASS_OFFER -> 20;
+      case ACCEPT_SET_OFF, RESEND_REFUNDS, CLEAR_REFUND, PASS_OFFER, RECORD_SITE_REFUND -> 20;
 
       case RECORD_ATTEMPT, CANCEL_BOOKING, CREDIT_TICKETS, REDEEM_TICKET, UPDATE_EVENT -> 3;
       case COMMAND_NOT_SET -> 0;
@@ -194,7 +195,10 @@ final class RandomCommands {
                 return adopt;
               });
 
-      case COMMIT_BOOKING -> order();
+      case COMMIT_BOOKING -> order().map(order -> choose.oneIn(5) ? paidAtSite(order) : order);
+      case RECORD_SITE_REFUND -> confirmSiteRefund();
+      case RECORD_ERASED_BUYERS ->
+          always(c -> c.getRecordErasedBuyersBuilder().addUserIds(choose.any(USERS)));
       case SET_SERIES ->
           always(c ->
               c.getSetSeriesBuilder()
@@ -584,6 +588,30 @@ final class RandomCommands {
           }
           return order;
         });
+  }
+
+  /** A site pays only holds, and its booking is never an unfinished payment. */
+  private SeatCommand.Builder paidAtSite(SeatCommand.Builder command) {
+    var order = command.getCommitBookingBuilder();
+    if (!order.getHoldId().isEmpty()
+        && view.attempt(order.getEventId(), order.getBookingId()).isEmpty()) {
+      order.clearPaymentId().clearWayToPay();
+      order.getSitePaymentBuilder().setSiteId("site").setReference(order.getBookingId());
+      order.getPurchaseBuilder().setBuyerOrderNumber("SHOP-" + random.nextInt(3));
+    }
+    return command;
+  }
+
+  private Optional<SeatCommand.Builder> confirmSiteRefund() {
+    return choose
+        .anyOf(choose.bookings().stream().filter(booking -> !SiteMoney.due(booking).isEmpty()))
+        .map(booking ->
+            command(c ->
+                c.getRecordSiteRefundBuilder()
+                    .setEventId(EVENT)
+                    .setBookingId(booking.getBookingId())
+                    .setSiteId(choose.oneIn(8) ? "other" : "site")
+                    .setNumber(choose.any(booking.getRefundsList()).getNumber())));
   }
 
   private SeatCommand.Builder orderOfSeats(List<String> seatIds) {

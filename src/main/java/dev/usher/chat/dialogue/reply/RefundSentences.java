@@ -62,7 +62,7 @@ public record RefundSentences(ReplyFormatter formatter, Purchase purchase) {
           case SETTLED -> ReplyId.REFUND_SETTLED;
           case UNPAID -> ReplyId.REFUND_OFF_INVOICE;
           case WITHHELD -> ReplyId.REFUND_WITHHELD;
-          case ORDER, OLD_TICKETS ->
+          case SITE, ORDER, OLD_TICKETS ->
               share.isMade() ? ReplyId.REFUND_MADE : ReplyId.REFUND_UNDER_WAY;
         };
     var text =
