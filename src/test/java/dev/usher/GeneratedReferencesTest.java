@@ -44,6 +44,28 @@ class GeneratedReferencesTest {
             one. Each service links to its proto, which describes the fields. The
             [audit log](../operating/accounts.md#audit-log) records calls of an *audited* method; of most such methods,
             only the calls of staff.
+
+            ## For a back end
+
+            These methods are all that [a site's server](../guides/own-site.md) usually needs.
+
+            | to | call | with |
+            |---|---|---|
+            | show the programme and a hall | `ListEvents`, `ListSeats` | no token |
+            | act for a user, or erase one | `CreateSiteSession`, `EraseSiteBuyer` | the key |
+            | keep seats while the buyer pays | `CreateHold` | the buyer's token |
+            | book what the site has been paid for | `BookPaidHold` | the key |
+            | let Usher take the payment | `CreateCheckoutLink` | the key |
+            | read a purchase and its tickets | `GetBooking` | either |
+            | list a buyer's purchases, and return tickets | `ListBookings`, `ReturnTickets` | the buyer's token |
+            | make the refunds that the site owes | `ListSiteRefunds`, `ConfirmSiteRefund` | the key |
+
+            Where several methods overlap, use the first. The others stay, and get no new fields.
+
+            | to | use | and not |
+            |---|---|---|
+            | take what is to pay, or pay out what is owed | `Settle` | `PayBooking`, `PayOrder`, `RecordBankTransfer`, `RecordPayout` |
+            | pay a reservation online | `CreateOrder` with `bill` | `PayReservation` |
             """);
     for (var description : MethodPolicy.SERVICES) {
       for (var service : description.descriptor().getServices()) {

@@ -2,6 +2,7 @@ package dev.usher.webhook;
 
 import static dev.usher.webhook.WebhookDispatcher.TIMEOUT;
 
+import dev.usher.seats.purchase.PurchaseReader;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.WebhookCommand;
@@ -51,6 +52,7 @@ final class WebhookLane {
 
   private final String endpointId;
   private final int groupNumber;
+  private final SeatGroups seats;
   private final Replica<SeatGroupView> group;
   private final AccountDirectoryClient directory;
   private final Courier courier;
@@ -68,6 +70,7 @@ final class WebhookLane {
       Environment environment) {
     this.endpointId = endpointId;
     this.groupNumber = groupNumber;
+    this.seats = seats;
     this.group = seats.all().get(groupNumber);
     this.directory = directory;
     this.courier = courier;
@@ -140,7 +143,7 @@ final class WebhookLane {
         if (sent++ == BATCH || environment.millis() > endMs || !group.isLeader()) {
           return true;
         }
-        var message = WebhookMessage.of(group.group().value(), series, record);
+        var message = WebhookMessage.of(group.group().value(), series, record, orderNumber(record));
         var problem = courier.deliver(endpoint, message);
         if (problem.isPresent()) {
           noteFailure(cursor, problem.get());
@@ -151,6 +154,14 @@ final class WebhookLane {
       cursor.setLedgerNumber(record.getNumber()).clearFailures().clearFailingSinceMillis();
     }
     return records.size() == MAX_RECORDS;
+  }
+
+  /** Only the first member of a purchase stores the number, and staff can correct it there. */
+  private String orderNumber(LedgerRecord record) {
+    var eventId = record.getEvent().getEventId();
+    return await(group.readStale(view -> view.booking(eventId, record.getBookingId())))
+        .map(member -> await(PurchaseReader.read(member, seats, TIMEOUT)).buyerOrderNumber())
+        .orElse("");
   }
 
   private void noteFailure(WebhookCursor.Builder cursor, String problem) {

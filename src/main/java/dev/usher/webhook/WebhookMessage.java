@@ -21,8 +21,8 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * A message in the scheme of standardwebhooks.com. It names what has changed and holds none of its
- * data, so no person.
+ * A message in the scheme of standardwebhooks.com. It names what has changed, with the order
+ * number that a buyer or a site has given it, and holds no amount and no person.
  */
 public record WebhookMessage(String id, String body) {
   /** Those that an endpoint can choose from. */
@@ -70,8 +70,9 @@ public record WebhookMessage(String id, String body) {
    * records of the backup must keep their ids.
    *
    * @param series the group's first series of receipts
+   * @param orderNumber the buyer's order number of the record's purchase; may be empty
    */
-  static WebhookMessage of(String group, String series, LedgerRecord record) {
+  static WebhookMessage of(String group, String series, LedgerRecord record, String orderNumber) {
     var id = series + "_" + record.getNumber() + "_" + record.getTimeMillis();
     var event =
         Orders.isOrder(record.getEvent().getEventId())
@@ -85,12 +86,16 @@ public record WebhookMessage(String id, String body) {
     var subject = isErasure(record) ? "users/" + record.getErasedUserId() : event;
     var body =
         envelope(typeName(record.getType()), Instant.ofEpochMilli(record.getTimeMillis()), id);
-    body.putObject("data")
+    var data = body.putObject("data");
+    data
         .put("name", booking.isEmpty() ? subject : name)
         .put("event", event)
         .put("group", group)
         .put("number", record.getNumber())
         .put("revision", record.getRevision());
+    if (!orderNumber.isEmpty()) {
+      data.put("buyer_order_number", orderNumber);
+    }
     return new WebhookMessage(id, body.toString());
   }
 

@@ -70,6 +70,8 @@ class ReachMatrixTest {
     ADMITTED,
     /** A night whose tickets were returned, so that both refunds wait at the counter. */
     OWED,
+    /** A night that a site has sold and the counter has added to, with its tickets returned. */
+    OWED_BY_SITE,
     /** A night whose bookings were returned for a voucher each. */
     CREDITED,
     /** A person who has bought online three times, each time as a new guest. */
@@ -226,7 +228,7 @@ class ReachMatrixTest {
         case ADMITTED ->
             List.of("$it/tickets/A-1", "$added/tickets/A-3")
                 .forEach(ticket -> act("GATE", "RedeemTicket", "name: '" + ticket + "'"));
-        case OWED -> returnEach("");
+        case OWED, OWED_BY_SITE -> returnEach("");
         case CREDITED -> returnEach("as_credit: true");
         case SIGNED_UP -> signUp();
         case MOVING -> {
@@ -262,7 +264,7 @@ class ReachMatrixTest {
       var customer =
           switch (state) {
             case OF_GUEST -> "customer { email: '$email' }";
-            case OF_NOBODY -> "";
+            case OF_NOBODY, OWED_BY_SITE -> "";
             default -> {
               signUp();
               yield "customer { user: '$user' }";
@@ -270,7 +272,12 @@ class ReachMatrixTest {
           };
       var paid = state == State.INVOICED ? " $school" : " $cash";
       var first =
-          act("clerk", "SellTickets name", "parent: '$kind' choice { $seats } " + customer + paid);
+          state == State.OWED_BY_SITE
+              ? sellAtSite()
+              : act(
+                  "clerk",
+                  "SellTickets name",
+                  "parent: '$kind' choice { $seats } " + customer + paid);
       var added =
           act(
               "clerk",
@@ -283,6 +290,13 @@ class ReachMatrixTest {
       // A booking's balance names the other bookings, so only their seats tell them apart.
       parts.add(new Part(first, "", 2, Pattern.compile("(A-|Seat )[12]\\b")));
       parts.add(new Part(added, "", 1, Pattern.compile("(A-|Seat )3\\b")));
+    }
+
+    private String sellAtSite() {
+      things.put(
+          "$siteHold",
+          things.field("siteBuyer", "CreateHold name", "parent: '$kind' hold { $seats }"));
+      return things.get("$siteBooking");
     }
 
     private void returnEach(String how) {

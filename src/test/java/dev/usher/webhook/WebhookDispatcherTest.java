@@ -7,6 +7,9 @@ import static dev.usher.app.testing.TestAccounts.BOX_OFFICE;
 import static dev.usher.app.testing.TestAccounts.OPERATOR;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.SeatGroups;
+import dev.usher.app.testing.ApiScene;
 import dev.usher.TestRandom;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.catalog.v1.Event;
@@ -142,6 +145,36 @@ class WebhookDispatcherTest {
         .hasSize(3)
         .allSatisfy(each -> assertThat(each.body()).doesNotContain(ALICE, BOX_OFFICE, "Smith"));
     assertThat(usher("list")).contains("seats-0: 2 delivered, 0 waiting");
+  }
+
+  @Test
+  void aSiteHearsOfItsRefundsWithItsOrderNumberAndOfItsErasedBuyers() {
+    ApiScene.prepare(edge);
+    var scene = new ApiScene(edge);
+    subscribe(" --type sale,site_refund_due,buyer_erased");
+    var buyer = scene.get("$siteBuyer");
+    var exchange =
+        "name: '$siteBooking' new_event: '$event' choice { best_available { count: 1 } }"
+            + " seats: '$event/seats/A-10' request_id: 'x'";
+    var exchanged = scene.field("clerk", "ExchangeTickets new_booking.name", exchange);
+    scene.get("$siteReturn");
+    deliver(node);
+    var erasure = SeatCommand.newBuilder();
+    erasure.getRecordErasedBuyersBuilder().addUserIds(buyer.substring("users/".length()));
+    SeatGroups.propose(edge.first, "", erasure.build(), EdgeFixture.TIMEOUT)
+        .toCompletableFuture()
+        .join();
+    deliver(node);
+
+    assertThat(receiver.messages())
+        .extracting(each ->
+            String.join(
+                " ", each.type(), each.name(), each.json().at("/data/buyer_order_number").asText()))
+        .containsExactly(
+            scene.fill("sale $siteBooking SHOP-$n"),
+            scene.fill("sale " + exchanged + " SHOP-$n"),
+            scene.fill("site_refund_due $siteBooking SHOP-$n"),
+            "buyer_erased " + buyer + " ");
   }
 
   @Test

@@ -14,7 +14,7 @@ public final class BookingRows {
       Cells.columns(
           "number event created buyer email state tickets seats currency total refunded"
               + " refund_pending booking purchase standing purchase_value purchase_paid"
-              + " purchase_paid_back purchase_to_pay purchase_owed");
+              + " purchase_paid_back purchase_to_pay purchase_owed buyer_order_number");
 
   private BookingRows() {}
 
@@ -42,7 +42,8 @@ public final class BookingRows {
         balance.getPaid(),
         balance.getPaidBack(),
         balance.getToPay(),
-        balance.getOwed());
+        balance.getOwed(),
+        balance.getBuyerOrderNumber());
   }
 
   /** A cancelled booking still lists its seats. */

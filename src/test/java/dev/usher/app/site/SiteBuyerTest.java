@@ -96,12 +96,11 @@ class SiteBuyerTest {
 
   @Test
   void aWaitingRoomHasOneEntryForTheBuyer() {
-    var entry = scene.call("siteBuyer", "EnterRoom", "name: '$room'");
+    var entry = scene.field("siteBuyer", "EnterRoom pseudonym", "name: '$room'");
 
     scene.put("$siteToken", session("site", SAME_USER).getToken());
 
-    assertThat(scene.call("siteBuyer", "EnterRoom", "name: '$room'").toByteString())
-        .isEqualTo(entry.toByteString());
+    assertThat(scene.field("siteBuyer", "EnterRoom pseudonym", "name: '$room'")).isEqualTo(entry);
     assertThat(scene.reason("siteBuyer", "CreateHold", "parent: '$event' hold { $seats }"))
         .isNotEmpty();
   }

@@ -77,7 +77,7 @@ class SiteSaleTest {
   void aSecondPaymentOfAHoldIsRefusedForGood() {
     book("$sitePayment");
 
-    assertFinal("HOLD_BOOKED", payment("other", "units: 25"));
+    assertFinal("HOLD_EXPIRED", payment("other", "units: 25"));
   }
 
   @Test
@@ -166,10 +166,13 @@ class SiteSaleTest {
             "ORGANIZER",
             "CancelEvent",
             "name: '$event' reason: 'Storm' validate_only: true");
-    scene.call("ORGANIZER", "CancelEvent", "name: '$event' reason: 'Storm'");
+    // Each entry takes a step of the cancellation.
+    for (int i = 0; i < 2; i++) {
+      scene.call("ORGANIZER", "CancelEvent", "name: '$event' reason: 'Storm'");
+    }
 
     assertThat(cancelled.getDestinations().getSites()).isEqualTo(cents(2500));
-    assertThat(edge.awaitValue(() -> refunds("site"), all -> !all.isEmpty()))
+    assertThat(refunds("site"))
         .extracting(SiteRefund::getAmount)
         .containsExactly(cents(2500));
   }
@@ -179,7 +182,7 @@ class SiteSaleTest {
     var exchanged =
         scene.field(
             "clerk",
-            "ExchangeTickets booking.name",
+            "ExchangeTickets new_booking.name",
             "name: '$siteBooking' new_event: '$otherEvent' request_id: 'x'"
                 + " choice { best_available { count: 2 } }");
 
@@ -218,7 +221,7 @@ class SiteSaleTest {
     var exchanged =
         scene.field(
             "clerk",
-            "ExchangeTickets booking.name",
+            "ExchangeTickets new_booking.name",
             "name: '$siteBooking' new_event: '$otherEvent' request_id: 'x'"
                 + " choice { best_available { count: 1 } }");
     outbox.send();

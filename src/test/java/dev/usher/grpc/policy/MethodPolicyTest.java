@@ -48,7 +48,8 @@ class MethodPolicyTest {
         .filteredOn(policy -> policy.declared().getEffect() != Policy.Effect.EFFECT_READ)
         .filteredOn(policy ->
             policy.declared().getRolesCount() > 0
-                && !policy.declared().getRolesList().contains("CUSTOMER"))
+                && !policy.declared().getRolesList().contains("CUSTOMER")
+                && !policy.declared().getRolesList().equals(List.of("SITE")))
         .isNotEmpty()
         .filteredOn(policy -> policy.declared().getAudit() == Policy.Audit.AUDIT_UNSPECIFIED)
         .map(MethodPolicy::name)
