@@ -21,6 +21,7 @@ import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.GiftRecord;
 import dev.usher.seats.proto.RedirectTickets;
 import dev.usher.seats.proto.SeatCommand;
+import dev.usher.seats.purchase.PurchaseReader;
 import dev.usher.ticket.BookingName;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,10 +36,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Gives tickets and vouchers new codes after their mail has moved, and mails each purchase again.
- * The call that has moved the mail does this itself. If that call breaks off, the leader of the
- * system group goes on. A code is replaced once for each version of its purchase's link, so every
- * step can be repeated.
+ * Gives tickets and vouchers new codes after their mail has moved, and mails each night again. The
+ * call that has moved the mail does this itself. If that call breaks off, the leader of the system
+ * group goes on. A code is replaced once for each version of its purchase's link, so every step can
+ * be repeated.
  *
  * @param timeout of one step
  */
@@ -138,7 +139,17 @@ public record CodeReplacement(AccountDirectoryClient directory, SeatGroups seats
           var moved = covered.stream().filter(each -> !done.contains(each.ref())).toList();
           var stuck =
               covered.stream().filter(each -> keepsOldCode(user, each)).map(Purchase::ref).toList();
-          return withVouchers(moved).thenCompose(ids -> replace(user, codes, moved, ids, stuck));
+          var coming =
+              moved.stream()
+                  .filter(each -> each.hasValidTickets() && each.isComing())
+                  .map(Purchase::booking)
+                  .filter(booking -> booking.getUserId().equals(user.userId()))
+                  .toList();
+          return PurchaseReader.read(coming, seats, timeout)
+              .thenApply(purchases -> new NightMails(user, coming, purchases::of))
+              .thenCompose(nights ->
+                  withVouchers(moved)
+                      .thenCompose(ids -> replace(user, codes, moved, ids, nights, stuck)));
         });
   }
 
@@ -214,11 +225,13 @@ public record CodeReplacement(AccountDirectoryClient directory, SeatGroups seats
       OldCodes codes,
       List<Purchase> moved,
       Set<String> voucherIds,
+      NightMails nights,
       List<BookingRef> withOldCodes) {
     var staffId = codes.getStaffUserId();
     var refs = moved.stream().map(Purchase::ref).collect(Collectors.toSet());
     var steps = new ArrayList<Supplier<CompletionStage<Boolean>>>();
     var toMail = new LinkedHashSet<BookingRef>();
+    var withNight = new HashSet<BookingRef>();
     var mailed = new HashSet<BookingRef>();
     for (var each : moved) {
       var booking = each.booking();
@@ -239,18 +252,23 @@ public record CodeReplacement(AccountDirectoryClient directory, SeatGroups seats
         steps.add(() -> propose("", tickets.clone().setWithOrder(true)));
       }
       if ((each.hasValidTickets() && each.isComing()) || !vouchers.isEmpty()) {
-        var order = Orders.ref(booking.getOrderId());
-        if (Orders.isPart(booking) && refs.contains(order)) {
-          toMail.add(order);
-        } else if (!vouchers.isEmpty() || !isMailed(booking, tickets.getAddressVersion())) {
-          toMail.add(each.ref());
+        boolean hasOwnMail = Orders.isPart(booking) && refs.contains(orderOf(booking));
+        var first = hasOwnMail ? booking : nights.firstOf(booking);
+        boolean isInOrder = Orders.isPart(first) && refs.contains(orderOf(first));
+        if (isInOrder || !vouchers.isEmpty() || !isMailed(booking, tickets.getAddressVersion())) {
+          var carrier = isInOrder ? orderOf(first) : BookingRefs.of(first);
+          toMail.add(carrier);
+          if (!first.equals(booking)) {
+            withNight.add(carrier);
+          }
         }
         mailed.add(each.ref());
       }
     }
     for (var ref : toMail) {
       var key = "NewCodes/" + codes.getRevision() + "/" + BookingRefs.name(ref);
-      steps.add(() -> propose(key, ofTickets(user, ref, staffId)));
+      steps.add(
+          () -> propose(key, ofTickets(user, ref, staffId).setWholeNight(withNight.contains(ref))));
     }
     mailed.addAll(toMail);
     steps.add(() -> forget(codes));
@@ -260,6 +278,10 @@ public record CodeReplacement(AccountDirectoryClient directory, SeatGroups seats
           all.thenCompose(isDone -> isDone ? step.get() : CompletableFuture.completedStage(false));
     }
     return all.thenApply(isComplete -> new Result(isComplete, mailed, withOldCodes));
+  }
+
+  private static BookingRef orderOf(BookingRecord part) {
+    return Orders.ref(part.getOrderId());
   }
 
   /**
