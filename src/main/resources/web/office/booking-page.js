@@ -115,7 +115,7 @@ function Booking({ shown, reload }) {
     offers(booking, 'ACTION_MOVE') && [b.moveTitle, open(MoveDialog)],
     offers(booking, 'ACTION_CORRECT_KIND') && [counterWords.correctKind, open(KindDialog)],
     offers(booking, 'ACTION_REISSUE') && [b.reissue, open(ReissueDialog)],
-    buyer.replaceable && !isReserved && hasRole('BOX_OFFICE') && [c.replace, open(PayerDialog)],
+    buyer.replaceable && hasRole('BOX_OFFICE') && [c.replace, open(PayerDialog)],
   ];
   const money = [
     !booking.balance?.invoiced && bookings.some(({ receipts }) => receipts) && [buyerWords.title, open(InvoiceDialog)],

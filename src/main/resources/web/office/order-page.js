@@ -9,7 +9,7 @@ import { html, useEffect } from '../shared/preact.js';
 import { seatRanges } from '../shared/seat-ranges.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { isFree } from '../shared/words.js';
-import { api } from '../staff/api.js';
+import { api, hasRole } from '../staff/api.js';
 import { inArea, isAtCounter } from '../staff/area.js';
 import { Confirm, useDialogs } from '../staff/dialog.js';
 import { Badge, Card, Facts, Loaded, PageHeader } from '../staff/layout.js';
@@ -21,11 +21,13 @@ import { History } from './booking-history.js';
 import { BookingBadge } from './booking-parts.js';
 import { b } from './booking-words.js';
 import { BuyerCard } from './buyer-card.js';
+import { c } from './customer-words.js';
 import { FailedRefund } from './failed-refunds.js';
 import { t as invoiceWords } from './invoice-words.js';
 import { LowerDialog, leftOf, RefundQuestion } from './order-credits.js';
 import { ORDERS, OrderBadge, VoucherRefunds } from './order-parts.js';
 import { o } from './order-words.js';
+import { PayerDialog } from './payer-dialog.js';
 import { PurchaseMembers } from './purchase-members.js';
 import { REPORTS } from './report-parts.js';
 import { methodName } from './report-words.js';
@@ -76,6 +78,7 @@ function Order({ shown, reload }) {
   const canSend = offers(order, 'ACTION_RESEND') && (buyer?.guest || buyer?.email);
   const more = [
     canSend && [b.resend, open(ResendDialog, { booking: { name: order.name, scope: { wholeNight: true } } })],
+    buyer?.replaceable && hasRole('BOX_OFFICE') && [c.replace, open(PayerDialog)],
     offers(order, 'ACTION_CANCEL') && [o.cancel, open(CancelDialog)],
   ];
   /** Leads to the only tickets that allow an action, or asks which. @param {keyof typeof PATHS} action */

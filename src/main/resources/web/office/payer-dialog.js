@@ -1,4 +1,4 @@
-/** Gives a purchase another customer, if its buyer was named after the sale. */
+/** Gives a purchase another customer, if staff have named its buyer. */
 
 import { describeRecord } from '../shared/mail-record.js';
 import { ownWords } from '../shared/own-words.js';
@@ -21,6 +21,8 @@ import { c } from './customer-words.js';
 
 const t = ownWords({
   en: {
+    ofReservation:
+      'For a reservation that has the wrong name. Those that were made with it follow. Its links end, and the new customer is mailed it.',
     passedOn: ['These tickets were sent on, and keep their codes.', 'After the change, open each and take it back.'],
     bookings: [
       'These exchanged tickets stay with the wrong person, who may have paid a part.',
@@ -32,6 +34,8 @@ const t = ownWords({
     done: 'Done',
   },
   de: {
+    ofReservation:
+      'Für eine Reservierung mit dem falschen Namen. Gemeinsam angelegte folgen. Ihre Links enden, und die neue Person erhält sie per E-Mail.',
     passedOn: [
       'Diese Karten wurden weitergegeben und behalten ihre Codes.',
       'Öffnen Sie sie nach der Änderung einzeln, und holen Sie sie zurück.',
@@ -51,7 +55,10 @@ const t = ownWords({
 const update = (request) => api('order.CounterOrderService', 'UpdatePurchase', request);
 
 /** @param {DialogProps} props */
-export function PayerDialog({ booking: { name }, buyer: { email } = {}, onDone, onClose }) {
+export function PayerDialog({ booking: { name, state }, buyer = {}, onDone, onClose }) {
+  const isReserved = state === 'STATE_RESERVED';
+  // A reservation has no codes yet.
+  const email = isReserved ? undefined : buyer.email;
   const [customer, setCustomer] = useState(/** @type {CustomerRecordJson | undefined} */ (undefined));
   // The server decides unless staff were asked.
   const [replaceCodes, setReplaceCodes] = useState(email ? true : undefined);
@@ -77,7 +84,7 @@ export function PayerDialog({ booking: { name }, buyer: { email } = {}, onDone, 
       <//>`;
   }
   return html`
-    <${Confirm} title=${c.replace} text=${c.replaceText} label=${c.replace} disabled=${!preview.value}
+    <${Confirm} title=${c.replace} text=${isReserved ? t.ofReservation : c.replaceText} label=${c.replace} disabled=${!preview.value}
       action=${action} onClose=${() => isListed || onClose()}>
       <${CustomerField} value=${customer} onChange=${setCustomer} required />
       ${email && html`<${CheckField} label=${c.newCodes} hint=${c.newCodesHint(email)} value=${replaceCodes} onChange=${setReplaceCodes} />`}

@@ -108,6 +108,14 @@ public final class ResourceIds {
     return "u" + digest("recipient", userId, bookingId, requestId);
   }
 
+  /**
+   * Returns the id of the user who stands in for a purchase's customer, once staff have replaced
+   * the one that it was sold to.
+   */
+  public static String standInId(String purchase) {
+    return "u" + digest("stand-in", purchase);
+  }
+
   private static String digest(String... parts) {
     try {
       var sha256 = MessageDigest.getInstance("SHA-256");

@@ -768,6 +768,18 @@ class CounterIT {
     page.locator("dialog [name=displayName]").fill("Adriana");
     counter.confirm("Change the customer");
     page.locator("main").getByText("Adriana").first().waitFor();
+
+    var reserved =
+        clerk.make(
+            "ReserveTickets",
+            "parent: 'events/errors' choice { best_available { count: 1 } } customer { user: '%s' }"
+                .formatted(wrong));
+    page.navigate(fixture.site() + "/counter/" + reserved);
+    counter.more("Change the customer");
+    counter.button("New customer").click();
+    page.locator("dialog [name=displayName]").fill("Luciana");
+    counter.confirm("Change the customer");
+    page.locator("main").getByText("Luciana").first().waitFor();
   }
 
   private void payTheInvoiceAndReturnOneTicket(EndToEndFixture fixture, BrowserCounter counter) {

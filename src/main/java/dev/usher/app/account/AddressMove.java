@@ -151,20 +151,14 @@ public final class AddressMove {
   }
 
   /**
-   * Plans giving the user of a sale to nobody another customer. The codes are replaced by default,
-   * unless the former customer is known to have had no way to them.
+   * Plans giving a stand-in another customer.
+   *
+   * @param mayHaveCodes whether the former customer had a way to the codes, which are then replaced
+   *     by default
    */
   static AddressMove ofStandIn(
-      String userId, MailMove choice, boolean hasExchanged, CallContext call) {
-    boolean wasMailed =
-        call.readDirectory(view ->
-            view.user(userId)
-                .map(user ->
-                    !view.contactOf(userId).orElseThrow().email().isEmpty()
-                        || (user.isStandIn() && user.addresses().findAny().isPresent()))
-                .orElse(true));
-    return new AddressMove(userId, choice, true, call)
-        .replacingByDefault(wasMailed || hasExchanged);
+      String userId, MailMove choice, boolean mayHaveCodes, CallContext call) {
+    return new AddressMove(userId, choice, true, call).replacingByDefault(mayHaveCodes);
   }
 
   boolean replacesCodes() {

@@ -7,6 +7,7 @@ import dev.usher.api.auth.v1.MailMove;
 import dev.usher.api.booking.v1.NotTaken;
 import dev.usher.api.booking.v1.PurchaseBalance;
 import dev.usher.api.order.v1.UpdatePurchaseRequest;
+import dev.usher.app.account.NamedBuyer;
 import dev.usher.app.account.PurchaseHandover;
 import dev.usher.app.balance.BalanceMessages;
 import dev.usher.app.counter.NewInvoice;
@@ -19,10 +20,8 @@ import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.ResourceNames;
 import dev.usher.raft.Bytes;
-import dev.usher.seats.UserBookingsQuery;
 import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.booking.Invoices;
-import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.EditPurchase;
 import dev.usher.seats.proto.SeatCommand;
@@ -30,19 +29,15 @@ import dev.usher.seats.purchase.Purchase;
 import dev.usher.seats.purchase.PurchaseReader;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Predicate;
 
 /** Edits the due date and the order number of a purchase, and names its customer. */
 record PurchaseUpdate(InstantSource clock, Predicate<User> isUnproved) {
-  /** How many of a user's bookings in each group show what else that user has bought. */
-  private static final int BOOKINGS_READ = 200;
-
-  private static final Set<BookingRecord.State> REFUSED =
-      Set.of(BookingRecord.State.STATE_FENCED, BookingRecord.State.STATE_REJECTED);
+  private static final String NOT_REPLACEABLE =
+      "is only for a purchase whose buyer staff have named, and not for one that is paid online,"
+          + " imported, archived or a subscription";
 
   PurchaseBalance run(UpdatePurchaseRequest in, CallContext call) {
     var ids = ResourceNames.parseBookingOrOrder(in.getName(), "name", call.fields());
@@ -113,7 +108,7 @@ record PurchaseUpdate(InstantSource clock, Predicate<User> isUnproved) {
   private static Purchase read(BookingRef member, CallContext call) {
     return await(PurchaseReader.readNamed(List.of(member), call.seats(), call.timeout()))
         .find(member)
-        .filter(purchase -> !REFUSED.contains(purchase.first().getState()))
+        .filter(purchase -> !NamedBuyer.REFUSED.contains(purchase.first().getState()))
         .orElseThrow(() -> ApiErrors.notFound(BookingRefs.name(member)));
   }
 
@@ -128,15 +123,18 @@ record PurchaseUpdate(InstantSource clock, Predicate<User> isUnproved) {
     var customer = findCustomer(customerId, call);
     var buyerId = purchase.first().getUserId();
     var buyer = call.readDirectory(view -> view.customerOf(buyerId));
-    boolean isReplaceable = PurchaseHandover.isPossible(buyerId, call);
+    boolean isReplaceable = NamedBuyer.isReplaceable(purchase.first(), call);
+    boolean isNamed = buyer.map(User::userId).equals(Optional.of(customer.userId()));
     var notTaken = NotTaken.getDefaultInstance();
-    if (isReplaceable && (in.getReplaceCustomer() || buyer.isEmpty())) {
+    if (in.getReplaceCustomer()
+        ? isReplaceable
+        : buyer.isEmpty() && NamedBuyer.isPlaceholder(buyerId, call)) {
       var choice = MailMove.newBuilder();
       if (in.hasReplaceCodes()) {
         choice.setReplaceCodes(in.getReplaceCodes());
       }
       notTaken = handover(purchase, customer.userId(), call).run(choice.build());
-    } else if (!buyer.map(User::userId).equals(Optional.of(customer.userId()))) {
+    } else if (!isNamed) {
       if (!purchase.first().getCounter().getNoCustomer()
           || (buyer.isEmpty() ? wasErased(buyerId, call) : buyer.get().isCustomer())) {
         call.fields()
@@ -144,7 +142,7 @@ record PurchaseUpdate(InstantSource clock, Predicate<User> isUnproved) {
                 "customer",
                 isReplaceable
                     ? "replaces the present customer only with replace_customer"
-                    : "is only for a purchase that was sold to nobody");
+                    : NOT_REPLACEABLE);
       }
       call.check();
       var command = DirectoryCommand.newBuilder();
@@ -174,26 +172,21 @@ record PurchaseUpdate(InstantSource clock, Predicate<User> isUnproved) {
 
   private NotTaken preview(Purchase purchase, String customerId, CallContext call) {
     TillPayment.requireRole(Role.BOX_OFFICE, call);
-    if (!PurchaseHandover.isPossible(purchase.first().getUserId(), call)) {
-      call.fields().add("replace_customer", "is only for a buyer who was named after the sale");
+    if (!NamedBuyer.isReplaceable(purchase.first(), call)) {
+      call.fields().add("replace_customer", NOT_REPLACEABLE);
     }
     var nextId = customerId.isEmpty() ? "" : findCustomer(customerId, call).userId();
     return handover(purchase, nextId, call).preview();
   }
 
   private static PurchaseHandover handover(Purchase purchase, String customerId, CallContext call) {
-    var buyerId = purchase.first().getUserId();
-    var bookings = newestBookings(buyerId, call);
-    var purchases = await(PurchaseReader.read(bookings, call.seats(), call.timeout()));
-    if (bookings.stream()
-        .filter(each -> !REFUSED.contains(each.getState()))
-        .map(each -> BookingRefs.of(purchases.of(each).first()))
-        .anyMatch(first -> !first.equals(BookingRefs.of(purchase.first())))) {
+    var standInId = NamedBuyer.standInOf(purchase, call);
+    if (standInId.isEmpty()) {
       call.fields()
           .add("replace_customer", "is not for a buyer who has other purchases; merge that buyer");
     }
     call.check();
-    return new PurchaseHandover(purchase, customerId, call);
+    return new PurchaseHandover(purchase, standInId.orElseThrow(), customerId, call);
   }
 
   /**
@@ -201,13 +194,7 @@ record PurchaseUpdate(InstantSource clock, Predicate<User> isUnproved) {
    * tie the erased buyer's other purchases to a name again.
    */
   private static boolean wasErased(String userId, CallContext call) {
-    return newestBookings(userId, call).stream()
+    return NamedBuyer.newestBookings(userId, call).stream()
         .anyMatch(booking -> !booking.getCounter().getNoCustomer());
-  }
-
-  private static List<BookingRecord> newestBookings(String userId, CallContext call) {
-    return call.readAll(
-        view -> view.bookingsOf(UserBookingsQuery.newest(userId, BOOKINGS_READ)),
-        Comparator.comparing(BookingRecord::getBookingId));
   }
 }

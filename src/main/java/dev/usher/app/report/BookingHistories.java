@@ -12,7 +12,7 @@ import dev.usher.api.report.v1.GetBookingHistoryRequest;
 import dev.usher.api.report.v1.Person;
 import dev.usher.app.Contacts;
 import dev.usher.app.MoneyCodec;
-import dev.usher.app.account.PurchaseHandover;
+import dev.usher.app.account.NamedBuyer;
 import dev.usher.app.balance.BalanceMessages;
 import dev.usher.app.booking.BookingProtoMapper;
 import dev.usher.app.booking.Nights;
@@ -37,7 +37,6 @@ import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.LedgerRecord.Type;
 import dev.usher.seats.proto.MailCursor;
 import dev.usher.seats.proto.RefundRecord;
-import dev.usher.seats.purchase.Purchase;
 import dev.usher.seats.purchase.PurchaseReader;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -73,13 +72,11 @@ final class BookingHistories {
 
   /** The first member of a purchase says whether its customer can be replaced. */
   private static Person withReplaceable(Person buyer, BookingRecord member, CallContext call) {
-    if (buyer.getUser().isEmpty() || !(buyer.getErased() || Purchase.isLinked(member))) {
+    if (buyer.getUser().isEmpty()) {
       return buyer;
     }
     var first = await(PurchaseReader.read(member, call.seats(), call.timeout())).first();
-    return buyer.toBuilder()
-        .setReplaceable(PurchaseHandover.isPossible(first.getUserId(), call))
-        .build();
+    return buyer.toBuilder().setReplaceable(NamedBuyer.isReplaceable(first, call)).build();
   }
 
   BookingHistory history(GetBookingHistoryRequest in, CallContext call) {

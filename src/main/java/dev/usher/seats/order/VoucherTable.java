@@ -322,6 +322,9 @@ final class VoucherTable {
     if (command.hasPayout()) {
       return payOut(index, timeMs, status, command.getPayout(), command.getStaffUserId());
     }
+    if (!command.getBuyerId().isEmpty()) {
+      return changeBuyer(status.record(), command.getBuyerId());
+    }
     var refusal =
         command.getVoided() && status.reservedMinor() > 0
             ? Optional.of(status.spent())
@@ -350,6 +353,17 @@ final class VoucherTable {
     if (command.getVoided() && version.has(ClusterFeature.CODE_VERSIONS)) {
       rows.put(voucher.setVoided(true).setLinksEnded(command.getLinksEnded()).build());
     }
+    return SeatResults.done();
+  }
+
+  /** The version was that of the former buyer's address, and would prevent a new code. */
+  private SeatResult changeBuyer(VoucherRecord voucher, String buyerId) {
+    var malformed = SeatCommandChecks.ids("buyer_id", buyerId);
+    if (malformed.isPresent()) {
+      return SeatResults.refused(malformed.get());
+    }
+    var ownerId = voucher.getOwnerId().isEmpty() ? "" : buyerId;
+    rows.put(voucher.toBuilder().setOwnerId(ownerId).clearAddressVersion().build());
     return SeatResults.done();
   }
 

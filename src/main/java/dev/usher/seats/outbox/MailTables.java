@@ -294,9 +294,11 @@ public final class MailTables implements MailView {
    * failures.
    */
   private Optional<Refusal> queue(long index, long timeMs, QueueTickets command) {
+    var ofSeats =
+        command.getReservation() ? MailJob.Kind.KIND_RESERVATION : MailJob.Kind.KIND_TICKETS;
     var job =
         MailJob.newBuilder()
-            .setKind(command.getInvoice() ? MailJob.Kind.KIND_INVOICE : MailJob.Kind.KIND_TICKETS)
+            .setKind(command.getInvoice() ? MailJob.Kind.KIND_INVOICE : ofSeats)
             .setRevision(index)
             .setEventId(command.getEventId())
             .setBookingId(command.getBookingId())

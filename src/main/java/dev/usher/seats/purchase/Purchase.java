@@ -85,7 +85,8 @@ public final class Purchase {
         || member.getCounter().getAdditionsCount() > 0;
   }
 
-  static Optional<BookingRef> parentOf(BookingRecord member) {
+  /** Names the member that has paid for this one, or to which it was added. */
+  public static Optional<BookingRef> parentOf(BookingRecord member) {
     return hasPayer(member) ? Optional.of(Exchanges.payer(member)) : Additions.addedTo(member);
   }
 

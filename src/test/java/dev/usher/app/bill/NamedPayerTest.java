@@ -155,18 +155,20 @@ class NamedPayerTest {
   }
 
   @Test
-  void aCustomerOrAGuestWithAnotherPurchaseIsNotReplaced() {
+  void aGuestWithAnotherPurchaseKeepsThatOne() {
     save("$otto", "display_name: 'Otto'");
     var sale =
         "parent: '$event' choice { best_available { count: 1 } } $cash customer { %s } request_id:"
             + " '%s'";
-    house.keep("$sale", "SellTickets name", sale.formatted("user: '$customer'", "a"));
-    assertThat(buyer().getReplaceable()).isFalse();
-    assertThat(scene.reason("clerk", "UpdatePurchase", REPLACE)).isEqualTo("FIELD_INVALID");
+    house.keep("$other", "SellTickets name", sale.formatted("display_name: 'Smith'", "b"));
+    var smith = scene.field("clerk", "GetBooking user", "name: '$other'");
+    house.keep("$sale", "SellTickets name", sale.formatted("user: '" + smith + "'", "c"));
 
-    house.keep("$sale", "SellTickets name", sale.formatted("display_name: 'Smith'", "b"));
-    scene.call("clerk", "SellTickets", sale.formatted("user: '" + buyer().getUser() + "'", "c"));
-    assertThat(scene.reason("clerk", "UpdatePurchase", REPLACE)).isEqualTo("FIELD_INVALID");
+    scene.call("clerk", "UpdatePurchase", REPLACE);
+
+    assertThat(buyer().getDisplayName()).isEqualTo("Otto");
+    assertThat(scene.field("clerk", "GetBookingHistory buyer.display_name", "name: '$other'"))
+        .isEqualTo("Smith");
   }
 
   @ParameterizedTest

@@ -18,6 +18,7 @@ import dev.usher.app.testing.ApiScene;
 import dev.usher.app.testing.Interruption;
 import dev.usher.app.testing.PurchaseScene;
 import dev.usher.app.testing.StaffScene;
+import dev.usher.mail.TestInbox;
 import dev.usher.mail.outbox.TestOutbox;
 import dev.usher.replica.ClusterVersion;
 import java.util.List;
@@ -30,8 +31,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The $sale of two tickets was made to nobody. Staff name Anna, the owner, by mistake, and later
- * $bert. A ticket costs 12.50.
+ * The $sale of two tickets is $bert's. Staff name Anna, the owner, by mistake: after a sale to
+ * nobody, or from the start. A ticket costs 12.50.
  */
 class WrongPayerTest {
   private static final String REPLACE = "name: '%s' customer: '$bert' replace_customer: true";
@@ -41,7 +42,7 @@ class WrongPayerTest {
   @AutoClose private StaffScene house = new StaffScene();
   private ApiScene scene = house.things;
 
-  private void nameAnna() {
+  private void saveBoth() {
     scene.get("$confirmed");
     keep("$anna", "clerk", "SaveCustomer name", "customer { name: '$user' display_name: 'Anna' }");
     keep(
@@ -49,6 +50,27 @@ class WrongPayerTest {
         "clerk",
         "SaveCustomer name",
         "customer { display_name: 'Bert' email: 'bert-$n@example.org' }");
+  }
+
+  private void sellToAnna() {
+    saveBoth();
+    keep(
+        "$sale",
+        "clerk",
+        "SellTickets name",
+        "parent: '$event' choice { $seats } customer { user: '$anna' } $cash request_id: 's$n'");
+  }
+
+  private void giveToAnna(boolean isFromTheStart) {
+    if (isFromTheStart) {
+      sellToAnna();
+    } else {
+      nameAnna();
+    }
+  }
+
+  private void nameAnna() {
+    saveBoth();
     keep(
         "$sale",
         "clerk",
@@ -127,10 +149,11 @@ class WrongPayerTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"$sale", "$order", "$new"})
-  void whatWasExchangedFollowsWithItsCreditWhicheverMemberIsNamed(String member) {
+  @CsvSource({"$sale, false", "$order, false", "$new, false", "$sale, true", "$new, true"})
+  void whatWasExchangedFollowsWithItsCreditWhicheverMemberIsNamed(
+      String member, boolean isFromTheStart) {
     var outbox = new TestOutbox(house.edge);
-    nameAnna();
+    giveToAnna(isFromTheStart);
     exchange("exchange: '$sale'", 1);
     exchange("exchange: '$new'", 1);
     var code = code("$new");
@@ -220,9 +243,10 @@ class WrongPayerTest {
     assertThat(bookings(preview.getPassedOnList())).containsExactly(scene.get("$new"));
   }
 
-  @Test
-  void ticketsWithHerOwnMoneyAreListedAndTheirReturnPaysEachPayer() {
-    nameAnna();
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void ticketsWithHerOwnMoneyAreListedAndTheirReturnPaysEachPayer(boolean isFromTheStart) {
+    giveToAnna(isFromTheStart);
     exchange("exchange: '$sale'", 3);
 
     assertThat(bookings(replace("$sale").getBookingsList())).containsExactly(scene.get("$new"));
@@ -236,10 +260,10 @@ class WrongPayerTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"2, true", "3, true", "3, false"})
-  void aReturnAsCreditGivesHerOnlyHerOwnMoney(int count, boolean isBefore) {
+  @CsvSource({"2, true, false", "3, true, false", "3, false, false", "3, true, true"})
+  void aReturnAsCreditGivesHerOnlyHerOwnMoney(int count, boolean isBefore, boolean isFromTheStart) {
     var outbox = new TestOutbox(house.edge);
-    nameAnna();
+    giveToAnna(isFromTheStart);
     exchange("exchange: '$sale'", count);
     if (isBefore) {
       returnAsCredit();
@@ -331,14 +355,165 @@ class WrongPayerTest {
     }
   }
 
-  @Test
-  void anErasedBuyersOwnPurchaseGetsNoCustomer() {
-    nameAnna();
-    scene.call("OPERATOR", "EraseUser", "name: '%s'".formatted(buyer("$guestsBooking").getUser()));
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void whatSheHasBoughtOnlineStaysHers(boolean isErased) {
+    saveBoth();
+    var own = List.of(scene.get("$booking"), scene.get("$order"));
+    if (isErased) {
+      scene.call("owner", "EraseUser", "name: 'users/me' password: '$password'");
+    }
 
-    assertThat(buyer("$guestsBooking").getReplaceable()).isFalse();
-    assertThat(scene.reason("clerk", "UpdatePurchase", REPLACE.formatted("$guestsBooking")))
+    for (var name : own) {
+      assertThat(buyer(name).getReplaceable()).isFalse();
+      assertThat(scene.reason("clerk", "UpdatePurchase", REPLACE.formatted(name)))
+          .isEqualTo("FIELD_INVALID");
+    }
+  }
+
+  @Test
+  void aSubscriptionAndAReservationThatWasPaidOnlineKeepTheirBuyer() {
+    saveBoth();
+    scene.call(
+        "owner", "CreateOrder", "items { reservations: '$ownReservation' } request_id: 'p'" + VISA);
+    var other = new ApiScene(house.edge).put("$elsewhere", scene.get("$event"));
+    var dates =
+        "items { holds: '$seriesHold' } customer { user: '%s' } ".formatted(scene.get("$anna"));
+    scene.put(
+        "$subscription",
+        other.field(
+            "clerk",
+            "ReserveOrder reservations.booking.name",
+            dates + "pay_by_time { $soon } request_id: 's'"));
+
+    for (var name : List.of("$ownReservation", "$subscription")) {
+      assertThat(scene.reason("clerk", "UpdatePurchase", REPLACE.formatted(name)))
+          .isEqualTo("FIELD_INVALID");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aSaleThatHadHerNameFromTheStartGoesWithItsAddedTicketsInOneMail(boolean replacesCodes) {
+    var outbox = new TestOutbox(house.edge);
+    sellToAnna();
+    keep(
+        "$more",
+        "clerk",
+        "ExchangeTickets new_booking.name",
+        "name: '$sale' new_event: '$event' add: true $choice $cash request_id: 'add'");
+    var hers = scene.get("$secondBooking");
+    var herLink = scene.field("owner", "GetBooking link", "name: '" + hers + "'");
+    var link = scene.field("owner", "GetBooking link", "name: '$sale'");
+    var codes = List.of(code("$sale"), code("$more"));
+    var herCode = code(hers);
+    outbox.send();
+    int herMails = house.edge.inbox.to(scene.get("$email")).size();
+
+    update(REPLACE.formatted("$more") + " replace_codes: " + replacesCodes);
+
+    assertThat(annasBookings()).map(Booking::getName).containsExactly(hers);
+    assertThat(code(hers)).isEqualTo(herCode);
+    assertThat(scene.reasonByLink(herLink, "GetBooking", "name: '" + hers + "'")).isEmpty();
+    assertThat(scene.reasonByLink(link, "GetBooking", "name: '$sale'"))
+        .isEqualTo("RESOURCE_NOT_FOUND");
+    assertThat(List.of(code("$sale"), code("$more")))
+        .allMatch(code -> codes.contains(code) != replacesCodes);
+    assertThat(mailedToBert(outbox)).contains("Seat 1", "Seat 2", "Seat 5");
+    assertThat(house.edge.inbox.to(scene.fill("bert-$n@example.org"))).hasSize(1);
+    assertThat(house.edge.inbox.to(scene.get("$email"))).hasSize(herMails);
+  }
+
+  @Test
+  void aSaleCanGoBackToHerAndStaysAsItIsIfSheIsNamedAgain() {
+    sellToAnna();
+    var toAnna = "name: '$sale' customer: '$anna' replace_customer: true";
+    var code = code("$sale");
+
+    update(toAnna);
+    assertThat(code("$sale")).isEqualTo(code);
+    assertThat(scene.reason("clerk", "UpdatePurchase", "name: '$sale' customer: '$bert'"))
         .isEqualTo("FIELD_INVALID");
+    replace("$sale");
+    update(toAnna);
+
+    assertThat(annasBookings()).map(Booking::getName).containsExactly(scene.get("$sale"));
+  }
+
+  @Test
+  void anOrderOfTheCounterGoesWithItsGiftsThoughHerAddressHasMovedBefore() {
+    var outbox = new TestOutbox(house.edge);
+    saveBoth();
+    var order =
+        scene.call(
+            Order.class,
+            "clerk",
+            "SellOrder",
+            "items { holds: '$counterHold' gifts { $euros } } customer { user: '$anna' } $cash"
+                + " request_id: 'o' # $giftLimit");
+    moveWithNewCodes();
+    var gift =
+        scene.field("owner", "GetOrder gifts.voucher.code", "name: '" + order.getName() + "'");
+    outbox.send();
+
+    replace(order.getName());
+
+    assertThat(annasBookings()).isEmpty();
+    assertThat(scene.reason("anonymous", "CheckVoucher", "code: '" + gift + "'")).isNotEmpty();
+    assertThat(mailedToBert(outbox)).contains("Seat 5").containsPattern(CODE);
+  }
+
+  @Test
+  void reservationsThatWereMadeTogetherGoTogetherAndCanBePaidByTheirNewLink() {
+    var outbox = new TestOutbox(house.edge);
+    saveBoth();
+    keep(
+        "$far",
+        "clerk",
+        "HoldSeats name",
+        "parent: '$otherEvent' choice { best_available { count: 1 } }");
+    keep(
+        "$sale",
+        "clerk",
+        "ReserveOrder reservations.booking.name",
+        "items { holds: ['$counterHold', '$far'] } customer { user: '$anna' } pay_by_time { $soon }"
+            + " request_id: 'k'");
+    scene.call("clerk", "UpdateReservation", "name: '$sale' note: 'Aisle' request_id: 'n'");
+    var herLink = scene.field("owner", "GetBooking counter.bill_link", "name: '$sale'");
+    outbox.send();
+
+    replace("$sale");
+
+    assertThat(annasBookings()).isEmpty();
+    assertThat(scene.reasonByLink(herLink, "GetBill", "name: '$sale/bill'"))
+        .isEqualTo("RESOURCE_NOT_FOUND");
+    assertThat(scene.call("clerk", "ExportCustomer", "name: '$anna'").toString())
+        .doesNotContain("Aisle");
+    assertThat(scene.field("clerk", "GetBookingHistory note", "name: '$sale'")).isEqualTo("Aisle");
+    var mail = mailedToBert(outbox);
+    assertThat(mail).contains("25.00");
+    var link = TestInbox.links(mail).stream().filter(each -> each.contains("/pay/")).findFirst();
+    var bill = link.orElseThrow().replaceFirst(".*/pay/(.*)/(.*)#.*", "events/$1/bookings/$2/bill");
+    assertThat(scene.reasonByLink(link.get(), "GetBill", "name: '" + bill + "'")).isEmpty();
+    scene.call(
+        "clerk",
+        "Settle",
+        "name: '$sale' expected_balance { $ticketPrice } $cash request_id: 'paid'");
+    assertThat(buyer("$sale").getDisplayName()).isEqualTo("Bert");
+  }
+
+  @Test
+  void herErasureDoesNotMakeASaleInHerNameFinalAndNamesNothingElse() {
+    sellToAnna();
+    scene.get("$ownSale");
+    var code = code("$sale");
+    scene.call("owner", "EraseUser", "name: 'users/me' password: '$password'");
+
+    replace("$sale");
+
+    assertThat(buyer("$sale").getDisplayName()).isEqualTo("Bert");
+    assertThat(code("$sale")).isNotEqualTo(code);
+    assertThat(buyer("$ownSale").getErased()).isTrue();
   }
 
   @Test
@@ -354,12 +529,13 @@ class WrongPayerTest {
     assertThat(code("$sale")).isNotEqualTo(code);
   }
 
-  @Test
-  void anExchangeIsTakenOnlyAfterTheUpgrade() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anExchangeIsTakenOnlyAfterTheUpgrade(boolean isFromTheStart) {
     house.close();
     house = new StaffScene(ClusterVersion.V11);
     scene = house.things;
-    nameAnna();
+    giveToAnna(isFromTheStart);
     exchange("exchange: '$sale'", 2);
     assertThat(scene.reason("clerk", "UpdatePurchase", REPLACE.formatted("$sale")))
         .isEqualTo("NOT_READY");
@@ -371,12 +547,13 @@ class WrongPayerTest {
     assertThat(annasBookings()).isEmpty();
   }
 
-  @Test
-  void aChangeThatBreaksOffIsFinishedByItsRepetition() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aChangeThatBreaksOffIsFinishedByItsRepetition(boolean isFromTheStart) {
     var shift = scene.get("$shift");
     Interruption.atEachStep(at -> {
       scene = new ApiScene(house.edge).put("$shift", shift);
-      nameAnna();
+      giveToAnna(isFromTheStart);
       exchange("exchange: '$sale'", 1);
       var code = code("$new");
       var credit = scene.field("owner", "ListCredit vouchers.code", "");
