@@ -9,6 +9,7 @@ import dev.usher.cli.command.ApiCommand;
 import dev.usher.cli.command.CliException;
 import dev.usher.cli.command.NameResolver;
 import dev.usher.cli.command.RequestIdOption;
+import dev.usher.cli.command.SeatLookup;
 import dev.usher.cli.event.EventClock;
 import dev.usher.cli.term.Amounts;
 import dev.usher.cli.term.BalanceText;
@@ -35,6 +36,7 @@ import picocli.CommandLine.Parameters;
       "Examples:",
       "  usher settle BOOKING",
       "  usher settle BOOKING --cash",
+      "  usher settle RESERVATION --seats 'Stalls A 5-6' --cash",
       "  usher settle BOOKING --transfer --amount 135,00"
     })
 public final class SettleCommand extends ApiCommand {
@@ -43,6 +45,16 @@ public final class SettleCommand extends ApiCommand {
       paramLabel = "NAME",
       description = "Bookings or orders of one customer, each by its number, id or full name.")
   List<String> names = List.of();
+
+  @Option(
+      names = "--seats",
+      split = ",",
+      paramLabel = "SEAT",
+      description =
+          "The reserved seats that are collected; the others are released (default: all). With"
+              + " reservations of several events, give each seat by its full name.",
+      order = 0)
+  List<String> seats = List.of();
 
   @Mixin final CounterCommands.TenderOptions atTill = new CounterCommands.TenderOptions();
 
@@ -84,9 +96,15 @@ public final class SettleCommand extends ApiCommand {
         SettleRequest.newBuilder()
             .setName(all.getFirst())
             .addAllOtherNames(all.subList(1, all.size()))
+            .addAllSeats(new SeatLookup(client, all.getFirst()).seats(seats))
             .build();
     var method = CounterOrderServiceGrpc.getSettleMethod();
-    var before = client.call(method, named.toBuilder().setValidateOnly(true).build());
+    var preview = named.toBuilder().setValidateOnly(true);
+    if (!seats.isEmpty()) {
+      // By the request id, a repetition may name the seats of a reservation that it has sold.
+      preview.setRequestId(requestId.id());
+    }
+    var before = client.call(method, preview.build());
     if (ways == 0) {
       return print(before, () -> text(before, client));
     }

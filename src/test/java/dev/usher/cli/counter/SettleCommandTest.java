@@ -61,6 +61,20 @@ class SettleCommandTest {
   }
 
   @Test
+  void onlyTheNamedSeatsOfAReservationAreCollected() {
+    var both =
+        "parent: '$event' choice { $seats } customer { display_name: 'Erna' } request_id: 'r'";
+    things.put("$both", things.field("clerk", "ReserveTickets name", both));
+    var line = "settle $both --seats A2 --cash --request-id once";
+
+    assertThat(run("settle $both --seats A2")).contains("12.50").doesNotContain("25.00");
+    assertThat(run(line)).startsWith("Received 12.50");
+
+    assertThat(run(line)).startsWith("Nothing new was recorded.");
+    assertThat(run("tickets $both")).contains("A-2").doesNotContain("A-1");
+  }
+
+  @Test
   void aTicketIsAddedToAnInvoice() {
     assertThat(run("exchange $invoice --for $eventId --best 1 --add"))
         .startsWith("Added ")

@@ -481,6 +481,11 @@ public final class ModelBooking extends ModelPayer {
     tickets = told.stream().map(ModelTicket::new).toList();
   }
 
+  /** The sale of the reservation has released its other seats. */
+  public void collected(List<ModelTicket> sold) {
+    tickets = sold;
+  }
+
   /** The booking has paid this reservation by card. */
   public void replacedBy(ModelBooking next) {
     Expect.equal(next.terms(), terms(), "what %s has taken from %s", next.name, name);

@@ -180,6 +180,7 @@ public final class Season {
         new Errand(settlers::takeAJointPaymentBack, 5, 3, 2),
         new Errand(settlers::payWhatIsOwed, 1, 2, 2),
         new Errand(settlers::findALateTransfer, 3, 2, 1),
+        new Errand(settlers::sellTheCollectedSeats, 2, 2, 1),
         new Errand(settlers::findATransfer, 1, 1, 1),
         new Errand(clerks::reserve, 4, 3, 2),
         new Errand(orders::change, 2, 2, 1),

@@ -22,6 +22,7 @@ import dev.usher.house.model.ModelBooking;
 import dev.usher.house.model.ModelOrder;
 import dev.usher.house.model.ModelPayer;
 import dev.usher.house.model.ModelPurchase.Channel;
+import dev.usher.house.model.ModelTicket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -204,6 +205,42 @@ record Settlers(SimulatedHouse house, Clerks clerks, OrderClerks counter) {
     SettleResponse done = counter.finance().call(request);
     counter.enter(done.getOrder(), lapsed.mail().buyer(), choice, request);
     house.count(Reached.LAPSED_RESERVATION_IS_SETTLED);
+  }
+
+  /** Fewer people come than a caller has reserved for. */
+  void sellTheCollectedSeats() {
+    var visitor = counter.patrons().newVisitor();
+    var show = house.anyShow();
+    var purchase = house.model.begin(show, Channel.COUNTER, "", visitor.address());
+    var request =
+        ReserveTicketsRequest.newBuilder()
+            .setParent(show.name())
+            .setChoice(clerks.choose(show, 3))
+            .setCustomer(visitor.customer())
+            .setPayByTime(house.in(Duration.ofHours(2)));
+    var reservation = house.sold(purchase, counter.clerk().call(request));
+    reservation.reserved(Timestamps.toMillis(request.getPayByTime()));
+    try (var errand = reservation.take()) {
+      var collected = reservation.tickets().stream().skip(1).toList();
+      long amount = collected.stream().mapToLong(ModelTicket::value).sum();
+      if (amount == 0) {
+        return;
+      }
+      var sale =
+          SettleRequest.newBuilder()
+              .setName(reservation.name())
+              .addAllSeats(SimulatedHouse.seatNames(reservation, collected))
+              .setExpectedBalance(euros(amount))
+              .setReceived(euros(amount))
+              .setBankTransfer(PayOrderRequest.BankTransfer.getDefaultInstance());
+      SettleResponse done = counter.finance().call(sale);
+      reservation.collected(collected);
+      var choice = new ModelOrder.Choice();
+      choice.customer = reservation.user();
+      choice.reservations.add(reservation);
+      counter.enter(done.getOrder(), reservation.mail().buyer(), choice, sale);
+      house.count(Reached.SOME_RESERVED_SEATS_ARE_COLLECTED);
+    }
   }
 
   void payWhatIsOwed() {
