@@ -72,7 +72,8 @@ class CrashMatrixCoverageTest {
               "row26ARefundThatAnOldLeaderMadeButCouldNotRecordIsNotMadeAgain"),
           Row.in(27, ExchangeCrashMatrixTest.class, "row27ARepeatedCallMakesTheExchangeOnce"),
           Row.in(28, ExchangeCrashMatrixTest.class, "row28RecoveryEndsALockAsItsSaleHasEnded"),
-          Row.in(29, ExchangeCrashMatrixTest.class, "row29ValueIsHandedBackOnce"));
+          Row.in(29, ExchangeCrashMatrixTest.class, "row29ValueIsHandedBackOnce"),
+          Row.in(34, NightCrashMatrixTest.class, "row34AKillLeavesAnActOnANightWholeOrAbsent"));
 
   /**
    * Row 18 is about the log: {@code ReplicationTest.logTimeNeverDecreases}. Row 20 is about the
