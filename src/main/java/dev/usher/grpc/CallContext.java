@@ -77,6 +77,7 @@ public final class CallContext {
   private final Set<BookingRef> sale;
   private final Violations fields = new Violations();
   private String requestId = "";
+  private Predicate<BookingRecord> byAddress = _ -> false;
 
   private CallContext(
       @Nullable Backend backend,
@@ -176,6 +177,16 @@ public final class CallContext {
                 && each.apiKey().isEmpty()
                 && each.roles().equals(Set.of(Role.CUSTOMER)))
         .isPresent();
+  }
+
+  /** Notes which of its user's bookings the account opens that acts as that user in this call. */
+  public CallContext openingByAddress(Predicate<BookingRecord> isOpen) {
+    byAddress = isOpen;
+    return this;
+  }
+
+  public boolean opensByAddress(BookingRecord booking) {
+    return byAddress.test(booking);
   }
 
   /** Whether a sale link keeps the caller from this booking or order of the link's user. */

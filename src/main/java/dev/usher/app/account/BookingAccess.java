@@ -162,7 +162,9 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, 
         .filter(buyer ->
             buyer.lists(
                 isBill ? BookingRefs.of(booking) : PurchaseAddress.of(buyer.user(), booking)))
-        .map(buyer -> as(buyer.user(), call))
+        .map(buyer ->
+            as(buyer.user(), call)
+                .openingByAddress(other -> buyer.lists(PurchaseAddress.of(buyer.user(), other))))
         .orElse(call);
   }
 

@@ -366,7 +366,10 @@ public final class BookingRpcHandler {
     boolean hasAccount = booking.getUser().equals(caller) && !call.isGuest();
     booking = booking.toBuilder().setBuyerHasAccount(hasAccount).build();
     booking = TransferRpcHandler.withRecipients(booking, call);
-    if (in.getIncludeNight() && found.record().isPresent()) {
+    if ((!in.hasIncludeNight() || in.getIncludeNight())
+        && found.record().isPresent()
+        && call.readStale(
+            name.eventId(), view -> Night.mayHaveOthers(found.record().get(), view))) {
       booking = withNight(booking, Nights.read(found.record().get(), call), in, call);
     }
     return in.getIncludeEmail() ? AddressRpcHandler.withEmail(booking, call) : booking;
@@ -375,7 +378,7 @@ public final class BookingRpcHandler {
   private Booking withNight(Booking named, Night night, GetBookingRequest in, CallContext call) {
     var others =
         night.others().stream()
-            .map(other -> in.toBuilder().setName(BookingRefs.nameOf(other)).clearIncludeNight())
+            .map(other -> in.toBuilder().setName(BookingRefs.nameOf(other)).setIncludeNight(false))
             .map(request -> (Booking) BookingMessages.complete(get(request.build(), call), call))
             .toList();
     return others.isEmpty()

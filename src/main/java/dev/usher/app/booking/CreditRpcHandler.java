@@ -78,7 +78,7 @@ public final class CreditRpcHandler {
     var repeated = in.toBuilder().clearPayout().build();
     var parts = plan(name, seatIds, in.getWholeNight(), repeated, line -> true, call);
     parts.act().ifPresent(command::setAct);
-    Function<Part, SeatCommand> commandOf = part -> returnOf(command.clone(), part);
+    Function<Part, SeatCommand> commandOf = part -> returnOf(command.clone(), part, parts);
     if (in.getValidateOnly()) {
       return previewReturn(in, name, parts, command, call);
     }
@@ -156,8 +156,11 @@ public final class CreditRpcHandler {
             .isPresent();
   }
 
-  private static SeatCommand returnOf(ReturnTickets.Builder command, Part part) {
+  private static SeatCommand returnOf(ReturnTickets.Builder command, Part part, NightCall parts) {
     command.setBookingId(part.bookingId()).addAllSeatIds(part.seatIds());
+    if (!command.hasStaff()) {
+      command.addAllOtherSeatIds(parts.ticketsBeside(part));
+    }
     return SeatCommand.newBuilder().setReturnTickets(command).build();
   }
 
@@ -167,14 +170,15 @@ public final class CreditRpcHandler {
       NightCall parts,
       ReturnTickets.Builder command,
       CallContext call) {
-    var planned = previewAll(name, parts, part -> returnOf(command.clone(), part), call);
+    var planned = previewAll(name, parts, part -> returnOf(command.clone(), part, parts), call);
     var outcome = foreseen(parts, planned, in.getWholeNight(), call);
     var response = ReturnTicketsResponse.newBuilder();
     if (command.hasStaff() && !in.getAsCredit()) {
       payouts.payable(bookingsOf(planned), call).ifPresent(response::setPayable);
     }
     var asCredit =
-        previewAll(name, parts, part -> returnOf(command.clone().setAsCredit(true), part), call);
+        previewAll(
+            name, parts, part -> returnOf(command.clone().setAsCredit(true), part, parts), call);
     var after = purchaseAfter(asCredit, call);
     outcome
         .credit()
@@ -250,14 +254,13 @@ public final class CreditRpcHandler {
       Message request,
       Predicate<TicketLine> changes,
       CallContext call) {
-    return wholeNight
-        ? NightCall.plan(
-            name,
-            seatIds,
-            request,
-            night -> new NightCall.Rules(changes, parts -> unpaidFirst(parts, night.purchase())),
-            call)
-        : NightCall.alone(name, seatIds, call);
+    return NightCall.plan(
+        name,
+        seatIds,
+        wholeNight,
+        request,
+        night -> new NightCall.Rules(changes, parts -> unpaidFirst(parts, night.purchase())),
+        call);
   }
 
   /**

@@ -36,7 +36,7 @@ import java.util.stream.Collectors;
  * all parts. Their records in the ledger have the call's id, so a repeated call finds them, also if
  * they have taken bookings out of the night.
  *
- * <p>A call without {@code whole_night} has one part, for which nothing is read.
+ * <p>A call without {@code whole_night} has one part, unless it names a seat of another booking.
  */
 public final class NightCall {
   private static final int HASH_BYTES = 16;
@@ -87,24 +87,29 @@ public final class NightCall {
         : ResourceNames.parseSeats(names, eventId, field, call.fields());
   }
 
-  /** Returns a call that is only about the booking that it names. */
-  public static NightCall alone(EventResource name, List<String> seatIds, CallContext call) {
+  private static NightCall alone(EventResource name, List<String> seatIds, CallContext call) {
     var part = new Part(name.id(), seatIds, seatIds, List.of());
     return new NightCall(name, List.of(part), Optional.empty(), call);
   }
 
   /**
-   * Plans a call for a whole night, or finds the parts of the call that it repeats.
+   * Plans a call, or finds the parts of the call that it repeats.
    *
    * @param request all that a repetition must have in common with the first call
    */
   public static NightCall plan(
       EventResource name,
       List<String> seatIds,
+      boolean wholeNight,
       Message request,
       Function<Night, Rules> rules,
       CallContext call) {
-    var named = call.readBooking(BookingRefs.of(name.eventId(), name.id()));
+    if (!wholeNight && (seatIds.isEmpty() || !call.fields().isEmpty())) {
+      return alone(name, seatIds, call);
+    }
+    var named =
+        call.readBooking(BookingRefs.of(name.eventId(), name.id()))
+            .filter(booking -> wholeNight || Nights.mayBeElsewhere(seatIds, booking));
     if (named.isEmpty()) {
       return alone(name, seatIds, call);
     }
@@ -121,6 +126,9 @@ public final class NightCall {
                     .filter(record -> record.getAct().getId().equals(id))
                     .toList());
     if (records.isEmpty()) {
+      if (!wholeNight && seatIds.stream().allMatch(each -> isNamed(ownerOf(each, night), name))) {
+        return alone(name, seatIds, call);
+      }
       var parts = split(night, seatIds, rules.apply(night));
       var act = NightAct.newBuilder().setId(id).setDigest(digest);
       if (!ClusterFeature.WHOLE_NIGHTS.isOn(call.seats().groupOf(name.eventId()))) {
@@ -136,6 +144,10 @@ public final class NightCall {
           "This request id was already used for another request; use a new one.");
     }
     return new NightCall(name, recorded(act, records, night), Optional.of(act), call);
+  }
+
+  private static boolean isNamed(BookingRecord booking, EventResource name) {
+    return booking.getBookingId().equals(name.id());
   }
 
   private static String hash(String text) {
@@ -224,6 +236,18 @@ public final class NightCall {
     return parts.stream().filter(part -> !part.isDone()).toList();
   }
 
+  /** Returns the seats of the other parts that the same entry makes. */
+  public List<String> ticketsBeside(Part part) {
+    return left().stream()
+        .filter(other -> !other.equals(part) && isOneEntry())
+        .flatMap(other -> other.tickets().stream())
+        .toList();
+  }
+
+  private boolean isOneEntry() {
+    return ClusterFeature.WHOLE_NIGHTS.isOn(call.seats().groupOf(name.eventId()));
+  }
+
   /** Returns the mark for the parts' commands; empty if their records get none. */
   public Optional<NightAct> act() {
     return act;
@@ -247,7 +271,7 @@ public final class NightCall {
         .filter(Part::isDone)
         .forEach(part -> results.add(Done.newBuilder().setBooking(read(part.bookingId())).build()));
     var left = left();
-    if (left.size() > 1 && ClusterFeature.WHOLE_NIGHTS.isOn(call.seats().groupOf(name.eventId()))) {
+    if (left.size() > 1 && isOneEntry()) {
       var change =
           SeatCommand.newBuilder().setChangeBookings(join(left.stream().map(commandOf).toList()));
       results.addAll(call.propose(keyOf(left.getFirst()), change.build()).getPartsList());
@@ -282,7 +306,7 @@ public final class NightCall {
   /** Returns the booking that the call has named: one of these, or else as it is stored. */
   public BookingRecord named(List<BookingRecord> changed) {
     return changed.stream()
-        .filter(each -> each.getBookingId().equals(name.id()))
+        .filter(each -> isNamed(each, name))
         .findFirst()
         .orElseGet(() -> read(name.id()));
   }

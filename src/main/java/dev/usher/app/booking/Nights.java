@@ -6,6 +6,7 @@ import com.google.common.collect.Lists;
 import dev.usher.auth.Role;
 import dev.usher.grpc.CallContext;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.TicketLine;
 import dev.usher.seats.purchase.Night;
 import dev.usher.seats.purchase.Purchase;
 import dev.usher.seats.purchase.PurchaseReader;
@@ -58,6 +59,15 @@ public final class Nights {
   }
 
   /**
+   * Whether a call that names these seats can mean other bookings of the night. A seat that the
+   * booking has returned is not among those, also if it was added again since.
+   */
+  public static boolean mayBeElsewhere(List<String> seatIds, BookingRecord named) {
+    var own = named.getLinesList().stream().map(TicketLine::getSeatId).toList();
+    return Purchase.isLinked(named) && !own.containsAll(seatIds);
+  }
+
+  /**
    * A link opens one booking, and a ticket that was sent on opens none of its buyer's. A key that
    * is limited to events reaches all of a night or nothing, since a night has one event.
    */
@@ -66,6 +76,9 @@ public final class Nights {
     return Night.of(
         purchase,
         named,
-        other -> isStaff || (!call.isByLink() && other.getUserId().equals(call.userId())));
+        other ->
+            isStaff
+                || (other.getUserId().equals(call.userId())
+                    && (!call.isByLink() || call.opensByAddress(other))));
   }
 }

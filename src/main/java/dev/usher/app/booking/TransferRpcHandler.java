@@ -160,9 +160,8 @@ record TransferRpcHandler(LinkMailer mails, BuyerRules buyers) {
                 .sorted()
                 .toList();
     call.checkWithRequestId();
-    return in.getWholeNight()
-        ? NightCall.plan(name, seatIds, in, night -> NightCall.Rules.changing(line -> true), call)
-        : NightCall.alone(name, seatIds, call);
+    var rules = NightCall.Rules.changing(_ -> true);
+    return NightCall.plan(name, seatIds, in.getWholeNight(), in, _ -> rules, call);
   }
 
   /** Ends the links of all holders of the parts' tickets in one entry. */

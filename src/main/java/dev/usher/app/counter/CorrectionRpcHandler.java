@@ -117,10 +117,7 @@ record CorrectionRpcHandler(CounterLog log, BookingCoordinator bookings, Environ
       withCause(correction, in.getReason(), in.getRequestId(), call);
     }
     var rules = NightCall.Rules.changing(line -> !line.getKindId().equals(command.getKindId()));
-    var parts =
-        in.getWholeNight()
-            ? NightCall.plan(name, seatIds, in, night -> rules, call)
-            : NightCall.alone(name, seatIds, call);
+    var parts = NightCall.plan(name, seatIds, in.getWholeNight(), in, _ -> rules, call);
     if (in.getValidateOnly()) {
       return preview(parts, command, call);
     }

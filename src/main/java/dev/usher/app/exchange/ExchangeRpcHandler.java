@@ -14,6 +14,7 @@ import dev.usher.app.MoneyCodec;
 import dev.usher.app.balance.BalanceMessages;
 import dev.usher.app.booking.HolderViews;
 import dev.usher.app.booking.MakeUps;
+import dev.usher.app.booking.Nights;
 import dev.usher.app.booking.Payouts;
 import dev.usher.app.booking.SeatRequests;
 import dev.usher.app.booking.TicketCodeService;
@@ -142,12 +143,14 @@ public record ExchangeRpcHandler(
 
   private static List<ExchangeCommand> locksOf(
       ExchangeTicketsRequest in, ExchangeCommand lock, CallContext call) {
-    if (!in.getWholeNight() || in.getAdd() || in.getMakeUp()) {
+    if (in.getAdd() || in.getMakeUp()) {
       return List.of(lock);
     }
     var newEventId = lock.getLock().getNewBooking().getEventId();
     var night = new NightLocks(lock, old -> newBookingOf(old.getBookingId(), newEventId, in, call));
+    var seatIds = lock.getLock().getSeatIdsList();
     return call.readBooking(lock.getBooking())
+        .filter(named -> in.getWholeNight() || Nights.mayBeElsewhere(seatIds, named))
         .map(named -> night.divide(named, call))
         .orElse(List.of(lock));
   }

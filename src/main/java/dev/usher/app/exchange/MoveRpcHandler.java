@@ -39,10 +39,7 @@ final class MoveRpcHandler {
         new NightCall.Rules(
             line -> !newSeat.apply(line.getSeatId()).equals(line.getSeatId()),
             all -> leavingFirst(all, newSeat));
-    var parts =
-        isNight
-            ? NightCall.plan(name, from, in, night -> rules, call)
-            : NightCall.alone(name, from, call);
+    var parts = NightCall.plan(name, from, isNight, in, _ -> rules, call);
     Function<Part, SeatCommand> commandOf =
         part -> {
           var command =

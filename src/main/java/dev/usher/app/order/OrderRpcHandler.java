@@ -18,6 +18,7 @@ import dev.usher.app.MoneyCodec;
 import dev.usher.app.booking.BuyerRules;
 import dev.usher.app.booking.HolderViews;
 import dev.usher.app.booking.MakeUps;
+import dev.usher.app.booking.Nights;
 import dev.usher.app.booking.OfferedActions;
 import dev.usher.app.counter.NewInvoice;
 import dev.usher.app.party.Successor;
@@ -45,10 +46,13 @@ import dev.usher.seats.booking.Orders;
 import dev.usher.seats.booking.StoredOrder;
 import dev.usher.seats.plan.PlanHistory;
 import dev.usher.seats.proto.BookingRecord;
+import dev.usher.seats.proto.BookingRef;
 import dev.usher.seats.proto.ExpectedAmount;
+import dev.usher.seats.proto.OldTickets;
 import dev.usher.seats.proto.OrderPart;
 import dev.usher.seats.proto.OrderTerms;
 import dev.usher.seats.proto.PayOrderAtCounter;
+import dev.usher.seats.proto.TicketLine;
 import dev.usher.ticket.BookingName;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -184,11 +188,14 @@ public final class OrderRpcHandler {
     }
     if (items.wanted().hasOldTickets()) {
       // An account also pays with the tickets that it reaches by its confirmed address.
-      var ownerId = await(buyers.access().identify(call, "", in.getExchange())).userId();
-      items
-          .wanted()
-          .getOldTicketsBuilder()
-          .setOwnerId(ownerId.equals(call.userId()) ? "" : ownerId);
+      var owner = await(buyers.access().identify(call, "", in.getExchange()));
+      var ownerId = owner.userId();
+      var old = items.wanted().getOldTicketsBuilder();
+      old.setOwnerId(ownerId.equals(call.userId()) ? "" : ownerId);
+      if (!in.getMakeUp() && old.getSeatIdsCount() > 0) {
+        call.check();
+        old.setBooking(bookingWithSeats(old.build(), owner));
+      }
       if (in.getMakeUp()) {
         call.check();
         MakeUps.require(items.wanted().getOldTickets().getBooking(), ownerId, call);
@@ -216,6 +223,41 @@ public final class OrderRpcHandler {
       }
     }
     return items;
+  }
+
+  /**
+   * Returns the booking of the night that has the named seats. An order hands its refunds back to
+   * one payer, so it cannot take tickets of several bookings.
+   */
+  private static BookingRef bookingWithSeats(OldTickets old, CallContext owner) {
+    var seatIds = old.getSeatIdsList();
+    var named =
+        owner
+            .readBooking(old.getBooking())
+            .filter(booking -> booking.getUserId().equals(owner.userId()))
+            .filter(booking -> Nights.mayBeElsewhere(seatIds, booking));
+    if (named.isEmpty()) {
+      return old.getBooking();
+    }
+    var night = Nights.read(named.get(), owner);
+    // A repeated call finds its tickets returned.
+    var whole =
+        night.withEnded().stream()
+            .filter(each ->
+                each.getLinesList().stream()
+                    .map(TicketLine::getSeatId)
+                    .toList()
+                    .containsAll(seatIds))
+            .findFirst();
+    if (whole.isEmpty()
+        && night.others().stream()
+            .anyMatch(each -> each.getSeatIdsList().stream().anyMatch(seatIds::contains))) {
+      owner
+          .fields()
+          .add("items.exchange_seats", "must be of one booking; place an order for each booking");
+      owner.check();
+    }
+    return whole.map(BookingRefs::of).orElse(old.getBooking());
   }
 
   private Order quote(QuoteOrderRequest in, CallContext call) {

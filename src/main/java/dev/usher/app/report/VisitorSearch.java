@@ -54,9 +54,10 @@ final class VisitorSearch {
       if (response.getVisitorsCount() == MAX_RESULTS) {
         return response.setIncomplete(true).build();
       }
-      var parties = in.getWholeNight() ? ofNight(hit.party(), list, call) : List.of(hit.party());
+      var night = ofNight(hit.party(), list, call);
+      var parties = in.getWholeNight() ? night : List.of(hit.party());
       shown.addAll(parties);
-      response.addVisitors(visitor(parties));
+      response.addVisitors(visitor(parties.getFirst(), night));
     }
     return response.build();
   }
@@ -85,10 +86,9 @@ final class VisitorSearch {
         : names.fit(holder.getDisplayName(), "");
   }
 
-  private static Visitor visitor(List<DoorParty> parties) {
-    var party = parties.getFirst();
+  private static Visitor visitor(DoorParty party, List<DoorParty> night) {
     var tickets =
-        parties.stream()
+        night.stream()
             .flatMap(each ->
                 each.getTicketsList().stream()
                     .map(ticket -> each.getBooking() + "/tickets/" + ticket.getSeatId()));

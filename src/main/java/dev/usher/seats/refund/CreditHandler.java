@@ -263,8 +263,7 @@ public final class CreditHandler {
                   .or(() ->
                       command.hasStaff()
                           ? Optional.empty()
-                          : companions.checkReturn(
-                              events.get(booking.getEventId()), booking, seatIds));
+                          : checkCompanions(booking, seatIds, command.getOtherSeatIdsList()));
           if (refusal.isPresent()) {
             return SeatResults.refused(refusal.get());
           }
@@ -274,6 +273,14 @@ public final class CreditHandler {
           return then.apply(
               plan(timeMs, booking, returning(seatIds, keepsFee), cause, command.getAsCredit()));
         });
+  }
+
+  private Optional<Refusal> checkCompanions(
+      BookingRecord booking, List<String> seatIds, List<String> otherSeatIds) {
+    var event = events.get(booking.getEventId());
+    var returned = new ArrayList<>(seatIds);
+    otherSeatIds.stream().filter(id -> event.plan().position(id) != null).forEach(returned::add);
+    return companions.checkReturn(event, booking, returned);
   }
 
   private boolean buyerLosesFee(long timeMs, BookingRecord booking) {

@@ -22,7 +22,8 @@ import java.util.Set;
 /**
  * Changes several bookings of an event in one entry. It checks all parts before it applies the
  * first. That is enough because no part can make a later one refuse: each has a booking of its own,
- * none moves money at a till, and no two take the same seat.
+ * none moves money at a till, and no two take the same seat. The companion rule also reads the
+ * buyer's other bookings, but only refuses for seats that the buyer keeps.
  */
 record NightHandler(
     EntryHandlers handlers,

@@ -331,6 +331,20 @@ class NightReadersTest {
     assertThat(Iterables.getOnlyElement(found.getVisitorsList()).getTicketsList())
         .containsExactly(
             scene.things.fill("$it/tickets/A-6"), scene.things.fill("$more/tickets/A-4"));
+    assertThat(
+            scene
+                .things
+                .call(
+                    SearchVisitorsResponse.class,
+                    "GATE",
+                    "SearchVisitors",
+                    "parent: '$event' query: '$email'")
+                .getVisitorsList())
+        .hasSize(2)
+        .allSatisfy(each -> {
+          assertThat(each.getSeatIdsList()).hasSize(1);
+          assertThat(each.getTicketsList()).isEqualTo(found.getVisitors(0).getTicketsList());
+        });
   }
 
   @Test

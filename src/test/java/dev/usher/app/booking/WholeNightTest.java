@@ -26,19 +26,25 @@ import dev.usher.mail.TestInbox;
 import dev.usher.mail.outbox.TestOutbox;
 import dev.usher.mail.transport.Mail;
 import dev.usher.replica.ClusterVersion;
+import dev.usher.seats.UserBookingsQuery;
+import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.LedgerRecord;
+import dev.usher.seats.purchase.Night;
 import io.grpc.Metadata;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A night of two bookings at 40.00 a seat: {@code $it} has A-1 and A-2, and {@code $more} A-3 and
@@ -127,12 +133,14 @@ class WholeNightTest {
 
     for (var caller : List.of("clerk", "owner")) {
       assertThat(withNight(scene, caller, "$it").getNightList())
-          .containsExactly(scene.things.call(Booking.class, caller, "GetBooking", "name: '$more'"));
+          .containsExactly(
+              scene.things.call(
+                  Booking.class, caller, "GetBooking", "name: '$more' include_night: false"));
     }
     assertThat(withNight(scene, "clerk", third).getNightList())
         .extracting(Booking::getName)
         .containsExactly(scene.things.get("$it"), scene.things.get("$more"));
-    assertThat(scene.booking("clerk").getNightList()).isEmpty();
+    assertThat(scene.booking("clerk")).isEqualTo(withNight(scene, "clerk", "$it"));
   }
 
   @Test
@@ -157,16 +165,163 @@ class WholeNightTest {
   }
 
   @Test
-  void aCallWithoutTheFieldActsOnOneBooking() {
+  void aPlainCallWithoutSeatsActsOnOneBooking() {
     var scene = night("$cash", "$cash");
 
-    assertThat(
-            scene.things.reason(
-                "clerk", "ReturnTickets", "name: '$it' reason: 'Ill' " + seats("seats", 3)))
-        .isEqualTo("RESOURCE_NOT_FOUND");
     scene.act("clerk", "ReturnTickets", "name: '$it' reason: 'Ill'");
 
     assertThat(tickets(scene)).hasSize(2);
+  }
+
+  @Test
+  void aPlainCallTakesItsSeatsFromAnyBookingAndCanBeRepeated() {
+    var scene = night("$cash", "$cash");
+    var move = "name: '$it' request_id: 'move' " + seats("seats", 2, 3) + seats("new_seats", 7, 8);
+    var back = "name: '$it' request_id: 'back' reason: 'Ill' " + seats("seats", 1, 4);
+
+    for (int i = 0; i < 2; i++) {
+      scene.things.call("clerk", "MoveTicket", move);
+      scene.things.call("clerk", "ReturnTickets", back);
+    }
+
+    assertThat(tickets(scene))
+        .extracting(ticket -> ticket.getName().replaceAll(".*/", ""))
+        .containsExactly("A-7", "A-8");
+    assertThat(scene.mails()).hasSize(2);
+  }
+
+  @Test
+  void aPlainCallLeavesASeatThatItsBookingHasReturnedToTheBookingThatHasItNow() {
+    var scene = night("$cash", "$cash");
+    var back = "name: '$it' reason: 'Ill' " + seats("seats", 1);
+    scene.act("clerk", "ReturnTickets", back);
+    add(scene, "$cash", 1);
+
+    assertThat(scene.things.reason("clerk", "ReturnTickets", back)).isEqualTo("TICKET_CANCELLED");
+  }
+
+  @Test
+  void anOnlineExchangeTakesNamedSeatsOfAnyOneBooking() {
+    var scene = night("$cash", "$cash");
+    var hold = "parent: '%s' best_available { count: 2 }".formatted(scene.show(40));
+    scene.things.put("$new", scene.things.field("owner", "CreateHold name", hold));
+    var order = "request_id: 'x' items { holds: '$new' exchange: '$it' %s }";
+
+    assertThat(
+            scene.things.reason(
+                "owner", "CreateOrder", order.formatted(seats("exchange_seats", 2, 3))))
+        .isEqualTo("FIELD_INVALID");
+    for (int i = 0; i < 2; i++) {
+      scene.things.call("owner", "CreateOrder", order.formatted(seats("exchange_seats", 3, 4)));
+    }
+
+    assertThat(tickets(scene))
+        .extracting(ticket -> ticket.getName().replaceAll(".*/", ""))
+        .containsExactly("A-1", "A-2");
+  }
+
+  @Test
+  void anAccountReachesTheNightOfAGuestAsFarAsItIsMailedToItsAddress() {
+    var scene = night("customer { email: '$email' } $cash", "$cash");
+    var elsewhere = add(scene, "$cash", 5);
+    scene.act(
+        "clerk",
+        "RedirectBooking",
+        "name: '%s' email: 'friend@example.org' whole_night: false correct_guest: false"
+            .formatted(elsewhere));
+
+    assertThat(scene.booking("owner").getNightList())
+        .extracting(Booking::getName)
+        .containsExactly(scene.things.get("$more"));
+    scene.things.call("owner", "ReturnTickets", ACT);
+
+    assertThat(tickets(scene)).hasSize(1);
+  }
+
+  @Test
+  void aBuyerReturnsAWheelchairSpaceTogetherWithTheCompanionSeatThatWasAdded() {
+    var scene = new PurchaseScene(house, outbox);
+    scene.things.call(
+        "ORGANIZER",
+        "CreateVenue",
+        """
+        venue_id: 'house' venue { display_name: 'House' } seating_plan:
+        'Section,Row,Seat,Category,Access\\n'
+        'Stalls,A,1,Stalls,wheelchair\\n'
+        'Stalls,A,2,Stalls,companion\\n'
+        """);
+    var event =
+        "event_id: 'lear' event { display_name: 'Lear' venue: 'venues/house' start_time { $later }"
+            + " prices { category: 'Stalls' price %s } }".formatted(eur(40));
+    scene.things.put("$event", scene.things.field("ORGANIZER", "CreateEvent name", event));
+    scene.things.call("ORGANIZER", "PublishEvent", "name: '$event'");
+    var space = "seats: '$event/seats/stalls-a-1' ";
+    scene.things.put(
+        "$it",
+        scene.act(
+            "clerk", "SellTickets name", "parent: '$event' $to $cash choice { " + space + "}"));
+    scene.act(
+        "clerk",
+        "ExchangeTickets",
+        "name: '$it' new_event: '$event' add: true choice { seats: '$event/seats/stalls-a-2' }"
+            + " $cash");
+
+    assertThat(scene.things.reason("owner", "ReturnTickets", NIGHT + space))
+        .isEqualTo("COMPANION_NEEDS_SPACE");
+    scene.things.call("owner", "ReturnTickets", NIGHT + "validate_only: true");
+    scene.things.call("owner", "ReturnTickets", ACT);
+
+    assertThat(tickets(scene)).isEmpty();
+  }
+
+  @Test
+  @Tag("slow")
+  void theLargestNightChangesInOneEntry() {
+    var scene = new PurchaseScene(house, outbox);
+    house.edge.publishNextMonth("large", Night.MAX_TICKETS + 1);
+    scene.things.put("$event", "events/large");
+    scene.things.call(
+        "ORGANIZER",
+        "UpdateEvent",
+        "event { name: '$event' ticket_kinds { kind_id: 'child' display_name: 'Child'"
+            + " prices { category: 'stalls' price %s } } }".formatted(eur(10)));
+    var first = seats("seats", IntStream.rangeClosed(1, 20).toArray());
+    scene.things.put(
+        "$it",
+        scene.act(
+            "clerk", "SellTickets name", "parent: '$event' $to $cash choice { " + first + "}"));
+    for (int seat = 21; seat <= Night.MAX_TICKETS; seat += 9) {
+      add(scene, "$cash", IntStream.range(seat, seat + 9).toArray());
+    }
+    scene.mails();
+    assertThat(scene.booking("clerk").getWholeNight().getBookingsList())
+        .hasSize(Night.MAX_BOOKINGS);
+    var along =
+        seats("seats", IntStream.rangeClosed(1, Night.MAX_TICKETS).toArray())
+            + seats("new_seats", IntStream.rangeClosed(2, Night.MAX_TICKETS + 1).toArray());
+    var group = house.edge.seats.groupOf("large");
+
+    for (var act :
+        List.of(
+            List.of("clerk", "MoveTicket", along),
+            List.of("clerk", "ReissueTicket", ""),
+            List.of("clerk", "CorrectKind", "reason: 'Young' kind_id: 'child' pay_later: true"),
+            List.of("FINANCE", "CreditTickets", "reason: 'Late' amount" + eur(1)),
+            List.of("owner", "ReturnTickets", ""))) {
+      scene.act(act.get(0), act.get(1), NIGHT + act.get(2));
+
+      var night =
+          EdgeFixture.await(
+              group
+                  .readStale(view -> view.bookingsOf(UserBookingsQuery.newest(scene.userId, 100)))
+                  .toCompletableFuture());
+      assertThat(night).hasSize(Night.MAX_BOOKINGS);
+      assertThat(night.stream().map(BookingRecord::getRevision).distinct())
+          .as("the entries of %s", act.get(1))
+          .hasSize(1);
+      assertThat(scene.mails()).as("the mails of %s", act.get(1)).hasSize(1);
+    }
+    assertThat(tickets(scene)).isEmpty();
   }
 
   @ParameterizedTest
@@ -484,6 +639,30 @@ class WholeNightTest {
         .isEqualTo(scene.things.get("$email"));
     assertThat(tickets(scene)).extracting(Ticket::getIssue).containsExactly(1, 1, 1, 1);
     assertHasAllTickets(onlyMail(scene));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void replacedCodesComeInOneMail(boolean isOrder) {
+    var scene = new PurchaseScene(house, outbox);
+    var guest = "customer { email: 'typo@example.org' } $cash";
+    if (isOrder) {
+      var hold = scene.act("clerk", "HoldSeats name", "parent: '$event' choice { $seats }");
+      var sale = "items { holds: '" + hold + "' } " + guest;
+      scene.things.put("$it", scene.act("clerk", "SellOrder parts.booking", sale));
+      add(scene, "$cash", 3, 4);
+      scene.mails();
+    } else {
+      night(scene, guest, "$cash");
+    }
+
+    scene.things.call(
+        "clerk",
+        "UpdateContact",
+        "name: '%s' email: '$email'".formatted(scene.booking("clerk").getUser()));
+
+    assertThat(tickets(scene)).extracting(Ticket::getIssue).containsExactly(1, 1, 1, 1);
+    assertThat(onlyMail(scene).text()).contains("Seat 1", "Seat 2", "Seat 3", "Seat 4");
   }
 
   @Test
