@@ -4,7 +4,7 @@ import { bookingName } from '../shared/ids.js';
 import { html, useEffect } from '../shared/preact.js';
 import { BookingCredit, Downloads, FindTickets, FurtherTickets, KeptCopy, MoneyFacts, NewBookings, NotLive, Receipts, Status, useHasMail } from './booking-parts.js';
 import { MailFacts } from './booking-mail.js';
-import { useBooking } from './booking-source.js';
+import { bookingsOf, useBooking } from './booking-source.js';
 import { EventFacts } from './event-facts.js';
 import { CancelledNote, MovedNote } from './event-status.js';
 import { cancelPayment, forgetHoldOf } from './holds.js';
@@ -43,7 +43,7 @@ function Watched({ name, token }) {
     <div class="narrow booking">
       ${!copy && (error ? html`<${Closed} error=${error} retry=${source.refresh} />` : html`<${Waiting} lines=${5} />`)}
       ${copy && !isLive && html`<${NotLive} ...${props} shown=${shown} />`}
-      ${copy && html`<${Booking} ...${props} /><${BookingCredit} ...${props} /><${Receipts} ...${props} />`}
+      ${copy && html`<${Booking} ...${props} />${bookingsOf(copy.booking).map((booking) => html`<${BookingCredit} key=${booking.name} copy=${{ ...copy, booking }} source=${source.of(booking.name)} isLive=${isLive} />`)}<${Receipts} ...${props} />`}
       ${isKept && html`<${KeptCopy} ...${props} />`}
     </div>`;
 }
@@ -56,7 +56,9 @@ const Closed = ({ error, retry }) => html`
 function Booking(props) {
   const { copy, source, isLive } = props;
   const { booking, event } = copy;
-  const { tickets = [] } = booking;
+  const bookings = bookingsOf(booking);
+  const tickets = bookings.flatMap((each) => each.tickets ?? []);
+  const exchangeable = [booking, ...bookings].find((each) => offers(each, 'ACTION_EXCHANGE_ONLINE'));
   const status = statusOf(booking, event);
   // The hold also says how the payment ended if it never becomes a booking.
   const checkout = isUnfinished(booking) && booking.hold;
@@ -107,15 +109,17 @@ function Booking(props) {
     <${Downloads} ...${props} />
     ${status === 'STATUS_CHARGING' && html`<${Waiting} lines=${3} />`}
     <ul class="tickets">
-      ${tickets.map(
-        (ticket) => html`
-        <li key=${ticket.name} class=${ticket.transferred ? 'no-print' : undefined}>
-          <${Ticket} copy=${copy} ticket=${ticket} />
-          ${isLive && isUnspent(ticket) && html`<${TicketActions} ...${props} ticket=${ticket} hasMail=${hasMail} />`}
-        </li>`,
+      ${bookings.flatMap((each) =>
+        (each.tickets ?? []).map(
+          (ticket) => html`
+          <li key=${ticket.name} class=${ticket.transferred ? 'no-print' : undefined}>
+            <${Ticket} copy=${{ ...copy, booking: each }} ticket=${ticket} among=${tickets} />
+            ${isLive && isUnspent(ticket) && html`<${TicketActions} ...${props} holder=${each} ticket=${ticket} tickets=${tickets} hasMail=${hasMail} />`}
+          </li>`,
+        ),
       )}
     </ul>
-    ${isLive && offers(booking, 'ACTION_EXCHANGE_ONLINE') && html`<${Exchange} booking=${booking} hasMail=${hasMail} />`}
+    ${isLive && exchangeable && html`<${Exchange} booking=${exchangeable} hasMail=${hasMail} />`}
     ${isLive && status !== 'STATUS_CHARGING' && html`<${CancelBooking} key=${booking.revision} booking=${booking} source=${source} />`}`;
 }
 
@@ -128,14 +132,14 @@ const Exchange = ({ booking, hasMail }) =>
 const isUnspent = ({ redeemTime, transferred }) => !redeemTime && !transferred;
 
 /** A wheelchair space takes its companion seats along. A companion seat can be returned alone, but not sent alone. */
-function TicketActions({ copy: { booking, event }, source, ticket, hasMail }) {
+function TicketActions({ copy: { event }, holder: booking, source, ticket, tickets, hasMail }) {
   const spaceOf = ({ name, seat }) => seat?.companionOf || seat?.seatId || name;
-  const party = booking.tickets.filter((other) => spaceOf(other) === spaceOf(ticket)).map(seatOf);
-  const returned = ticket.seat?.companionOf ? [seatOf(ticket)] : party;
+  const partyIn = (all) => all.filter((other) => spaceOf(other) === spaceOf(ticket)).map(seatOf);
+  const returned = ticket.seat?.companionOf ? [seatOf(ticket)] : partyIn(tickets);
   return html`
     <div class="ticket-actions no-print">
-      ${hasMail && offers(booking, 'ACTION_SEND_ON') && !isPast(event) && html`<${SendTicket} source=${source} seats=${party} />`}
-      ${booking.tickets.length > returned.length && html`<${ReturnTicket} booking=${booking} source=${source} seats=${returned} />`}
+      ${hasMail && offers(booking, 'ACTION_SEND_ON') && !isPast(event) && html`<${SendTicket} source=${source.of(booking.name)} seats=${partyIn(booking.tickets)} />`}
+      ${tickets.length > returned.length && html`<${ReturnTicket} booking=${booking} source=${source.of(booking.name)} seats=${returned} />`}
     </div>`;
 }
 
@@ -146,9 +150,10 @@ const Over = ({ event, booking, title }) => html`
     <${EventFacts} event=${event} />
     ${booking.cancelReason && html`<p>${w.cancelReason(booking.cancelReason)}</p>`}
     <${NewBookings} booking=${booking} />
+    <${FurtherTickets} booking=${booking} />
     <${MoneyFacts} booking=${booking} />
   </div>
-  ${!booking.exchanged && !booking.counter?.successor && !booking.counter?.takenAgain && html`<p class="actions"><a class="button quiet" href="/${event.name}">${w.bookAgain}</a></p>`}`;
+  ${!booking.night && !booking.exchanged && !booking.counter?.successor && !booking.counter?.takenAgain && html`<p class="actions"><a class="button quiet" href="/${event.name}">${w.bookAgain}</a></p>`}`;
 
 const CalledOff = ({ event, booking, makeUp }) => html`
   <${Title}>${translated(event.displayName)}<//>

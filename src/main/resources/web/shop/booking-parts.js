@@ -12,6 +12,7 @@ import { listSeries } from '../shared/series.js';
 import { askForLogin, sendsMail, user } from '../shared/session.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { dateRange, isFree, language, money, shortDate, translated, w, zonedClock } from '../shared/words.js';
+import { bookingsOf } from './booking-source.js';
 import { keepPages } from './offline-pages.js';
 import { counterWords, describeMoney } from './payment-status.js';
 import { refundWords } from './refund-status.js';
@@ -96,13 +97,23 @@ export function NewBookings({ booking: { exchanges = [], user: buyer } }) {
   });
 }
 
-/** Leads to the night's other tickets. A link does not open them, but a session or a kept copy does. @param {{ booking: BookingJson }} props */
-export function FurtherTickets({ booking: { name: own, nightSummary, user: buyer } }) {
+/**
+ * Leads to the night's tickets that the page does not show. A link does not open them, but a session or a kept copy
+ * does.
+ *
+ * @param {{ booking: BookingJson }} props
+ */
+export function FurtherTickets({ booking }) {
+  const { nightSummary, night = [], wholeNight, user: buyer } = booking;
   const reader = useStore(user);
   const isBuyer = reader && (reader.name === buyer || !location.hash);
-  const kept = keptBookings().flatMap(({ booking }) => (booking.received ? [] : booking.name));
+  const kept = keptBookings().flatMap((copy) => (copy.booking.received ? [] : copy.booking.name));
+  if (!hasSeats(booking) && night.length > 0) {
+    const tickets = w.tickets(wholeNight?.tickets?.length);
+    return html`<p><a class="button quiet" href="/${night[0].name}">${t.showFurther(tickets)}</a></p>`;
+  }
   return (nightSummary?.bookings ?? [])
-    .filter(({ name }) => name !== own)
+    .filter(({ name }) => !bookingsOf(booking).some((shown) => shown.name === name))
     .map(({ name, number, ticketCount }) =>
       isBuyer || kept.includes(name)
         ? html`<p><a class="button quiet" href="/${name}">${t.showFurther(w.tickets(ticketCount))}</a></p>`
@@ -113,7 +124,7 @@ export function FurtherTickets({ booking: { name: own, nightSummary, user: buyer
 /** @param {{ source: BookingSource, look: string, content?: 'CONTENT_INVOICE' | 'CONTENT_WITHOUT_INVOICE', children: unknown }} props */
 function PdfButton({ source, look, content, children }) {
   const { run, isBusy, error } = useAction(async () => {
-    const request = { name: source.name, language: language.value, content };
+    const request = { name: source.name, language: language.value, content, wholeNight: true };
     const pdf = await source.authorized((options) =>
       call('booking.BookingService', 'GetBookingPdf', request, { ...options, attemptMs: 25_000 }),
     );
@@ -140,7 +151,7 @@ function CalendarButton({ source }) {
 
 /** @param {{ copy: BookingCopy, source: BookingSource, isLive: boolean }} props */
 export function Downloads({ copy, source, isLive }) {
-  if (!copy.booking.tickets?.some(({ code }) => code)) return null;
+  if (!bookingsOf(copy.booking).some(({ tickets }) => tickets?.some(({ code }) => code))) return null;
   const content = copy.booking.balance?.invoiced ? 'CONTENT_WITHOUT_INVOICE' : undefined;
   return html`
     <div class="actions downloads no-print">
@@ -153,17 +164,18 @@ export function Downloads({ copy, source, isLive }) {
 
 /** @param {{ copy: BookingCopy, source: BookingSource, isLive: boolean }} props */
 export function Receipts({ copy: { booking, event }, source, isLive }) {
-  if (!booking.receipts) return null;
+  const receipts = bookingsOf(booking).flatMap((of) => (of.receipts ?? []).map((receipt) => ({ ...receipt, of })));
+  if (receipts.length === 0) return null;
   return html`
     <section class="receipts no-print">
       <h2>${t.receipts}</h2>
       <ul>
-        ${booking.receipts.map(
-          ({ number, creditNote, amount, createTime = '' }) => html`
+        ${receipts.map(
+          ({ number, creditNote, amount, createTime = '', of }) => html`
           <li key=${number}>
-            <span>${creditNote ? t.creditNote : booking.counter?.invoiceDueTime ? counterWords.invoiceName : t.receipt} ${number}</span>
+            <span>${creditNote ? t.creditNote : of.counter?.invoiceDueTime ? counterWords.invoiceName : t.receipt} ${number}</span>
             <time datetime=${createTime}>${dateRange(createTime, createTime, event.timeZone)}</time>
-            <b>${creditNote && '−'}${money(amount ?? booking.total)}</b>
+            <b>${creditNote && '−'}${money(amount ?? of.total)}</b>
           </li>`,
         )}
       </ul>

@@ -3,9 +3,10 @@ import { hasSeats, statusOf } from '../shared/booking-status.js';
 import { forgetBooking, keepBooking, keptBookings } from '../shared/kept-bookings.js';
 import { useEffect, useLayoutEffect, useState } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
-import { callPublic, user, withSession } from '../shared/session.js';
+import { callPublic, hasSession, user, withSession } from '../shared/session.js';
 import { eventOf } from './holds.js';
 
+/** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { BookingCopy } from '../shared/kept-bookings.js' */
 /** @import { CallError } from '../shared/rpc.js' */
 
@@ -24,6 +25,18 @@ const PATIENCE_MS = 2_500;
 
 const isRefused = (/** @type {CallError} */ { code }) => code === 'not_found' || code === 'permission_denied';
 
+/** @type {(booking: BookingJson) => BookingJson} */
+const withoutLinks = ({ link: _, counter, ...booking }) => ({
+  ...booking,
+  counter: counter && { ...counter, paymentLink: undefined, onlinePayment: undefined },
+});
+
+/** Returns a booking and the others of its night that the reader opens, oldest first. @type {(booking: BookingJson) => BookingJson[]} */
+export function bookingsOf(booking) {
+  const all = [booking, ...(booking.night ?? [])];
+  return (booking.wholeNight?.bookings ?? [booking.name]).flatMap((name) => all.filter((each) => each.name === name));
+}
+
 export class BookingSource {
   /** @type {Shown} */
   shown = {};
@@ -31,6 +44,8 @@ export class BookingSource {
   onChange = () => {};
   #reads = 0;
   #isRemoved = false;
+  /** The session has opened other bookings of the night, which no link opens. */
+  #needsSession = false;
 
   /**
    * @param {string} name the booking's
@@ -47,13 +62,17 @@ export class BookingSource {
   }
 
   /**
-   * Makes a call about the booking: with its link if there is one, otherwise with the session.
+   * Makes a call about the booking: with its link if that opens all that the page shows, otherwise with the session.
    *
    * @template Answer
    * @param {(options: { link?: string }) => Promise<Answer>} action
    * @returns {Promise<Answer>}
    */
-  authorized = (action) => (this.token ? action({ link: this.token }) : withSession(() => action({})));
+  authorized = (action) =>
+    this.token && !this.#needsSession ? action({ link: this.token }) : withSession(() => action({}));
+
+  /** Returns the source for calls about another booking of the night. @param {string} name */
+  of = (name) => ({ name, authorized: this.authorized, refresh: this.refresh });
 
   /** @param {Shown} shown */
   #show(shown) {
@@ -90,8 +109,17 @@ export class BookingSource {
       return { event, address: venue?.address };
     };
     // Nobody is asked for a password while there are tickets to show.
-    const asked = before?.booking.tickets ? get({ link: token }) : this.authorized(get);
-    const [booking, place] = await Promise.all([asked, readEvent()]);
+    const asked = token || before?.booking.tickets ? get({ link: token }) : withSession(() => get({}));
+    const [own, place] = await Promise.all([asked, readEvent()]);
+    // The buyer's session opens the whole night. Without that session, the link's own booking is shown.
+    const mayOpenMore = token && own.nightSummary && !own.night && hasSession();
+    const booking = mayOpenMore
+      ? await get({}).then(
+          (all) => (all.night ? all : own),
+          () => own,
+        )
+      : own;
+    this.#needsSession = Boolean(booking.night);
     return { booking, ...place, token, readMs: Date.now() };
   }
 
@@ -100,8 +128,8 @@ export class BookingSource {
    * @param {number} read
    */
   async #keep(copy, read) {
-    const { link = '', ...booking } = copy.booking;
-    booking.counter &&= { ...booking.counter, paymentLink: undefined, onlinePayment: undefined };
+    const { link = '' } = copy.booking;
+    const booking = { ...withoutLinks(copy.booking), night: copy.booking.night?.map(withoutLinks) };
     if (this.#isRemoved || !(this.kept || hasSeats(booking))) return false;
     let { token } = copy;
     if (!token) {

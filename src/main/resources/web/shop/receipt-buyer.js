@@ -23,10 +23,10 @@ export const InvoiceButton = ({ source, PdfButton, look = 'quiet' }) =>
 /** An invoice has the receipts of its whole purchase. @param {Props & { booking: BookingJson }} props */
 export const ReceiptActions = ({ source, booking, PdfButton }) => html`
   ${booking.balance?.invoiced ? html`<${InvoiceButton} ...${{ source, PdfButton }} look="link" />` : html`<${PdfButton} source=${source} look="link">${t.download}<//>`}
-  <${ReceiptBuyer} source=${source} />`;
+  <${ReceiptBuyer} source=${source} others=${booking.night} />`;
 
-/** @param {{ source: BookingSource }} props */
-function ReceiptBuyer({ source }) {
+/** @param {{ source: BookingSource, others?: BookingJson[] }} props `others` are the further bookings that the page shows */
+function ReceiptBuyer({ source, others = [] }) {
   const [request, setRequest] = useState(/** @type {SetReceiptBuyerRequestJson | undefined} */ (undefined));
   const [ended, setEnded] = useState('');
   const close = (/** @type {'saved' | 'cancelled'} */ how) => {
@@ -40,7 +40,12 @@ function ReceiptBuyer({ source }) {
     setRequest({ parent, buyerDisplayName, buyerPostalAddress, requestId: newRequestId() });
   });
   const save = useAction(async () => {
-    await source.authorized((options) => call(LEDGER, 'SetReceiptBuyer', { ...request }, options));
+    const further = others
+      .filter(({ receipts }) => receipts)
+      .map(({ name }, i) => ({ ...request, parent: name, requestId: `${request?.requestId}-${i}` }));
+    for (const each of [{ ...request }, ...further]) {
+      await source.authorized((options) => call(LEDGER, 'SetReceiptBuyer', each, options));
+    }
     close('saved');
   });
   if (!request) {

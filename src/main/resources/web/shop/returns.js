@@ -1,4 +1,4 @@
-/** Giving back one ticket or the whole booking. The buyer first sees what the server would refund, and where to. */
+/** Giving back one ticket or all of a night. The buyer first sees what the server would refund, and where to. */
 
 import { useAction } from '../shared/action.js';
 import { offers } from '../shared/booking-status.js';
@@ -7,6 +7,7 @@ import { announce, Note, Refusal } from '../shared/parts.js';
 import { html, useRef, useState } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
 import { isFree, money, w } from '../shared/words.js';
+import { bookingsOf } from './booking-source.js';
 import { describeShares } from './refund-status.js';
 import { t } from './ticket-words.js';
 
@@ -17,7 +18,7 @@ import { t } from './ticket-words.js';
 
 /**
  * @param {BookingSource} source
- * @param {{ seats: string[], requestId?: string, validateOnly?: boolean, asCredit?: boolean }} request no seats for all
+ * @param {{ seats: string[], wholeNight?: boolean, requestId?: string, validateOnly?: boolean, asCredit?: boolean }} request no seats for all
  */
 async function returnTickets({ name, authorized }, request) {
   const answer = await authorized((options) =>
@@ -33,17 +34,19 @@ export function ReturnTicket({ booking, source, seats }) {
   const giveBack = (/** @type {Decision} */ decision) => returnTickets(source, { seats, ...decision });
   const words = { ...w.returnTicket, text: `${seats.length > 1 ? `${t.together} ` : ''}${w.returnTicket.text}` };
   return html`
-    <${Giving} booking=${booking} action="ACTION_RETURN" quote=${quote} giveBack=${giveBack} refresh=${source.refresh} words=${words} />`;
+    <${Giving} booking=${booking} isOffered=${offers(booking, 'ACTION_RETURN')} quote=${quote} giveBack=${giveBack} refresh=${source.refresh} words=${words} />`;
 }
 
 /** @param {{ booking: BookingJson, source: BookingSource }} props */
 export function CancelBooking({ booking, source }) {
-  const { name, seats = [] } = booking;
+  const { name } = booking;
+  const { seats = [] } = booking.wholeNight ?? booking;
+  const all = { seats: [], wholeNight: booking.night && true };
   const whole = (/** @type {true | undefined} */ asCredit) =>
-    returnTickets(source, { seats: [], asCredit, validateOnly: true });
+    returnTickets(source, { ...all, asCredit, validateOnly: true });
   const giveBack = (/** @type {Decision} */ { requestId, asCredit }) =>
-    asCredit
-      ? returnTickets(source, { seats: [], requestId, asCredit })
+    asCredit || all.wholeNight
+      ? returnTickets(source, { ...all, requestId, asCredit })
       : source.authorized((options) => call('booking.BookingService', 'CancelBooking', { name, requestId }, options));
   const words = {
     offer: w.cancelBooking,
@@ -53,22 +56,22 @@ export function CancelBooking({ booking, source }) {
     no: w.cancelNo,
     done: w.cancelled,
   };
+  const isOffered = bookingsOf(booking).every((each) => offers(each, 'ACTION_CANCEL'));
   return html`
-    <${Giving} booking=${booking} action="ACTION_CANCEL" quote=${whole} giveBack=${giveBack} refresh=${source.refresh}
+    <${Giving} booking=${booking} isOffered=${isOffered} quote=${whole} giveBack=${giveBack} refresh=${source.refresh}
       words=${words} />`;
 }
 
 /**
  * @param {object} props
  * @param {BookingJson} props.booking
- * @param {Parameters<typeof offers>[1]} props.action
+ * @param {boolean} props.isOffered
  * @param {(asCredit?: true) => Promise<CreditJson>} props.quote
  * @param {(decision: Decision) => Promise<unknown>} props.giveBack
  * @param {() => Promise<void>} props.refresh
  * @param {typeof w.returnTicket} props.words
  */
-function Giving({ booking, action, quote: readQuote, giveBack, refresh, words }) {
-  const isOffered = offers(booking, action);
+function Giving({ booking, isOffered, quote: readQuote, giveBack, refresh, words }) {
   const [credit, setCredit] = useState(/** @type {CreditJson | null} */ (null));
   const [asCredit, setAsCredit] = useState(false);
   const requestId = useRef(newRequestId());

@@ -105,10 +105,10 @@ function Code({ ticket: { qrCodeSvg, redeemTime, transferred, transferTime, reci
     ${redeemTime && html`<p class="stamp"><b>${t.used}</b> ${when}</p>`}`;
 }
 
-/** @param {{ copy: BookingCopy, ticket: TicketJson }} props */
-export function Ticket({ copy, ticket }) {
+/** @param {{ copy: BookingCopy, ticket: TicketJson, among?: TicketJson[] }} props `among` has all tickets of the page */
+export function Ticket({ copy, ticket, among: tickets = copy.booking.tickets ?? [] }) {
   const { booking, event } = copy;
-  const { tickets = [], lines = [], received } = booking;
+  const { lines = [], received } = booking;
   const { startTime = '', timeZone } = event;
   const sold = lines.find((line) => line.sold?.seat === seatOf(ticket))?.sold;
   const kind = [

@@ -24,6 +24,7 @@ import dev.usher.api.booking.v1.RedeemTicketRequest;
 import dev.usher.api.catalog.v1.CatalogServiceGrpc;
 import dev.usher.api.catalog.v1.UpdateEventRequest;
 import dev.usher.api.catalog.v1.UpdateVenueRequest;
+import dev.usher.app.testing.TextClient;
 import dev.usher.cli.client.CallFailedException;
 import dev.usher.cli.client.TestCard;
 import dev.usher.cli.client.UsherClient;
@@ -85,7 +86,11 @@ class TicketsIT {
     event = details.getName();
 
     var usher =
-        User.newBuilder().setEmail(newEmail()).setDisplayName("Gate").addRoles(Role.ROLE_GATE);
+        User.newBuilder()
+            .setEmail(newEmail())
+            .setDisplayName("Gate")
+            .addRoles(Role.ROLE_GATE)
+            .addRoles(Role.ROLE_BOX_OFFICE);
     var password = UUID.randomUUID().toString();
     operator.call(
         AuthServiceGrpc.getCreateUserMethod(),
@@ -268,6 +273,7 @@ class TicketsIT {
       tab.locator(".contact input").fill(newEmail());
       BrowserBuyer.pay(tab, BrowserBuyer.GOOD_CARD);
       tab.getByText("This page opens without a network").waitFor();
+      var session = guest.window.cookies();
       guest.window.clearCookies();
 
       var list = guest.openTab("bookings");
@@ -276,8 +282,35 @@ class TicketsIT {
 
       list.getByText("Cancel this booking").waitFor();
       assertThat(list.locator(".qr")).hasCount(2);
+
+      new TextClient(gate)
+          .call(
+              "ExchangeTickets",
+              "name: '%s' new_event: '%s' add: true choice { best_available { count: 1 } }",
+              guest.nameIn(tab),
+              event);
+      list.reload();
+      list.getByText("These sums also cover").waitFor();
+      assertThat(list.locator(".qr")).hasCount(2);
+      guest.window.addCookies(session);
+      cancelTheWholeNight(guest.openTab(guest.nameIn(tab)));
       assertThat(guest.scriptErrors).isEmpty();
     }
+  }
+
+  /** The buyer's session also opens the ticket that the counter has added. */
+  private static void cancelTheWholeNight(Page tab) throws IOException {
+    tab.getByText("Ticket 3 of 3").waitFor();
+    var pdf = tab.waitForDownload(() -> click(tab, "Download PDF"));
+    assertThat(TestPdfs.qrCodes(ByteString.copyFrom(Files.readAllBytes(pdf.path())))).hasSize(3);
+
+    click(tab, "Cancel this booking");
+    tab.getByText("Cancel 3 tickets?").waitFor();
+    click(tab, "Cancel the booking");
+
+    tab.getByText("We have refunded €90").waitFor();
+    assertThat(tab.locator(".ticket")).hasCount(0);
+    assertThat(tab.getByText("Also for this performance")).hasCount(0);
   }
 
   @Test
