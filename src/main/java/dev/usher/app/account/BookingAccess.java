@@ -173,7 +173,9 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, 
         .filter(buyer ->
             buyer.lists(
                 isBill ? BookingRefs.of(booking) : PurchaseAddress.of(buyer.user(), booking)))
-        .map(buyer -> call.asBuyer(buyer.user()))
+        .map(buyer ->
+            call.asBuyer(buyer.user())
+                .openingByAddress(other -> buyer.lists(PurchaseAddress.of(buyer.user(), other))))
         .orElse(call);
   }
 
