@@ -8,9 +8,13 @@ let nodes = [globalThis.location?.origin ?? ''];
 
 let prefix = '';
 
-/** Tells the proxy that this page is a visitor's, and can wait there in a rush. The staff's pages do not wait. */
-export function callAsShop() {
-  prefix = 'shop-';
+/**
+ * Tells the proxy that this page is a visitor's, and can wait there in a rush. The staff's pages do not wait.
+ *
+ * @param {boolean} [isSiteCheckout] tells the node to use the cookie of a site's checkout
+ */
+export function callAsShop(isSiteCheckout) {
+  prefix = isSiteCheckout ? 'shop-checkout-' : 'shop-';
 }
 
 /** A node's address, with the number by which a proxy at that address chooses the node. */

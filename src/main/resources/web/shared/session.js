@@ -11,12 +11,14 @@ import { loadConfig } from './config.js';
 import { newRequestId } from './ids.js';
 import { forgetBookings } from './kept-bookings.js';
 import { call, callCached } from './rpc.js';
+import { endCheckout, isSiteCheckout } from './site-checkout.js';
 import { deviceStorage, siteData, tabStorage } from './storage.js';
 import { Store } from './store.js';
 import { language, w } from './words.js';
 
 /** Tells this device that asking for the user is worth a call, and its other tabs that the user has changed. */
 const KEY = 'usher.logged-in';
+const keptIn = isSiteCheckout ? tabStorage : deviceStorage;
 const AUTH = 'auth.AuthService';
 
 /** An account, or a guest if `user.value.guest`. */
@@ -45,8 +47,8 @@ let changes = 0;
 /** @param person null after the session has ended */
 export function setUser(person) {
   changes++;
-  if (person) deviceStorage.setItem(KEY, `${person.name} ${isAccount(person)}`);
-  else deviceStorage.removeItem(KEY);
+  if (person) keptIn.setItem(KEY, `${person.name} ${isAccount(person)}`);
+  else keptIn.removeItem(KEY);
   user.set(person);
 }
 
@@ -64,7 +66,7 @@ export function loadUser() {
 export const awaitUser = () => (user.value ? Promise.resolve() : (loading ?? loadUser()));
 
 async function readUser() {
-  if (!deviceStorage.getItem(KEY)) return;
+  if (!keptIn.getItem(KEY)) return;
   const before = changes;
   try {
     const person = await call(AUTH, 'GetUser', { name: 'users/me' });
@@ -75,7 +77,7 @@ async function readUser() {
 }
 
 addEventListener('storage', ({ key, newValue }) => {
-  if (key !== KEY) return;
+  if (key !== KEY || isSiteCheckout) return;
   changes++;
   if (newValue) loadUser();
   else user.set(null);
@@ -143,10 +145,10 @@ export function askForLogin({ why, mode } = {}) {
   return pendingLogin.value.end;
 }
 
-export const hasSession = () => Boolean(user.value || deviceStorage.getItem(KEY));
+export const hasSession = () => Boolean(user.value || keptIn.getItem(KEY));
 
 /** Whether this device's session is an account's. That is known before its user is. */
-export const hasAccount = () => (user.value ? isAccount(user.value) : / true$/.test(deviceStorage.getItem(KEY)));
+export const hasAccount = () => (user.value ? isAccount(user.value) : / true$/.test(keptIn.getItem(KEY)));
 
 /** As `callCached`. What the public cannot see, such as a draft, is read again with the session if there is one. */
 export const callPublic = (service, method, message, options) =>
@@ -155,7 +157,8 @@ export const callPublic = (service, method, message, options) =>
   );
 
 async function requireLogin(why) {
-  if (!(await askForLogin({ why }))) throw new SessionDeclined();
+  if (isSiteCheckout) endCheckout();
+  if (isSiteCheckout || !(await askForLogin({ why }))) throw new SessionDeclined();
 }
 
 export async function withSession(action) {

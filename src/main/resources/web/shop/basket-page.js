@@ -5,6 +5,7 @@ import { announce, Note, Refusal, Title, Waiting } from '../shared/parts.js';
 import { html, useState } from '../shared/preact.js';
 import { explain } from '../shared/refusals.js';
 import { hasSession, loadUser } from '../shared/session.js';
+import { isSiteCheckout } from '../shared/site-checkout.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { price, sum, translated, w } from '../shared/words.js';
 import { Subscription, together, useItems } from './basket-items.js';
@@ -16,6 +17,7 @@ import { refreshReservations, releaseHolds, reservations, UNREAD } from './holds
 import { asQuoted, OrderForm, RefusedOrder, ResumedOrder } from './order-form.js';
 import { useBeforeOrder, usePlacing } from './placing.js';
 import { useNewDate } from './shown-starts.js';
+import { SiteCheckoutStep } from './site-return.js';
 import { HeldCode, HeldTickets } from './ticket-kinds.js';
 
 /** @import { OrderJson } from '@api/order/v1/order_service_pb.js' */
@@ -48,6 +50,7 @@ export function BasketPage() {
   if (error) return html`<div class="narrow"><${Refusal} error=${error} retry=${reload} /></div>`;
   if (!isRead || (holds === UNREAD && hasSession()) || !items)
     return html`<div class="narrow"><${Waiting} lines=${5} /></div>`;
+  if (isSiteCheckout && items.length === 0) return html`<${SiteCheckoutStep} />`;
   for (const item of items) seen.set(item.name, item);
   const ordered = together(items);
   const notes = [...seen.values()]
@@ -92,7 +95,7 @@ const BasketPart = ({ title, hold, sale, isLocked, onRemove }) => html`
     </header>
     <${EventFacts} event=${sale.event} />
     <${HeldTickets} sale=${sale} hold=${hold} isLocked=${isLocked} onChange=${refreshReservations} />
-    ${!hold.offer && html`<button class="link code-opener" disabled=${isLocked} onClick=${() => changeSeats(hold)}>${t.changeSeats}</button>`}
+    ${!hold.offer && !isSiteCheckout && html`<button class="link code-opener" disabled=${isLocked} onClick=${() => changeSeats(hold)}>${t.changeSeats}</button>`}
     <${HeldCode} hold=${hold} isLocked=${isLocked} onChange=${refreshReservations} />
   </div>`;
 

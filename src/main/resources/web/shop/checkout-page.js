@@ -11,6 +11,7 @@ import { explain } from '../shared/refusals.js';
 import { navigate } from '../shared/router.js';
 import { call } from '../shared/rpc.js';
 import { askForLogin, isAccount, requireUser, user, withBuyer, withSession } from '../shared/session.js';
+import { isSiteCheckout } from '../shared/site-checkout.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { duration, isFree, price, translated, w } from '../shared/words.js';
 import { t } from './checkout-words.js';
@@ -22,6 +23,7 @@ import { RefusedPayment, UnansweredOrder, UnfinishedPayment } from './payment-st
 import { useBeforeOrder, usePlacing } from './placing.js';
 import { Purchase } from './purchase.js';
 import { useNewDate } from './shown-starts.js';
+import { SiteCheckoutStep } from './site-return.js';
 import { HeldCode, HeldTickets } from './ticket-kinds.js';
 
 /** @import { HoldJson } from '@api/booking/v1/booking_service_pb.js' */
@@ -64,6 +66,7 @@ export function CheckoutPage({ id, hold: holdId }) {
   };
   /** @type {(Error & { code?: string }) | undefined} */
   const problem = error ?? sale.error ?? (buyer ? undefined : session.error);
+  if (isSiteCheckout && (hold?.state === 'STATE_ENDED' || problem?.code === 'not_found')) return html`<${SiteCheckoutStep} />`;
   if (!booking && problem?.code === 'not_found') return html`<div class="narrow"><${Unknown} /></div>`;
   if (!booking && problem) return html`<div class="narrow"><${Refusal} error=${problem} retry=${retry} /></div>`;
   if (booking || !hold || hold.order || hold.series || !sale.value || !buyer)
@@ -130,7 +133,7 @@ function Payment({
 const extendHold = ({ name }) => withSession(() => call('booking.BookingService', 'ExtendHold', { name, ttl: '600s' }));
 
 /** @param {{ holds: HoldJson[] }} props they get more time if they can; every page shows what is left */
-export const AddPerformance = ({ holds }) => html`
+export const AddPerformance = ({ holds }) => !isSiteCheckout && html`
   <a class="add-performance" href="/" onClick=${() => Promise.allSettled(holds.map(extendHold)).then(refreshReservations)}>${t.addPerformance}</a>`;
 
 /**

@@ -1,9 +1,10 @@
-/** Where the tickets go: a guest's one field, or the address of the account. */
+/** Where the tickets go: a guest's one field, or the address of the account or of a site's buyer. */
 import { Field } from '../shared/field.js';
 import { html, useState } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
 import { askForLogin, isAccount, setUser, user, withSession } from '../shared/session.js';
 import { site } from '../shared/site.js';
+import { siteCheckout } from '../shared/site-checkout.js';
 import { tabStorage } from '../shared/storage.js';
 import { useStore } from '../shared/store.js';
 import { language, w } from '../shared/words.js';
@@ -35,7 +36,7 @@ export function useContact() {
     async save(ofWallet = '') {
       const request = { name: 'users/me', email: email.trim() || ofWallet, language: language.value };
       const isKnown = request.email.toLowerCase() === person?.email && request.language === person.language;
-      if (person?.guest && !isKnown) {
+      if (person?.guest && !person.site && !isKnown) {
         if (!request.email) throw new Error(w.refusals.EMAIL_REQUIRED.text);
         // The buyer may have to log in meanwhile, and an account keeps its address.
         await withSession(async () => {
@@ -58,6 +59,8 @@ export function useContact() {
 
 /** @param {{ contact: ReturnType<typeof useContact>, words?: typeof t, isBusy: boolean, sendsMail: boolean, children: unknown }} props */
 export function Contact({ contact: { person, email, type }, words = t, isBusy, sendsMail, children }) {
+  if (person?.site)
+    return html`<p class="goes-to">${sendsMail && !siteCheckout.value?.withoutMail ? words.goesTo : t.buyingAs} <b>${person.email}</b></p>`;
   if (isAccount(person))
     return html`<p class="goes-to">${sendsMail ? words.goesTo : words.keptFor} <b>${person?.email}</b></p>`;
   // With type="email" a browser refuses addresses that the server can read, such as one pasted with its name.

@@ -2,6 +2,7 @@
 import { useEffect, useState } from '../shared/preact.js';
 import { call, serverNow } from '../shared/rpc.js';
 import { user, withSession } from '../shared/session.js';
+import { siteCheckout } from '../shared/site-checkout.js';
 import { Store } from '../shared/store.js';
 
 /** @import { BookingJson, CreateHoldRequestJson, HoldJson } from '@api/booking/v1/booking_service_pb.js' */
@@ -111,7 +112,8 @@ export const listBookings = (request) =>
 const listHolds = () =>
   listAll(async (page) => {
     const { holds, nextPageToken } = await call(SERVICE, 'ListHolds', { parent: 'events/-', ...page });
-    return [holds, nextPageToken];
+    // The checkout of a site pays only the holds of its link.
+    return [holds?.filter(({ name = '' }) => siteCheckout.value?.holds?.includes(name) ?? true), nextPageToken];
   });
 
 /**

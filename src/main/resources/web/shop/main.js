@@ -15,6 +15,8 @@ import { path } from '../shared/router.js';
 import { setNodes } from '../shared/rpc.js';
 import { askForLogin, isAccount, loadUser, user } from '../shared/session.js';
 import { site, siteName } from '../shared/site.js';
+import { forgetCheckout, isSiteCheckout } from '../shared/site-checkout.js';
+import { BackToSite } from './site-return.js';
 import { useStore } from '../shared/store.js';
 import { awaitTranslations, switchLanguage } from './translations.js';
 import { LANGUAGES, language, setTimeZone, w, wordsLoaded } from '../shared/words.js';
@@ -31,7 +33,7 @@ function App() {
     <a class="skip" href="#main">${w.skip}</a>
     <${Header} onAssistant=${() => setAssistantOpen(!isAssistantOpen)} isAssistantOpen=${isAssistantOpen} />
     <${Connection} />
-    <${ReservationsBar} />
+    ${!isSiteCheckout && html`<${ReservationsBar} />`}
     <main id="main" tabindex="-1"><${Page} key=${address} address=${address} /></main>
     <${Footer} />
     ${isAssistantOpen && html`<${Lazy} module=${ASSISTANT} component="Assistant" props=${{ onClose: () => setAssistantOpen(false) }} />`}
@@ -43,18 +45,20 @@ function Header({ onAssistant, isAssistantOpen }) {
   const person = useStore(user);
   const current = (address) => (path.value === address ? 'page' : undefined);
   const other = Object.keys(LANGUAGES).find((code) => code !== language.value);
+  const links = html`
+    <a href="/" aria-current=${current('/')}>${w.onSale}</a>
+    <button class="link" aria-expanded=${isAssistantOpen} onClick=${onAssistant}>${w.help}</button>
+    <a href="/bookings" aria-current=${current('/bookings')}>${w.myTickets}</a>
+    ${
+      isAccount(person)
+        ? html`<a href="/account" aria-current=${current('/account')}>${w.account}</a>`
+        : html`<button class="link" onClick=${() => askForLogin()}>${w.logIn}</button>`
+    }`;
   return html`
     <header class="site house">
       <a class="brand" href="/"><img src=${site.logo} alt="" /><bdi>${siteName()}</bdi></a>
       <nav aria-label=${w.menu}>
-        <a href="/" aria-current=${current('/')}>${w.onSale}</a>
-        <button class="link" aria-expanded=${isAssistantOpen} onClick=${onAssistant}>${w.help}</button>
-        <a href="/bookings" aria-current=${current('/bookings')}>${w.myTickets}</a>
-        ${
-          isAccount(person)
-            ? html`<a href="/account" aria-current=${current('/account')}>${w.account}</a>`
-            : html`<button class="link" onClick=${() => askForLogin()}>${w.logIn}</button>`
-        }
+        ${isSiteCheckout ? html`<${BackToSite} look="link" />` : links}
         <button class="link" lang=${other} aria-label=${`${other.toUpperCase()}: ${LANGUAGES[other].languageName}`} onClick=${() => switchLanguage(other)}>
           ${other.toUpperCase()}
         </button>
@@ -63,7 +67,8 @@ function Header({ onAssistant, isAssistantOpen }) {
 }
 
 document.documentElement.style.cssText = site.colors ?? '';
-callAsShop();
+callAsShop(isSiteCheckout);
+if (!isSiteCheckout) forgetCheckout();
 loadConfig().then(
   ({ nodes, timeZone }) => {
     setNodes(nodes);

@@ -9,6 +9,7 @@ import { navigate } from '../shared/router.js';
 import { call, callCached } from '../shared/rpc.js';
 import { askForLogin, user } from '../shared/session.js';
 import { site } from '../shared/site.js';
+import { isSiteCheckout } from '../shared/site-checkout.js';
 import { tabStorage } from '../shared/storage.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { isFree, language, money, price, translated, w, zonedClock } from '../shared/words.js';
@@ -19,6 +20,7 @@ import { useLinkToken } from './link-token.js';
 import { describeOrderMoney, numberOf, solePart, stageOf } from './order-status.js';
 import { t } from './order-words.js';
 import { refundWords } from './refund-status.js';
+import { SiteCheckoutStep } from './site-return.js';
 import { AskFirst, Credit, Voucher } from './vouchers.js';
 
 /** @import { OrderJson, Order_GiftJson, Order_PartJson } from '@api/order/v1/order_service_pb.js' */
@@ -66,6 +68,7 @@ export function OrderPage({ id }) {
     return () => clearTimeout(timer);
   }, [shown]);
 
+  if (isSiteCheckout && (isClosed(error) || order?.state === 'STATE_CONFIRMED')) return html`<${SiteCheckoutStep} />`;
   if (isClosed(error)) return html`<${Closed} />`;
   const replaceLink = async (/** @type {string} */ next) => {
     if (!link) return;

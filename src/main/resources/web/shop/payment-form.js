@@ -123,7 +123,7 @@ export function PaymentForm({ hold, wording, extras, isUnpriced, isOrdering, isB
     <p class="due"><span>${wording.due ?? w.total}</span><b>${money(hold.total)}</b></p>
     <${Included} hold=${hold} />`;
   const wallets = html`
-    <${StripeWallets} ...${provider} total=${hold.total} isBusy=${isBusy || isUnpriced} needsEmail=${!isByLink && !mayKeepCards}
+    <${StripeWallets} ...${provider} total=${hold.total} isBusy=${isBusy || isUnpriced} needsEmail=${!isByLink && !mayKeepCards && !contact.person?.site}
       onEmail=${saveEmail} onPay=${onPay} />`;
   const assurance = wording.assurance ?? (needsCard ? w.chargedOnce : w.noCardNeeded);
   const hasPaidTickets = hold.ticketPrices?.some(({ price }) => !isFree(price));
@@ -139,7 +139,7 @@ export function PaymentForm({ hold, wording, extras, isUnpriced, isOrdering, isB
   return html`
     <form class="payment" ref=${form} onSubmit=${submit}>
       ${!isByLink && address}
-      ${!isByLink && html`<${NewsletterBox} isOrdering=${isOrdering} />`}
+      ${!isByLink && !contact.person?.site && html`<${NewsletterBox} isOrdering=${isOrdering} />`}
       ${extras && html`<fieldset class="extras" disabled=${isBusy}>${extras}</fieldset>`}
       ${needsCard && ways}
       ${children}

@@ -62,13 +62,16 @@ final class AccountService {
   private final CredentialCheck check;
   private final Environment environment;
   private final ContactService contacts;
+  private final SessionService sessions;
 
   AccountService(
       AccountDirectoryClient directory,
       PasswordHasher hasher,
       CredentialCheck check,
       Environment environment,
-      ContactService contacts) {
+      ContactService contacts,
+      SessionService sessions) {
+    this.sessions = sessions;
     this.contacts = contacts;
     this.directory = directory;
     this.hasher = hasher;
@@ -168,13 +171,16 @@ final class AccountService {
       case ListSessions list ->
           user(list.userId(), call)
               .thenCompose(user -> call.read(view -> view.sessionsOf(user.userId())))
-              .thenApply(sessions -> new UserSessions(sessions.reversed()));
+              .thenApply(all -> new UserSessions(all.reversed()));
       case CreateTotpSecret create -> createTotpSecret(create, call);
       case EnableTotp enable -> enableTotp(enable, call);
       case DisableTotp disable -> disableTotp(disable, call);
       case AuthActorMessages.CreateGuest create -> contacts.createGuest(create, call);
       case AuthActorMessages.ResumeGuest resume -> contacts.resumeGuest(resume.guest(), call);
       case AuthActorMessages.OpenSiteSession open -> contacts.openSiteSession(open.buyer(), call);
+      case AuthActorMessages.CreateCheckoutLink link ->
+          sessions.createCheckoutLink(link.userId(), link.terms(), call);
+      case AuthActorMessages.OpenCheckoutLink open -> sessions.openCheckoutLink(open.link(), call);
       case AuthActorMessages.SignUp signUp -> contacts.signUp(signUp, call);
       case AuthActorMessages.SetContact set -> contacts.setContact(set, call);
       case AuthActorMessages.ConfirmEmail confirm -> contacts.confirmEmail(confirm, call);

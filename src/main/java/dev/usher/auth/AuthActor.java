@@ -75,7 +75,7 @@ public final class AuthActor extends AbstractBehavior<AuthActor.Command> {
     var check = new CredentialCheck(hasher, environment);
     var sessions = new SessionService(directory, check, environment, settings);
     var contacts = new ContactService(sessions, hasher, check, environment.random(), environment);
-    var accounts = new AccountService(directory, hasher, check, environment, contacts);
+    var accounts = new AccountService(directory, hasher, check, environment, contacts, sessions);
     var inFlight = new AtomicInteger();
     return Behaviors.transformMessages(
         AuthActorMessages.Request.class,

@@ -3,6 +3,7 @@ package dev.usher.auth;
 import dev.usher.directory.AccountDirectoryView;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.proto.ApiKeyGrant;
+import dev.usher.directory.proto.CheckoutTerms;
 import dev.usher.directory.proto.CreateSiteSession;
 import dev.usher.directory.proto.MoveMail;
 import java.time.Duration;
@@ -276,6 +277,15 @@ public final class AuthActorMessages {
    */
   public record OpenSiteSession(
       CreateSiteSession buyer, Duration timeout, ActorRef<AccountReply> replyTo)
+      implements AccountRequest {}
+
+  /** A checkout link for a site's buyer. Replies {@link LoggedIn}, with its secret as the token. */
+  public record CreateCheckoutLink(
+      String userId, CheckoutTerms terms, Duration timeout, ActorRef<AccountReply> replyTo)
+      implements AccountRequest {}
+
+  /** Exchanges the secret of a checkout link for a session. Replies {@link LoggedIn}. */
+  public record OpenCheckoutLink(Secret link, Duration timeout, ActorRef<AccountReply> replyTo)
       implements AccountRequest {}
 
   /** A session for a guest whom a link has identified. Replies {@link LoggedIn}. */

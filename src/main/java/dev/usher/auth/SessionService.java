@@ -20,6 +20,7 @@ import dev.usher.directory.AccountDirectoryView.Session;
 import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.proto.ApiKeyState;
 import dev.usher.directory.proto.CheckedCredentials;
+import dev.usher.directory.proto.CheckoutTerms;
 import dev.usher.directory.proto.CreateGuest;
 import dev.usher.directory.proto.CreateSession;
 import dev.usher.directory.proto.CreateSiteSession;
@@ -47,6 +48,8 @@ final class SessionService {
 
   /** A site can always get a new token, so those of a revoked key need not last long. */
   private static final Duration SITE_SESSION_LIFETIME = Duration.ofHours(1);
+
+  private static final Duration CHECKOUT_LINK_LIFETIME = Duration.ofMinutes(5);
 
   private final AccountDirectoryClient directory;
   private final CredentialCheck check;
@@ -119,6 +122,36 @@ final class SessionService {
     var newId = CredentialFormat.id("u", environment.random());
     buyer.setSession(newSession(newId, token, SITE_SESSION_LIFETIME));
     return open(DirectoryCommand.newBuilder().setCreateSiteSession(buyer), token, call);
+  }
+
+  CompletionStage<LoggedIn> createCheckoutLink(
+      String userId, CheckoutTerms terms, DeadlineDirectoryClient call) {
+    var secret = CredentialFormat.token(environment.random());
+    var command = newSession(userId, secret, CHECKOUT_LINK_LIFETIME).setCheckout(terms);
+    return call.apply(DirectoryCommand.newBuilder().setCreateSession(command))
+        .thenCompose(done -> findCheckoutLink(secret, call));
+  }
+
+  /** The read keeps guesses out of the log. The log decides which of two callers gets a session. */
+  CompletionStage<LoggedIn> openCheckoutLink(Secret secret, DeadlineDirectoryClient call) {
+    return findCheckoutLink(secret, call)
+        .thenCompose(link -> {
+          var token = CredentialFormat.token(environment.random());
+          var command = DirectoryCommand.newBuilder();
+          command
+              .getOpenCheckoutLinkBuilder()
+              .setLinkSha256(ByteString.copyFrom(CredentialFormat.digest(secret).unsafeArray()))
+              .setSession(newSession(link.user().userId(), token, SITE_SESSION_LIFETIME));
+          return open(command, token, call);
+        });
+  }
+
+  private static CompletionStage<LoggedIn> findCheckoutLink(
+      Secret secret, DeadlineDirectoryClient call) {
+    var digest = CredentialFormat.digest(secret);
+    return call.read(view ->
+            view.checkoutLink(digest).map(link -> new LoggedIn(owner(view, link), link, secret)))
+        .thenApply(link -> link.orElseThrow(() -> new RefusedException(AuthErrors.linkInvalid())));
   }
 
   /** Refused if the guest has become an account meanwhile, which a link must not open. */

@@ -7,6 +7,7 @@ import dev.usher.payment.PaymentProvider.PaymentLabel;
 import dev.usher.replica.statemachine.StateDigest;
 import dev.usher.seats.proto.CommitBooking;
 import dev.usher.seats.proto.ExtendHold;
+import dev.usher.seats.proto.PurchaseTerms;
 import dev.usher.seats.proto.RecordAttempt;
 import dev.usher.seats.proto.Refusal;
 import dev.usher.seats.proto.RefuseBooking;
@@ -18,6 +19,7 @@ import dev.usher.ticket.WayToPay;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
 
@@ -52,10 +54,11 @@ public record BookingTerms(
     List<Places> standing,
     String promoKey,
     String reservationId,
-    long expectedStartMs) {
+    long expectedStartMs,
+    SiteTerms site) {
   /**
    * Sorts the seats and fills in defaults. A saga that an earlier release saved has no kinds,
-   * standing places, code or reservation.
+   * standing places, code, reservation or terms of a site.
    */
   public BookingTerms {
     var sorted = seatIds.stream().sorted().toList();
@@ -71,6 +74,27 @@ public record BookingTerms(
     standing = Objects.requireNonNullElse(standing, List.of());
     promoKey = Objects.requireNonNullElse(promoKey, "");
     reservationId = Objects.requireNonNullElse(reservationId, "");
+    site = Objects.requireNonNullElse(site, SiteTerms.NONE);
+  }
+
+  /**
+   * What a company's own site adds to a purchase.
+   *
+   * @param returnUri where the bank's page sends the buyer; empty for the cluster's setting
+   */
+  public record SiteTerms(String buyerOrderNumber, boolean withoutMail, String returnUri) {
+    public static final SiteTerms NONE = new SiteTerms("", false, "");
+
+    /** Returns what is stored with the purchase, if anything is. */
+    public Optional<PurchaseTerms> purchase() {
+      return buyerOrderNumber.isEmpty() && !withoutMail
+          ? Optional.empty()
+          : Optional.of(
+              PurchaseTerms.newBuilder()
+                  .setBuyerOrderNumber(buyerOrderNumber)
+                  .setWithoutMail(withoutMail)
+                  .build());
+    }
   }
 
   /** A {@link StandingRequest} that can be saved with a saga. */
@@ -104,10 +128,20 @@ public record BookingTerms(
         List.of(),
         "",
         "",
-        0);
+        0,
+        SiteTerms.NONE);
   }
 
   public BookingTerms expectingStart(long startMs) {
+    return with(startMs, site);
+  }
+
+  public BookingTerms returningTo(String returnUri) {
+    return with(
+        expectedStartMs, new SiteTerms(site.buyerOrderNumber(), site.withoutMail(), returnUri));
+  }
+
+  private BookingTerms with(long startMs, SiteTerms newSite) {
     return new BookingTerms(
         userId,
         bookingId,
@@ -122,7 +156,8 @@ public record BookingTerms(
         standing,
         promoKey,
         reservationId,
-        startMs);
+        startMs,
+        newSite);
   }
 
   /** The total of the seats, in minor units of the event's currency. */
@@ -290,7 +325,9 @@ public record BookingTerms(
 
   private CommitBooking priced(BookingIntent intent) {
     var price = intent.price();
-    return selection(intent.hasTurn()).toBuilder()
+    var command = selection(intent.hasTurn()).toBuilder();
+    site.purchase().ifPresent(command::setPurchase);
+    return command
         .setTotalMinor(price.totalMinor())
         .setCurrency(price.currency())
         .setPaymentId(intent.paymentId())
@@ -338,6 +375,7 @@ public record BookingTerms(
     if (!reservationId.isEmpty()) {
       sha256.add(reservationId);
     }
+    site.purchase().ifPresent(sha256::add);
     return ByteString.copyFrom(sha256.finish().unsafeArray(), 0, 16);
   }
 

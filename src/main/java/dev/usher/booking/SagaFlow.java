@@ -114,7 +114,8 @@ public final class SagaFlow {
         sinceMs,
         HexFormat.of().formatHex(terms.digest(intent.price()).toByteArray()),
         intent.cardUse(),
-        intent.label());
+        intent.label(),
+        terms.site().returnUri());
   }
 
   CompletionStage<SeatOutcome> commitSeats(BookingIntent intent) {

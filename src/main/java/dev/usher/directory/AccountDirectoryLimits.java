@@ -30,6 +30,11 @@ public final class AccountDirectoryLimits {
   /** The buyer of a site is not reviewed for this long after each new session. */
   public static final Duration SITE_BUYER_REVIEW = Duration.ofDays(30);
 
+  /** A checkout link has at most as many holds as an order has parts. */
+  public static final int MAX_CHECKOUT_HOLDS = 32;
+
+  public static final int MAX_RETURN_URI_LENGTH = 1_000;
+
   /** The erased buyers that wait for the ledger. Beyond that, the oldest is never recorded. */
   public static final int MAX_ERASED_BUYERS = 200_000;
 

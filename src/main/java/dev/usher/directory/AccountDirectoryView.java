@@ -4,6 +4,7 @@ import dev.usher.directory.integration.ApiKeyView;
 import dev.usher.directory.proto.AccountState;
 import dev.usher.directory.proto.ApiKeyState;
 import dev.usher.directory.proto.BookingAddress;
+import dev.usher.directory.proto.CheckoutTerms;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.DoctorReport;
 import dev.usher.directory.proto.EndedLinks;
@@ -210,6 +211,9 @@ public interface AccountDirectoryView {
 
   /** A session that has neither ended nor been deleted. */
   Optional<Session> session(Bytes tokenSha256);
+
+  /** A checkout link that has neither ended nor been opened. {@link #session} never finds it. */
+  Optional<Session> checkoutLink(Bytes secretSha256);
 
   /** A user's sessions, the oldest first. */
   List<Session> sessionsOf(String userId);
@@ -619,6 +623,7 @@ public interface AccountDirectoryView {
   /**
    * @param expireTimeMs end of the session, regardless of use
    * @param idleLifetimeMs the session also ends this long after its last use; 0 for never
+   * @param checkout present for a checkout link, and for the session that it has given
    */
   record Session(
       String sessionId,
@@ -626,7 +631,8 @@ public interface AccountDirectoryView {
       long createTimeMs,
       long expireTimeMs,
       long idleLifetimeMs,
-      long lastUseMs) {
+      long lastUseMs,
+      Optional<CheckoutTerms> checkout) {
     /**
      * Whether the link of a waiting list has given this session to its guest. A guest cannot log
      * in, so that holds for every session that is newer than the guest.

@@ -133,6 +133,7 @@ public interface PaymentProvider {
    *     of its idempotency key
    * @param orderDigest kept with the payment, so that the provider refuses another order with the
    *     same idempotency key; empty for none
+   * @param returnUri where the bank's page sends the buyer; empty for the cluster's setting
    */
   record AuthorizationRequest(
       String bookingName,
@@ -146,7 +147,8 @@ public interface PaymentProvider {
       long firstRequestedMs,
       String orderDigest,
       CardUse cardUse,
-      PaymentLabel label) {
+      PaymentLabel label,
+      String returnUri) {
     /** Creates a request that pays with a saved card, and has no label. */
     public AuthorizationRequest(
         String bookingName,
@@ -171,7 +173,8 @@ public interface PaymentProvider {
           firstRequestedMs,
           orderDigest,
           CardUse.SAVED,
-          PaymentLabel.NONE);
+          PaymentLabel.NONE,
+          "");
     }
   }
 

@@ -22,10 +22,16 @@ import org.apache.pekko.http.javadsl.model.headers.RawHeader;
  * Keeps the session of a page in a cookie that its scripts cannot read. Applies to calls with the
  * header {@code usher-page}, which browsers do not let foreign pages send: a call that returns a
  * session sets the cookie, and every other call is authorized by it.
+ *
+ * <p>The checkout of a site's buyer has a cookie of its own, so it ends no login in that browser.
  */
 final class SessionCookie {
   static final String PAGE_HEADER = "usher-page";
   static final String NAME = "usher_session";
+  private static final String CHECKOUT_NAME = "usher_checkout";
+
+  /** The page of a checkout link begins its header like this. */
+  private static final String CHECKOUT_PAGE = "shop-checkout-";
 
   private static final Set<String> LOGINS =
       MethodPolicy.all().stream()
@@ -45,10 +51,7 @@ final class SessionCookie {
     if (request.getHeader(PAGE_HEADER).isEmpty()) {
       return router.handle(request);
     }
-    boolean secure = Https.isUsedBy(request);
-    return router
-        .handle(authorize(request))
-        .thenApply(response -> updateCookie(request.getUri().path(), response, secure));
+    return router.handle(authorize(request)).thenApply(response -> updateCookie(request, response));
   }
 
   static HttpRequest authorize(HttpRequest request) {
@@ -62,28 +65,35 @@ final class SessionCookie {
         .orElse(request);
   }
 
+  private static String nameFor(HttpRequest request) {
+    var page = request.getHeader(PAGE_HEADER).map(header -> header.value()).orElse("");
+    return page.startsWith(CHECKOUT_PAGE) ? CHECKOUT_NAME : NAME;
+  }
+
   private static Optional<String> token(HttpRequest request) {
+    var prefix = nameFor(request) + "=";
     return StreamSupport.stream(request.getHeaders().spliterator(), false)
         .filter(header -> header.is("cookie"))
         .flatMap(header -> Arrays.stream(header.value().split(";")))
         .map(String::strip)
-        .filter(cookie -> cookie.startsWith(NAME + "="))
-        .map(cookie -> cookie.substring(NAME.length() + 1))
+        .filter(cookie -> cookie.startsWith(prefix))
+        .map(cookie -> cookie.substring(prefix.length()))
         .filter(token -> !token.isEmpty())
         .findFirst();
   }
 
-  private static HttpResponse updateCookie(String path, HttpResponse response, boolean secure) {
+  private static HttpResponse updateCookie(HttpRequest request, HttpResponse response) {
+    var path = request.getUri().path();
     var status = response.getHeader("grpc-status").map(header -> header.value()).orElse("0");
     boolean succeeded = status.equals("0");
     if (LOGINS.contains(path) && succeeded) {
-      return moveTokenToCookie(response, secure);
+      return moveTokenToCookie(request, response);
     }
     boolean sessionEnded =
         (status.equals(Integer.toString(Status.Code.UNAUTHENTICATED.value()))
                 && isAboutSession(response))
             || (path.equals(LOGOUT) && succeeded);
-    return sessionEnded ? response.addHeader(cookie("", 0, secure)) : response;
+    return sessionEnded ? response.addHeader(cookie(request, "", 0)) : response;
   }
 
   /** A wrong password or code is UNAUTHENTICATED too, but must not cost a guest its seats. */
@@ -101,7 +111,7 @@ final class SessionCookie {
     }
   }
 
-  private static HttpResponse moveTokenToCookie(HttpResponse response, boolean secure) {
+  private static HttpResponse moveTokenToCookie(HttpRequest request, HttpResponse response) {
     try {
       var frame = GrpcFrame.decode(((HttpEntity.Strict) response.entity()).getData());
       var session = Session.parseFrom(frame.message().toArrayUnsafe());
@@ -110,20 +120,20 @@ final class SessionCookie {
           .withEntity(
               response.entity().getContentType(),
               GrpcFrame.encode(0, session.toBuilder().clearToken().build().toByteArray()))
-          .addHeader(cookie(session.getToken(), seconds, secure));
+          .addHeader(cookie(request, session.getToken(), seconds));
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalStateException("a login returned no session", e);
     }
   }
 
-  private static RawHeader cookie(String token, long maxAgeSeconds, boolean secure) {
+  private static RawHeader cookie(HttpRequest request, String token, long maxAgeSeconds) {
     return RawHeader.create(
         "Set-Cookie",
-        NAME
+        nameFor(request)
             + "="
             + token
             + "; Path=/; HttpOnly; SameSite=Strict; Max-Age="
             + maxAgeSeconds
-            + (secure ? "; Secure" : ""));
+            + (Https.isUsedBy(request) ? "; Secure" : ""));
   }
 }

@@ -48,13 +48,13 @@ class BookingSerializationTest {
     ObjectNode earlier = mapper.valueToTree(saga(9));
     ((ObjectNode) earlier.get("intent")).remove(List.of("holdExpireMs", "holdExtended", "label"));
     ((ObjectNode) earlier.at("/intent/order"))
-        .remove(List.of("kindIds", "byStaff", "standing", "promoKey"));
+        .remove(List.of("kindIds", "byStaff", "standing", "promoKey", "site"));
 
     assertThat(mapper.treeToValue(earlier, SavedSaga.class)).isEqualTo(saga(0));
   }
 
   @Test
-  void aSagaKeepsItsStandingPlacesAndItsPromoCode() {
+  void aSagaKeepsItsStandingPlacesItsPromoCodeAndTheTermsOfItsSite() {
     var places = List.of(new BookingTerms.Places("yard", 2, "guests"));
     var order =
         new BookingTerms(
@@ -71,7 +71,8 @@ class BookingSerializationTest {
             places,
             "SPRING",
             "",
-            0);
+            0,
+            new BookingTerms.SiteTerms("SHOP-1", true, "https://example.org/back"));
     var intent = new BookingTerms.BookingIntent(order, new BookingTerms.Price(5000, "EUR"));
     var stored = new PersistentSaga.Stored(Optional.of(SavedSaga.pending(intent)));
 

@@ -197,7 +197,8 @@ class FinalRefusalTest {
             List.of(),
             "",
             "",
-            0),
+            0,
+            BookingTerms.SiteTerms.NONE),
         r.interactive(),
         r.waitFor(),
         use);

@@ -68,7 +68,8 @@ class PriceChangeTest {
             List.of(),
             "",
             "",
-            0),
+            0,
+            BookingTerms.SiteTerms.NONE),
         request.interactive(),
         request.waitFor(),
         request.cardUse());

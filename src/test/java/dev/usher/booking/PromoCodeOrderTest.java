@@ -77,7 +77,8 @@ class PromoCodeOrderTest {
             List.of(),
             promoKey,
             "",
-            0),
+            0,
+            BookingTerms.SiteTerms.NONE),
         false,
         order.waitFor(),
         order.cardUse());

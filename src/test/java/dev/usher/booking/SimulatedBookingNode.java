@@ -213,7 +213,8 @@ final class SimulatedBookingNode {
                 List.of(),
                 "",
                 "",
-                0),
+                0,
+                BookingTerms.SiteTerms.NONE),
             true,
             BookingRecord.State.STATE_CONFIRMED,
             cardUse);

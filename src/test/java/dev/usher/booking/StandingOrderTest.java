@@ -75,7 +75,8 @@ class StandingOrderTest {
                 List.of(new BookingTerms.Places("yard", places, "")),
                 "",
                 "",
-                0),
+                0,
+                BookingTerms.SiteTerms.NONE),
             false,
             seats.waitFor(),
             CardUse.SAVED);

@@ -19,7 +19,10 @@ import com.microsoft.playwright.options.Media;
 import com.microsoft.playwright.options.WaitForSelectorState;
 import dev.usher.Tool;
 import dev.usher.api.booking.v1.Seat;
+import dev.usher.api.site.v1.CreateCheckoutLinkRequest;
+import dev.usher.api.site.v1.SiteServiceGrpc;
 import dev.usher.tools.scenario.OrganizerClient;
+import dev.usher.tools.scenario.SiteShopper;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -198,6 +201,34 @@ class PageIT {
     pay(page, CARD_WITH_3D_SECURE);
     page.frameLocator(".bank").getByText("Approve").click();
     page.locator(".ticket").first().waitFor();
+  }
+
+  @Test
+  void aSitesLinkLeadsThroughThreeDSecureAndBackAndEndsNoLogin(EndToEndFixture fixture)
+      throws Exception {
+    try (var site = SiteShopper.Site.create(fixture.sale().operator());
+        var visitor = new BrowserBuyer(fixture)) {
+      var shopper = site.shoppers(1).getFirst();
+      var request =
+          CreateCheckoutLinkRequest.newBuilder()
+              .setSiteUserId(shopper.siteUserId())
+              .addHolds(shopper.buyer().hold(fixture.event(), fixture.freshSeat()).getName())
+              .setReturnUri(fixture.site() + "/bookings?cart=7")
+              .setWithoutMail(true);
+      var link = site.client().call(SiteServiceGrpc.getCreateCheckoutLinkMethod(), request.build());
+      var address = link.getLink().substring(link.getLink().indexOf("checkout#"));
+
+      var page = visitor.openTab(address);
+      assertThat(page.locator(".goes-to")).hasText("You are buying as user-0@load.invalid");
+      assertThat(page.getByText("Log in")).hasCount(0);
+      pay(page, CARD_WITH_3D_SECURE);
+      page.frameLocator(".bank").getByText("Approve").click();
+
+      page.waitForCondition(() -> page.url().contains("/bookings?cart=7&purchase=events%2F"));
+      page.locator("header a[href='/account']").waitFor();
+      visitor.openTab(address).getByText("This link was already used").waitFor();
+      assertThat(visitor.scriptErrors).isEmpty();
+    }
   }
 
   @Test

@@ -41,6 +41,7 @@ public class ValidCallsTest {
           "DeleteSession", "SESSION_EXPIRED",
           "EraseCustomer", "RESOURCE_NOT_FOUND",
           "EraseUser", "SESSION_EXPIRED",
+          "OpenCheckoutLink", "LINK_INVALID",
           "RecoverAccount", "LINK_INVALID",
           "RevokeApiKey", "RESOURCE_NOT_FOUND",
           "SignUp", "USER_EXISTS");

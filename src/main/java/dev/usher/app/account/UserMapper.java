@@ -31,6 +31,14 @@ public final class UserMapper {
     if (session.idleLifetimeMs() != 0) {
       message.setIdleLifetime(Durations.fromMillis(session.idleLifetimeMs()));
     }
+    session
+        .checkout()
+        .ifPresent(terms ->
+            message
+                .getCheckoutBuilder()
+                .addAllHolds(terms.getHoldsList())
+                .setReturnUri(terms.getReturnUri())
+                .setWithoutMail(terms.getWithoutMail()));
     return message;
   }
 

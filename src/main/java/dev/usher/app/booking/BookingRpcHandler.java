@@ -224,6 +224,7 @@ public final class BookingRpcHandler {
           .add(
               "promo_code", "must be empty when hold is given; UpdateHold sets the code of a hold");
     }
+    var site = buyers.sites().parse(in, "hold", List.of(in.getHold()), call);
     call.check();
     StandingRequests.requireAllowed(in.getStandingList(), call);
     return new BookingCoordinator.BookingRequest(
@@ -243,7 +244,8 @@ public final class BookingRpcHandler {
             standing,
             promoKey,
             reservationId,
-            startMs),
+            startMs,
+            site),
         in.getInteractive(),
         waitFor,
         payment.cardUse());

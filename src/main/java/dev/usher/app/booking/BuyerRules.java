@@ -38,13 +38,16 @@ public final class BuyerRules {
   private final TurnCheck turns;
   private final BuyerLimits unproved;
   private final Parties parties;
+  private final SiteRules sites;
 
   public BuyerRules(
       CallLimiter limits,
       BuyerLimits unproved,
       Parties parties,
       LinkSigners signers,
-      TurnCheck turns) {
+      TurnCheck turns,
+      SiteRules sites) {
+    this.sites = sites;
     this.unproved = unproved;
     this.parties = parties;
     this.limits = limits;
@@ -58,6 +61,10 @@ public final class BuyerRules {
 
   public BookingAccess access() {
     return parties.access();
+  }
+
+  public SiteRules sites() {
+    return sites;
   }
 
   public Parties parties() {

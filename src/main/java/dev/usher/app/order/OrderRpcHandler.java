@@ -273,8 +273,16 @@ public final class OrderRpcHandler {
             .setSavePaymentMethod(in.getSavePaymentMethod())
             .setWayToPay(in.getWayToPay())
             .setInteractive(in.getInteractive())
+            .setBuyerOrderNumber(in.getBuyerOrderNumber())
+            .setWithoutMail(in.getWithoutMail())
+            .setReturnUri(in.getReturnUri())
             .build();
-    var payment = parsePayment(how, id, call);
+    var site = buyers.sites().parse(how, "items.holds", in.getItems().getHoldsList(), call);
+    // Old tickets belong to a purchase that has its terms already.
+    if (!items.wanted().hasOldTickets()) {
+      site.purchase().ifPresent(items.wanted()::setPurchase);
+    }
+    var payment = parsePayment(how, id, site.returnUri(), call);
     var withoutCodes =
         in.toBuilder()
             .clearInteractive()
@@ -332,7 +340,7 @@ public final class OrderRpcHandler {
 
   /** The request with which the saga pays the open order. */
   private static BookingCoordinator.BookingRequest parsePayment(
-      CreateBookingRequest how, String orderId, CallContext call) {
+      CreateBookingRequest how, String orderId, String returnUri, CallContext call) {
     var choice =
         PaymentChoice.parse(
             how.getWayToPay(),
@@ -351,7 +359,10 @@ public final class OrderRpcHandler {
             OptionalLong.empty(),
             "");
     return new BookingCoordinator.BookingRequest(
-        order, how.getInteractive(), BookingRecord.State.STATE_CONFIRMED, choice.cardUse());
+        order.returningTo(returnUri),
+        how.getInteractive(),
+        BookingRecord.State.STATE_CONFIRMED,
+        choice.cardUse());
   }
 
   private static PayOrderAtCounter setOffOf(StoredOrder order, CallContext call) {

@@ -186,6 +186,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
       case RECORD_LOGIN_FAILURE ->
           users.recordLoginFailure(timeMs, command.getRecordLoginFailure());
       case CREATE_SESSION -> sessions.create(timeMs, command.getCreateSession());
+      case OPEN_CHECKOUT_LINK -> sessions.openLink(timeMs, command.getOpenCheckoutLink());
       case DELETE_SESSION -> sessions.delete(command.getDeleteSession());
       case SET_PASSWORD -> setPassword(timeMs, command.getSetPassword());
       case UPDATE_USER -> updateUser(command.getUpdateUser());
@@ -716,6 +717,11 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
     @Override
     public Optional<Session> session(Bytes tokenSha256) {
       return sessions.find(tokenSha256);
+    }
+
+    @Override
+    public Optional<Session> checkoutLink(Bytes secretSha256) {
+      return sessions.findLink(secretSha256);
     }
 
     @Override

@@ -4,10 +4,12 @@ import com.google.protobuf.ByteString;
 import dev.usher.directory.AccountDirectoryLimits;
 import dev.usher.directory.AccountDirectoryView.Session;
 import dev.usher.directory.DirectoryResults;
+import dev.usher.directory.proto.CheckoutTerms;
 import dev.usher.directory.proto.CreateSession;
 import dev.usher.directory.proto.DeleteSession;
 import dev.usher.directory.proto.DirectoryResult;
 import dev.usher.directory.proto.DirectorySnapshotPiece;
+import dev.usher.directory.proto.OpenCheckoutLink;
 import dev.usher.directory.proto.RenewSessions;
 import dev.usher.directory.proto.SessionState;
 import dev.usher.error.ErrorReason;
@@ -29,6 +31,9 @@ import java.util.stream.Stream;
  * The sessions, found by the SHA-256 of their token, which itself is not stored. A session ends
  * when its lifetime is over by log time, when it was idle for too long, when its user logs out, or
  * when the user has {@link AccountDirectoryLimits#MAX_SESSIONS_PER_USER} newer ones.
+ *
+ * <p>A checkout link is stored as a session that is <i>unopened</i>, so it ends in the same ways.
+ * Its secret authenticates nobody, and can only be exchanged for a session.
  */
 final class SessionTable {
   private static final int SHA256_BYTES = 32;
@@ -36,7 +41,7 @@ final class SessionTable {
   /**
    * @param number increases with each new session
    */
-  private record Row(Session session, Bytes tokenSha256, long number) {}
+  private record Row(Session session, Bytes tokenSha256, long number, boolean isUnopened) {}
 
   private final UserTable users;
   private final TreeMap<String, Row> rows = new TreeMap<>();
@@ -52,7 +57,33 @@ final class SessionTable {
   }
 
   DirectoryResult create(long timeMs, CreateSession command) {
-    var problem = check(command);
+    return create(timeMs, command, command.hasCheckout());
+  }
+
+  /** Idempotent for the same session. */
+  DirectoryResult openLink(long timeMs, OpenCheckoutLink command) {
+    if (has(command.getSession())) {
+      return DirectoryResults.done();
+    }
+    var link =
+        findLink(Bytes.wrap(command.getLinkSha256().toByteArray()))
+            .filter(found -> found.userId().equals(command.getSession().getUserId()))
+            .orElse(null);
+    if (link == null) {
+      return DirectoryResults.refused(
+          ErrorReason.LINK_INVALID, "This link was used or has expired; ask for a new one.");
+    }
+    var session = command.getSession().toBuilder().setCheckout(link.checkout().orElseThrow());
+    var result = create(timeMs, session.build(), false);
+    // The link may have made room for the session, as the oldest one of its user.
+    if (result.hasDone() && rows.containsKey(link.sessionId())) {
+      remove(get(link.sessionId()));
+    }
+    return result;
+  }
+
+  private DirectoryResult create(long timeMs, CreateSession command, boolean isUnopened) {
+    var problem = check(command).or(() -> check(command.getCheckout()));
     if (problem.isPresent()) {
       return problem.get();
     }
@@ -87,8 +118,10 @@ final class SessionTable {
             timeMs,
             timeMs + command.getAbsoluteLifetimeMillis(),
             command.getIdleLifetimeMillis(),
-            timeMs),
-        token);
+            timeMs,
+            command.hasCheckout() ? Optional.of(command.getCheckout()) : Optional.empty()),
+        token,
+        isUnopened);
     return DirectoryResults.done();
   }
 
@@ -117,6 +150,15 @@ final class SessionTable {
                 command.getIdleLifetimeMillis() < 0 || command.getIdleLifetimeMillis() > maxMs,
                 "idle_lifetime_millis: must be 0 to " + maxMs))
         .or(() -> DirectoryResults.checkId("session_id", command.getSessionId()));
+  }
+
+  private static Optional<DirectoryResult> check(CheckoutTerms terms) {
+    return DirectoryResults.malformedIf(
+        terms.getHoldsCount() > AccountDirectoryLimits.MAX_CHECKOUT_HOLDS
+            || terms.getReturnUri().length() > AccountDirectoryLimits.MAX_RETURN_URI_LENGTH
+            || Stream.concat(terms.getHoldsList().stream(), Stream.of(terms.getBuyerOrderNumber()))
+                .anyMatch(text -> text.length() > AccountDirectoryLimits.MAX_TEXT_LENGTH),
+        "checkout: is too large");
   }
 
   /** Idempotent. Another user's session is reported as not found. */
@@ -155,10 +197,11 @@ final class SessionTable {
                 session.createTimeMs(),
                 session.expireTimeMs(),
                 session.idleLifetimeMs(),
-                timeMs);
+                timeMs,
+                session.checkout());
         expiries.remove(session.endMs(), id);
         expiries.add(renewed.endMs(), id);
-        rows.put(id, new Row(renewed, row.tokenSha256(), row.number()));
+        rows.put(id, new Row(renewed, row.tokenSha256(), row.number(), row.isUnopened()));
       }
     }
     return DirectoryResults.done();
@@ -168,12 +211,12 @@ final class SessionTable {
     expiries.drainDue(timeMs, sessionId -> removeFromIndexes(get(sessionId)));
   }
 
-  private void add(Session session, Bytes token) {
+  private void add(Session session, Bytes token, boolean isUnopened) {
     var ids = idsByUser.computeIfAbsent(session.userId(), id -> new LinkedHashSet<>());
     if (ids.size() >= AccountDirectoryLimits.MAX_SESSIONS_PER_USER) {
       remove(get(ids.getFirst()));
     }
-    put(new Row(session, token, nextNumber++));
+    put(new Row(session, token, nextNumber++, isUnopened));
   }
 
   private void put(Row row) {
@@ -212,7 +255,15 @@ final class SessionTable {
   }
 
   Optional<Session> find(Bytes tokenSha256) {
-    return Optional.ofNullable(idsByToken.get(tokenSha256)).map(id -> get(id).session());
+    return findRow(tokenSha256).filter(row -> !row.isUnopened()).map(Row::session);
+  }
+
+  Optional<Session> findLink(Bytes secretSha256) {
+    return findRow(secretSha256).filter(Row::isUnopened).map(Row::session);
+  }
+
+  private Optional<Row> findRow(Bytes sha256) {
+    return Optional.ofNullable(idsByToken.get(sha256)).map(this::get);
   }
 
   /** The oldest first. */
@@ -240,7 +291,9 @@ final class SessionTable {
             .setTokenSha256(ByteString.copyFrom(row.tokenSha256().unsafeArray()))
             .setCreateTimeMillis(session.createTimeMs())
             .setExpireTimeMillis(session.expireTimeMs())
-            .setNumber(row.number());
+            .setNumber(row.number())
+            .setUnopened(row.isUnopened());
+    session.checkout().ifPresent(state::setCheckout);
     // Releases that support up to version 2 know neither field, nor idle timeouts.
     return session.idleLifetimeMs() == 0
         ? state.build()
@@ -261,9 +314,10 @@ final class SessionTable {
             state.getIdleLifetimeMillis(),
             state.getIdleLifetimeMillis() == 0
                 ? state.getCreateTimeMillis()
-                : state.getLastUseMillis());
+                : state.getLastUseMillis(),
+            state.hasCheckout() ? Optional.of(state.getCheckout()) : Optional.empty());
     var token = Bytes.wrap(state.getTokenSha256().toByteArray());
-    rows.put(session.sessionId(), new Row(session, token, state.getNumber()));
+    rows.put(session.sessionId(), new Row(session, token, state.getNumber(), state.getUnopened()));
   }
 
   void rebuildIndexes(long nextNumber) {
@@ -303,6 +357,7 @@ final class SessionTable {
       if (ClusterFeature.ACCOUNT_MANAGEMENT.isOn(clusterVersion)) {
         digest.add(session.idleLifetimeMs()).add(session.lastUseMs());
       }
+      session.checkout().ifPresent(terms -> digest.add(terms).add(row.isUnopened() ? 1 : 0));
     }
     new TreeMap<>(idsByUser)
         .forEach((userId, ids) -> {

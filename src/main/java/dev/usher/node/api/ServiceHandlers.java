@@ -16,6 +16,8 @@ import dev.usher.app.bill.SettledPayouts;
 import dev.usher.app.booking.BookingGrpcService;
 import dev.usher.app.booking.BookingMessages;
 import dev.usher.app.booking.BuyerRules;
+import dev.usher.app.booking.ReturnAddresses;
+import dev.usher.app.booking.SiteRules;
 import dev.usher.app.booking.TicketCodeService;
 import dev.usher.app.catalog.CatalogGrpcService;
 import dev.usher.app.catalog.UploadCalls;
@@ -60,6 +62,7 @@ import dev.usher.app.restore.RestoreGrpcService;
 import dev.usher.app.room.RoomGrpcService;
 import dev.usher.app.search.UserIndex;
 import dev.usher.app.seatmap.SeatWatch;
+import dev.usher.app.site.CheckoutLinkRpcHandler;
 import dev.usher.app.site.SiteBuyerRpcHandler;
 import dev.usher.app.site.SiteSaleRpcHandler;
 import dev.usher.app.subscription.SeriesRpcHandler;
@@ -89,6 +92,7 @@ import dev.usher.grpc.policy.ApiDescriptors;
 import dev.usher.node.api.EdgeServices.EdgeDependencies;
 import dev.usher.replica.Replica;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorSystem;
 
@@ -170,6 +174,7 @@ final class ServiceHandlers {
         .register(rpcs);
     new ApiKeyGrpcService(environment.random()).register(rpcs);
     new SiteBuyerRpcHandler(auth, new CustomerErasure(cards)).register(rpcs);
+    new CheckoutLinkRpcHandler(auth, returnAddresses()).register(rpcs);
     new SiteSaleRpcHandler(buyerRules(), ticketCodes).register(rpcs);
     new WebhookGrpcService(deps.webhooks(), environment).register(rpcs);
     new CustomerGrpcService(directory, environment.random()).register(rpcs);
@@ -237,7 +242,18 @@ final class ServiceHandlers {
 
   private BuyerRules buyerRules() {
     return new BuyerRules(
-        limits, buyerLimits, parties(), signers, new TurnCheck(deps.seats(), directory));
+        limits,
+        buyerLimits,
+        parties(),
+        signers,
+        new TurnCheck(deps.seats(), directory),
+        new SiteRules(returnAddresses()));
+  }
+
+  private ReturnAddresses returnAddresses() {
+    var origins = new HashSet<>(deps.web().allowedOrigins());
+    deps.web().publicUrl().ifPresent(origins::add);
+    return new ReturnAddresses(origins, deps.mail().papers().defaults().shopUrl());
   }
 
   private Parties parties() {

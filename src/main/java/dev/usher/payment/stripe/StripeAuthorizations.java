@@ -241,7 +241,9 @@ final class StripeAuthorizations {
       params.put("setup_future_usage", "on_session");
     }
     if (request.interactive()) {
-      params.put("return_url", returnUrl.toString());
+      params.put(
+          "return_url",
+          request.returnUri().isEmpty() ? returnUrl.toString() : returnUrlOf(request));
     } else {
       params.put("error_on_requires_action", "true");
     }
@@ -252,8 +254,9 @@ final class StripeAuthorizations {
    * back in a browser that knows nothing of it.
    */
   private String returnUrlOf(AuthorizationRequest request) {
-    return returnUrl
-        + (returnUrl.getRawQuery() == null ? "?" : "&")
+    var page = request.returnUri().isEmpty() ? returnUrl : URI.create(request.returnUri());
+    return page
+        + (page.getRawQuery() == null ? "?" : "&")
         + "purchase="
         + URLEncoder.encode(request.bookingName(), StandardCharsets.UTF_8);
   }

@@ -151,7 +151,8 @@ final class StripeRequestTrial {
             model.firstRequestedMs(),
             "",
             use,
-            PaymentLabel.NONE);
+            PaymentLabel.NONE,
+            "");
     return expect(
             what + (interactive ? "" : ", not interactive"),
             Authorized.class,

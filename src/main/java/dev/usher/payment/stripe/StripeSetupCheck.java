@@ -150,7 +150,8 @@ public final class StripeSetupCheck implements PaymentSetupCheck {
             environment.millis(),
             "",
             CardUse.ONCE,
-            PaymentLabel.NONE);
+            PaymentLabel.NONE,
+            "");
     var event = new CompletableFuture<Boolean>();
     events.put(id, event);
     return CompletableFuture.supplyAsync(() -> check(request, event), environment.virtualThreads())
@@ -223,7 +224,8 @@ public final class StripeSetupCheck implements PaymentSetupCheck {
             model.firstRequestedMs(),
             "",
             CardUse.ONCE,
-            new PaymentLabel("", "check@example.org", ""));
+            new PaymentLabel("", "check@example.org", ""),
+            "");
     var outcome = await(provider.authorize(request));
     if (!(outcome instanceof RequiresAction(var paymentId, var page))) {
       return new Finding(

@@ -83,6 +83,7 @@ record OrderHandler(
             .setCurrency(command.getCurrency());
     var malformed =
         SeatCommandChecks.order(order.build())
+            .or(() -> SeatCommandChecks.text("purchase", terms.getPurchase().getBuyerOrderNumber()))
             .or(() -> command.hasRefusal() ? Optional.empty() : OrderChecks.check(command, timeMs));
     if (malformed.isPresent()) {
       return SeatResults.refused(malformed.get());

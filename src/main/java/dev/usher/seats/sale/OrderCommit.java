@@ -61,7 +61,12 @@ public record OrderCommit(AttemptTable attempts, BookingRejections rejections, B
       LedgerRecord.Builder cause) {
     var terms = attempts.remove(BookingTable.keyOf(draft.build())).orElseThrow().getTerms();
     var payments = Stream.concat(terms.getPrepaidList().stream(), money.stream()).toList();
-    return books.sell(index, timeMs, draft.setOrder(terms), payments, cause);
+    draft.setOrder(terms);
+    if (terms.hasPurchase()) {
+      draft.getOrderBuilder().clearPurchase();
+      draft.getCounterBuilder().setOnline(true).setPurchase(terms.getPurchase());
+    }
+    return books.sell(index, timeMs, draft, payments, cause);
   }
 
   private Optional<PaymentAttempt> find(CommitBooking command) {

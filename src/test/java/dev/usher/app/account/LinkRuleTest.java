@@ -118,6 +118,7 @@ class LinkRuleTest {
       OpenWaitlistLink token: '$it'
       CreateOfferSession token: '$it'
       TakeOffer token: '$it'
+      OpenCheckoutLink token: '$it'
       LeaveWaitlistByLink token: '$it'
       ConfirmConsent token: '$it' wording: 'Write to me.'
       WithdrawConsentByLink token: '$it'

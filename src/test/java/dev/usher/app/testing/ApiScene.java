@@ -148,6 +148,7 @@ public final class ApiScene {
       case "$invitationToken" -> mailedToken(fill("waits-$n@example.org"), "/waitlist#join");
       case "$consentToken" -> mailedToken(get("$email"), "/newsletter/");
       case "$withdrawalToken" -> tokenOf(get("$withdrawalLink"));
+      case "$checkoutSecret" -> tokenOf(get("$checkoutLink"));
       case "$totpCode" -> TestTotp.codeAt(get("$totpSecret"), edge.system.time());
       default ->
           make(
@@ -223,6 +224,7 @@ public final class ApiScene {
           case "SITE" -> edge.accounts.addKeyOnce("other-site", Role.SITE);
           case "READER" -> edge.accounts.addKeyOnce("reader", Role.READER);
           case "siteBuyer" -> get("$siteToken");
+          case "atCheckout" -> get("$checkoutToken");
           default -> caller.toLowerCase(Locale.ROOT).replace('_', '-');
         });
   }

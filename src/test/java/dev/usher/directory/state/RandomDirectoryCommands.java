@@ -30,6 +30,7 @@ import dev.usher.directory.proto.TranslationRecord;
 import dev.usher.directory.proto.WebhookCommand;
 import dev.usher.directory.proto.WebhookTarget;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
@@ -134,7 +135,14 @@ public final class RandomDirectoryCommands {
       }
       case SET_TOTP -> totp(userId, version, number);
       case RECORD_LOGIN_FAILURE -> command(c -> c.getRecordLoginFailureBuilder().setUserId(userId));
-      case CREATE_SESSION -> command(c -> c.setCreateSession(newSession(userId)));
+      case CREATE_SESSION -> {
+        var session = newSession(userId);
+        if (random.nextBoolean()) {
+          session.getCheckoutBuilder().addHolds("events/e/holds/h").setBuyerOrderNumber("SHOP-1");
+        }
+        yield command(c -> c.setCreateSession(session));
+      }
+      case OPEN_CHECKOUT_LINK -> openCheckoutLink(known);
       case RENEW_SESSIONS -> renew(sessionId);
       case DELETE_SESSION -> delete(sessionId, userId);
       case ADD_PAYMENT_METHOD -> card("c" + userId + random.nextInt(2), userId, "4242");
@@ -403,6 +411,22 @@ public final class RandomDirectoryCommands {
     return session("s" + view.revision(), userId, (int) view.revision())
         .getCreateSessionBuilder()
         .setIdleLifetimeMillis(random.nextInt(3) * 4_000_000L);
+  }
+
+  /** Opens the newest link, or tries a session as one. An id has the number of its token. */
+  private DirectoryCommand.Builder openCheckoutLink(List<String> userIds) {
+    var command = DirectoryCommand.newBuilder();
+    var open = command.getOpenCheckoutLinkBuilder();
+    userIds.stream()
+        .flatMap(id -> view.sessionsOf(id).stream())
+        .filter(session -> session.checkout().isPresent())
+        .max(Comparator.comparingLong(Session::createTimeMs))
+        .ifPresent(link -> {
+          var secret = token(Integer.parseInt(link.sessionId().substring(1)));
+          open.setLinkSha256(ByteString.copyFrom(secret.toArray()))
+              .setSession(newSession(link.userId()));
+        });
+    return command;
   }
 
   /** Mostly the next step of the room "gala". */

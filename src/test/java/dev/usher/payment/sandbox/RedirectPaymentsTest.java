@@ -53,7 +53,8 @@ class RedirectPaymentsTest {
                 now.get().toEpochMilli(),
                 "",
                 CardUse.ONCE,
-                PaymentLabel.NONE)));
+                PaymentLabel.NONE,
+                "")));
   }
 
   @ParameterizedTest

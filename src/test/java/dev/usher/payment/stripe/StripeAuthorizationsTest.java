@@ -88,7 +88,8 @@ class StripeAuthorizationsTest {
         System.currentTimeMillis(),
         "digest-of-" + card,
         use,
-        label);
+        label,
+        "");
   }
 
   private AuthorizationRequest request(CardUse use) {
