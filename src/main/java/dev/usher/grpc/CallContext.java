@@ -78,7 +78,7 @@ public final class CallContext {
   private final Set<BookingRef> sale;
   private final Violations fields = new Violations();
   private String requestId = "";
-  private Predicate<BookingRecord> byAddress = _ -> false;
+  private Predicate<BookingRecord> otherBookings = _ -> false;
 
   private CallContext(
       @Nullable Backend backend,
@@ -200,14 +200,14 @@ public final class CallContext {
         .isPresent();
   }
 
-  /** Notes which of its user's bookings the account opens that acts as that user in this call. */
-  public CallContext openingByAddress(Predicate<BookingRecord> isOpen) {
-    byAddress = isOpen;
+  /** Notes which other bookings are open to an account or a site that acts as their buyer. */
+  public CallContext alsoOpening(Predicate<BookingRecord> isOpen) {
+    otherBookings = isOpen;
     return this;
   }
 
-  public boolean opensByAddress(BookingRecord booking) {
-    return byAddress.test(booking);
+  public boolean alsoOpens(BookingRecord booking) {
+    return otherBookings.test(booking);
   }
 
   /** Whether a sale link keeps the caller from this booking or order of the link's user. */

@@ -95,7 +95,7 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, 
     return call.readDirectory(view -> view.user(buyerId))
         .filter(User::isSiteBuyer)
         .filter(buyer -> buyer.account().getSiteUser().getSiteId().equals(call.siteId()))
-        .map(call::asBuyer)
+        .map(buyer -> call.asBuyer(buyer).alsoOpening(_ -> true))
         .orElseThrow(() -> ApiErrors.notFound(name));
   }
 
@@ -175,7 +175,7 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, 
                 isBill ? BookingRefs.of(booking) : PurchaseAddress.of(buyer.user(), booking)))
         .map(buyer ->
             call.asBuyer(buyer.user())
-                .openingByAddress(other -> buyer.lists(PurchaseAddress.of(buyer.user(), other))))
+                .alsoOpening(other -> buyer.lists(PurchaseAddress.of(buyer.user(), other))))
         .orElse(call);
   }
 

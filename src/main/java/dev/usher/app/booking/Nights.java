@@ -79,6 +79,6 @@ public final class Nights {
         other ->
             isStaff
                 || (other.getUserId().equals(call.userId())
-                    && (!call.isByLink() || call.opensByAddress(other))));
+                    && (!call.isByLink() || call.alsoOpens(other))));
   }
 }

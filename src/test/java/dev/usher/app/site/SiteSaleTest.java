@@ -196,6 +196,18 @@ class SiteSaleTest {
   }
 
   @Test
+  void theSiteReadsTheTicketsThatTheCounterHasAdded() {
+    var added =
+        scene.field(
+            "clerk",
+            "ExchangeTickets new_booking.name",
+            "name: '$siteBooking' new_event: '$event' add: true request_id: 'x' $cash"
+                + " choice { best_available { count: 1 } }");
+
+    assertThat(booking().getNightList()).extracting(Booking::getName).containsExactly(added);
+  }
+
+  @Test
   void theStatementHasAnAccountForTheSite() {
     scene.get("$siteBooking");
 
