@@ -37,6 +37,7 @@ import dev.usher.directory.proto.SetPassword;
 import dev.usher.directory.proto.SetTotp;
 import dev.usher.environment.Environment;
 import dev.usher.raft.Bytes;
+import dev.usher.replica.ClusterFeature;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -351,12 +352,14 @@ final class AccountService {
       throw new RefusedException(AuthErrors.totpCodeInvalid());
     }
     var codes = Totp.newRecoveryCodes(environment.random());
+    long usedStep = ClusterFeature.USED_FIRST_CODES.isOn(directory.replica()) ? step.get() : 0;
     return checkPassword(request.userId(), request.password(), request.clientAddress(), call)
         .thenCompose(user ->
             setTotp(
                 user,
                 ownChange(request.sessionId())
                     .setSecret(secret.orElse(ByteString.EMPTY))
+                    .setUsedStep(usedStep)
                     .addAllRecoveryCodeSha256(codes.stream().map(Totp::recoveryDigest).toList()),
                 call))
         .thenApply(done -> new RecoveryCodes(codes));

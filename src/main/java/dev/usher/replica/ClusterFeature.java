@@ -148,6 +148,8 @@ public enum ClusterFeature {
   WHOLE_HANDOVERS(ClusterVersion.V12),
   /** One address of a user can be erased, while its purchases at other addresses stay. */
   ERASED_ADDRESSES(ClusterVersion.V12),
+  /** The one-time code that turns a second factor on is used up. */
+  USED_FIRST_CODES(ClusterVersion.V12),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

@@ -221,6 +221,10 @@ class AccountLifeTest {
     var recoveryCodes = enable(secret);
 
     assertThat(reason(fixture.login(EMAIL, PASSWORD))).isEqualTo("TOTP_CODE_REQUIRED");
+    assertThat(reason(login(PASSWORD, code(secret))))
+        .as("the code that has turned the factor on")
+        .isEqualTo("TOTP_CODE_INVALID");
+    fixture.replica.advanceTime(Duration.ofSeconds(30));
     assertThat(reason(login(PASSWORD, "000000"))).isEqualTo("TOTP_CODE_INVALID");
     assertThat(reason(login(NEW_PASSWORD, code(secret)))).isEqualTo("CREDENTIALS_INVALID");
     assertThat(login(PASSWORD, code(secret))).isInstanceOf(LoggedIn.class);

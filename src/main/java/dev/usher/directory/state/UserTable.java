@@ -319,7 +319,7 @@ final class UserTable {
         user.withAccount(
             nextVersion(user)
                 .setTotpSecret(command.getSecret())
-                .clearTotpStep()
+                .setTotpStep(command.getUsedStep())
                 .clearRecoveryCodeSha256()
                 .addAllRecoveryCodeSha256(command.getRecoveryCodeSha256List())));
     return DirectoryResults.done();
