@@ -1,4 +1,5 @@
 /** What the pages of API keys and of webhooks share. */
+import { ShownOnce } from './shown-once.js';
 import { ownWords } from '../shared/own-words.js';
 import { html } from '../shared/preact.js';
 import { Dialog } from '../staff/dialog.js';
@@ -23,6 +24,6 @@ const t = ownWords({
 export const SecretDialog = ({ secret, onClose }) => html`
   <${Dialog} title=${t.title} onClose=${onClose}>
     <p>${secret ? t.once : t.lost}</p>
-    ${secret && html`<code class="shown-once">${secret}</code>`}
+    ${secret && html`<${ShownOnce} text=${secret} />`}
     <${Form} label=${t.done} action=${async () => onClose()} />
   <//>`;

@@ -1,4 +1,5 @@
 /** One's own password and second factor. */
+import { ShownOnce } from './shown-once.js';
 import { ownWords } from '../shared/own-words.js';
 import { html, useState } from '../shared/preact.js';
 import { changePassword, loadUser } from '../shared/session.js';
@@ -80,7 +81,7 @@ export function ProfilePage() {
     ${
       !Open &&
       codes.length > 0 &&
-      html`<${Dialog} title=${t.recovery} onClose=${() => setCodes([])}><p>${t.recoveryText}</p><code class="shown-once">${codes.join('\n')}</code><//>`
+      html`<${Dialog} title=${t.recovery} onClose=${() => setCodes([])}><p>${t.recoveryText}</p><${ShownOnce} text=${codes.join('\n')} /><//>`
     }`;
 }
 

@@ -1,5 +1,6 @@
 /** The accounts that have a role other than customer. */
 
+import { ShownOnce } from './shown-once.js';
 import { EMAIL_INPUT } from '../shared/field.js';
 import { newRequestId } from '../shared/ids.js';
 import { ownWords } from '../shared/own-words.js';
@@ -50,6 +51,7 @@ const t = ownWords({
     giveRoles: 'Give it these roles',
     existsText: (name = '', time = '') => `It was created on ${time}${name && ` by “${name}”`}.`,
     confirmed: 'Its address is confirmed.',
+    enables: 'It is disabled, and the roles enable it again.',
     unconfirmed: 'Its address is not confirmed, so anybody may have created it. Ask the person first.',
     temporary: (email = '', time = '') =>
       `Give ${email} this temporary password. It is shown only now, and works until ${time}, to choose one of their own at`,
@@ -95,6 +97,7 @@ const t = ownWords({
     giveRoles: 'Ihm diese Rollen geben',
     existsText: (name = '', time = '') => `Es wurde am ${time}${name && ` von „${name}“`} angelegt.`,
     confirmed: 'Seine Adresse ist bestätigt.',
+    enables: 'Es ist gesperrt, und wird mit den Rollen entsperrt.',
     unconfirmed: 'Seine Adresse ist nicht bestätigt; jeder kann es angelegt haben. Fragen Sie erst die Person.',
     temporary: (email = '', time = '') =>
       `Geben Sie ${email} dieses vorläufige Passwort. Es wird nur jetzt angezeigt und dient bis ${time} dazu, ein eigenes zu wählen, unter`,
@@ -160,12 +163,12 @@ const eachOnce = (listed) =>
 /**
  * Everybody keeps the role customer, so that an account always has one.
  *
- * @type {(person: UserJson, roles: (keyof typeof s.roles)[]) => Promise<UserJson>}
+ * @type {(person: UserJson, roles: (keyof typeof s.roles)[], enables?: boolean) => Promise<UserJson>}
  */
-const setRoles = ({ name, etag }, roles) =>
+const setRoles = ({ name, etag }, roles, enables) =>
   api(AUTH, 'UpdateUser', {
     user: { name, roles: ['ROLE_CUSTOMER', ...roles.map(inApi)] },
-    updateMask: 'roles',
+    updateMask: enables ? 'roles,disabled' : 'roles',
     etag,
     requestId: newRequestId(),
   });
@@ -258,7 +261,7 @@ export function StaffPage() {
       html`
       <${Dialog} title=${t.invited} onClose=${() => setSecret({})}>
         <p>${t.temporary(secret.email, when(secret.expireTime))} ${location.origin}/office.</p>
-        <code class="shown-once">${secret.temporaryPassword}</code>
+        <${ShownOnce} text=${secret.temporaryPassword} />
       <//>`
     }`;
 }
@@ -317,7 +320,10 @@ function AddDialog({ onDone, onClose }) {
     if (roles.length === 0) throw new Error(t.noRole);
     if (account) {
       const latest = await api(AUTH, 'GetUser', { name: account.name });
-      return onDone(latest, await setRoles(latest, [...new Set([...rolesOf(latest), ...roles])]));
+      const person = await setRoles(latest, [...new Set([...rolesOf(latest), ...roles])], account.disabled);
+      // A temporary password of the time before the removal is probably lost, or has expired.
+      const isBack = rolesOf(latest).length === 0 && person.passwordExpireTime;
+      return onDone(person, isBack ? await ACTIONS.reset.run(person) : person);
     }
     try {
       const user = { email, displayName, roles: [/** @type {RoleJson} */ ('ROLE_CUSTOMER'), ...roles.map(inApi)] };
@@ -338,7 +344,7 @@ function AddDialog({ onDone, onClose }) {
         <${RoleFields} ...${field('roles')} />
         ${
           account &&
-          html`<${Note} title=${t.exists}><p>${t.existsText(account.displayName, when(account.createTime))} ${account.emailConfirmed ? t.confirmed : t.unconfirmed}</p><//>`
+          html`<${Note} title=${t.exists}><p>${t.existsText(account.displayName, when(account.createTime))} ${account.emailConfirmed ? t.confirmed : t.unconfirmed} ${account.disabled && t.enables}</p><//>`
         }
       <//>
     <//>`;

@@ -200,6 +200,19 @@ public final class AccountMails implements AutoCloseable {
                 .note(words.say("changed.note")));
   }
 
+  /** Invites a new colleague. The mail has no password, since the address may be mistyped. */
+  public CompletionStage<Delivery> welcome(Addressee to, boolean hasTemporaryPassword) {
+    return send(
+        "welcome",
+        to,
+        (house, words) ->
+            new Letter(house, words, words.say("welcome.subject", house.name()))
+                .heading(words.say("welcome.subject", house.name()))
+                .paragraph(words.say("welcome.text", house.name()))
+                .paragraph(words.say(hasTemporaryPassword ? "welcome.temporary" : "welcome.own"))
+                .button(words.say("welcome.button"), "/office"));
+  }
+
   private CompletionStage<Delivery> sendBookings(
       String kind, Addressee to, List<? extends Found> bookings) {
     var listed = bookings.stream().limit(MAX_BOOKINGS).toList();

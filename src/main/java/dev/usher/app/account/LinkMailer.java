@@ -30,6 +30,7 @@ import dev.usher.seats.booking.BookingRefs;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.BookingRef;
 import java.time.Clock;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -51,6 +52,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class LinkMailer {
   private static final int MAX_LOOKUPS = 256;
+
+  /** A reset this soon after an operator has created an account is a part of its setup. */
+  private static final Duration SETUP_TIME = Duration.ofHours(1);
+
   private static final CompletionStage<Empty> ACCEPTED =
       CompletableFuture.completedStage(Empty.getDefaultInstance());
   private static final Logger log = LoggerFactory.getLogger(LinkMailer.class);
@@ -195,6 +200,44 @@ public final class LinkMailer {
         signer -> {
           if (mayMail(user, user.email(), change.name(), call)) {
             var unused = mails.notice(addressee(user, ""), change);
+          }
+          return ACCEPTED;
+        });
+  }
+
+  /**
+   * Tells a user that an operator has given the account a temporary password. That is how a new
+   * colleague gets the first one, which calls for an invitation and not for a warning.
+   *
+   * @param before the account before the reset
+   */
+  public void notifyOfReset(User before, CallContext call) {
+    boolean isJustMade =
+        before.isStaff()
+            && before.account().getByOperator()
+            && before.account().getCredentialsVersion() == 0
+            && clock.millis() - before.createTimeMs() < SETUP_TIME.toMillis();
+    if (isJustMade || isInvited(before)) {
+      welcome(before, true, call);
+    } else {
+      notify(before, AccountMails.Change.PASSWORD, call);
+    }
+  }
+
+  /** Whether an operator has made this account of staff, and its password is a temporary one. */
+  public static boolean isInvited(User user) {
+    return user.isStaff()
+        && user.account().getByOperator()
+        && user.account().getPasswordExpireMillis() != 0;
+  }
+
+  /** Invites a user who has joined the staff. */
+  public void welcome(User user, boolean hasTemporaryPassword, CallContext call) {
+    offer(
+        "welcome",
+        signer -> {
+          if (mayMail(user, user.email(), "welcome", call)) {
+            var unused = mails.welcome(addressee(user, ""), hasTemporaryPassword);
           }
           return ACCEPTED;
         });

@@ -224,6 +224,8 @@ public final class AuthGrpcService {
     if (needsProof) {
       requireProved(userId, roles, call);
     }
+    boolean wasStaff =
+        call.readDirectory(view -> view.user(userId).filter(found -> found.isStaff()).isPresent());
     var changed =
         auth.request(
             AuthActorMessages.FoundUser.class,
@@ -244,7 +246,12 @@ public final class AuthGrpcService {
     if (hasLeft) {
       CreatedKeys.revoke(userId, keptKeys, call);
     }
-    return UserMapper.user(changed.user());
+    var user = changed.user();
+    // Somebody who still has a temporary password is invited when they get a new one.
+    if (!wasStaff && user.isStaff() && !user.account().getDisabled() && !LinkMailer.isInvited(user)) {
+      links.welcome(user, user.account().getPasswordExpireMillis() != 0, call);
+    }
+    return UserMapper.user(user);
   }
 
   /** Roles can always be taken away. */
@@ -300,6 +307,7 @@ public final class AuthGrpcService {
     call.fields().required("new_password", in.getNewPassword(), MAX_PASSWORD_LENGTH);
     call.fields().limited("totp_code", in.getTotpCode(), MAX_CODE_LENGTH);
     call.checkWithRequestId();
+    var before = call.readDirectory(view -> CredentialFormat.account(view, in.getEmail()));
     auth.request(
         AuthActorMessages.Done.class,
         replyTo ->
@@ -311,18 +319,21 @@ public final class AuthGrpcService {
                 call.timeout(),
                 replyTo),
         call);
-    links.notify(view -> CredentialFormat.account(view, in.getEmail()), Change.PASSWORD, call);
+    before
+        .filter(user -> !LinkMailer.isInvited(user))
+        .ifPresent(user -> links.notify(user, Change.PASSWORD, call));
     return Empty.getDefaultInstance();
   }
 
   private ResetPasswordResponse resetPassword(ResetPasswordRequest in, CallContext call) {
     var userId = userId(in.getName(), "name", call);
+    var before = call.readDirectory(view -> view.user(userId));
     var reset =
         auth.request(
             AuthActorMessages.TemporaryPassword.class,
             replyTo -> new AuthActorMessages.ResetPassword(userId, call.timeout(), replyTo),
             call);
-    links.notify(view -> view.user(userId), Change.PASSWORD, call);
+    before.ifPresent(user -> links.notifyOfReset(user, call));
     links.offerNewLinks(userId, any -> true, call);
     return ResetPasswordResponse.newBuilder()
         .setTemporaryPassword(reset.password().value())

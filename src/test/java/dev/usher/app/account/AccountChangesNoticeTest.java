@@ -7,6 +7,7 @@ import dev.usher.app.account.ShopFixture.Visitor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -50,6 +51,38 @@ class AccountChangesNoticeTest {
     elsewhere.ok("auth/SendConfirmationLink", Map.of());
     owner.confirm(next);
     assertThat(nextSubject()).isEqualTo("Your email address was changed");
+  }
+
+  @Test
+  void aNewColleagueIsInvitedAndHearsOnlyOfLaterPasswords() {
+    var operator = shop.staff("OPERATOR");
+    var ada = shop.newEmail();
+    var user = Map.of("email", ada, "roles", List.of("ROLE_GATE"));
+    var made = operator.ok("auth/CreateUser", Map.of("user", user, "password", PASSWORD));
+    var name = Map.of("name", made.get("name"));
+
+    var temporary = operator.ok("auth/ResetPassword", name).get("temporaryPassword").asText();
+    var invitation = shop.edge.inbox.take(ada);
+    shop.visitor()
+        .ok(
+            "auth/ChangePassword",
+            Map.of("email", ada, "password", temporary, "newPassword", PASSWORD));
+    // Mails leave in order, so a warning would come before this one.
+    operator.ok("auth/UpdateUser", withRole(made.get("name"), "ROLE_CUSTOMER"));
+    operator.ok("auth/UpdateUser", withRole(made.get("name"), "ROLE_FINANCE"));
+    var secondInvitation = shop.edge.inbox.take(ada);
+    operator.ok("auth/ResetPassword", name);
+
+    assertThat(invitation.subject()).startsWith("Welcome to the staff");
+    assertThat(invitation.text())
+        .contains("temporary password", "/office")
+        .doesNotContain(temporary, "contact us");
+    assertThat(secondInvitation.text()).contains("the one that your account has already");
+    assertThat(shop.edge.inbox.take(ada).subject()).isEqualTo("Your password was changed");
+  }
+
+  private static Map<String, Object> withRole(Object name, String role) {
+    return Map.of("user", Map.of("name", name, "roles", List.of(role)), "updateMask", "roles");
   }
 
   @Test
