@@ -1,5 +1,6 @@
 /** A booking with the rest of its night, in the office and at the counter: who bought what, its money, mail and history, and what staff can do with it. */
 
+import { useLive } from '../shared/live.js';
 import { loadBill } from '../counter/bill.js';
 import { KindDialog } from '../counter/corrections.js';
 import { UnlessUnanswered } from '../counter/frame.js';
@@ -11,7 +12,7 @@ import { isValid, offers } from '../shared/booking-status.js';
 import { savePdf } from '../shared/download.js';
 import { bookingName, lastPart } from '../shared/ids.js';
 import { Note } from '../shared/parts.js';
-import { html, useLayoutEffect, useState } from '../shared/preact.js';
+import { html } from '../shared/preact.js';
 import { t as buyerWords } from '../shared/receipt-buyer-words.js';
 import { useLoaded } from '../shared/store.js';
 import { dateAndTime, isFree, w } from '../shared/words.js';
@@ -73,13 +74,10 @@ export const BookingPage = (props) => html`<${UnlessUnanswered}><${LiveBooking} 
 /** @param {{ event: string, booking: string }} props */
 function LiveBooking({ event, booking }) {
   const { value: { places, duration, defaultDuration } = {} } = useLoaded(() => loadHall(`events/${event}`), []);
-  const state = useLoaded(() => load(bookingName(event, booking)), []);
-  // The page stays in sight while it loads again, so that the focus stays too.
-  const [last, setLast] = useState(state.value);
-  useLayoutEffect(() => state.value && setLast(state.value), [state.value]);
+  const state = useLive(() => load(bookingName(event, booking)), []);
   const show = (/** @type {Shown} */ shown) =>
     html`<${Booking} shown=${{ ...shown, event: { ...shown.event, duration, defaultDuration }, booking: { ...shown.booking, places } }} reload=${state.reload} />`;
-  return html`<${Loaded} state=${{ ...state, value: state.value ?? last }}>${show}<//>`;
+  return html`<${Loaded} state=${state}>${show}<//>`;
 }
 
 /** @param {object} props */

@@ -70,7 +70,7 @@ const t = ownWords({
     again: 'Aktualisieren',
     none: 'Es ist keine Ablehnung bekannt. Plätze, die nicht gewählt werden konnten, hinterlassen keine Spur, und eine abgelehnte Karte erscheint nach einer Minute.',
     incomplete: 'Ältere Ablehnungen fehlen.',
-    noProvider: 'Der Zahlungsanbieter hat nicht geantwortet. Abgelehnte Karten können fehlen.',
+    noProvider: 'Der Zahlungsanbieter hat nicht geantwortet. Abgelehnte Zahlungskarten können fehlen.',
     purchase: 'Kauf',
     outcome: 'Was geschah',
     unfinished: (time) => `Die Zahlung ist nicht abgeschlossen. Sie ist noch bis ${time} möglich`,
@@ -184,6 +184,10 @@ export function Refusals({ name }) {
  * @param {{ query: string, otherwise: import('../staff/layout.js').Content }} props
  */
 export function RefusalsByNumber({ query, otherwise }) {
-  const { value } = useLoaded(async () => (NUMBER.test(query) ? load({ number: query }) : undefined), [query]);
-  return value?.refusals ? html`<${Card} title=${t.title} text=${t.text}><${Rows} ...${value} /><//>` : otherwise;
+  const isNumber = NUMBER.test(query);
+  const state = useLoaded(async () => (isNumber ? load({ number: query }) : undefined), [query]);
+  /** @param {{ refusals?: unknown }} found */
+  const show = (found) =>
+    found.refusals ? html`<${Card} title=${t.title} text=${t.text}><${Rows} ...${found} /><//>` : otherwise;
+  return isNumber ? html`<${Loaded} state=${state}>${show}<//>` : otherwise;
 }

@@ -1,10 +1,12 @@
 /** The tab of an event for its doors: who is inside, the conflicts, and the devices. */
+import { useLive } from '../shared/live.js';
+import { Age } from '../staff/age.js';
 import { Conflicts, UndoDialog } from '../gate/conflicts.js';
 import { RENEW_MS, TicketList } from '../gate/ticket-list.js';
 import { t as gate, placeOf, whenAndWhere } from '../gate/words.js';
 import { newRequestId } from '../shared/ids.js';
 import { ownWords } from '../shared/own-words.js';
-import { html, useEffect, useMemo, useState } from '../shared/preact.js';
+import { html, useMemo, useState } from '../shared/preact.js';
 import { number } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { TextField } from '../staff/fields.js';
@@ -38,49 +40,35 @@ const t = ownWords({
 
 /** @param {string} event */
 function useTicketList(event) {
-  const [state, setState] = useState(/** @type {{ list?: TicketList, error?: Error }} */ ({}));
-  useEffect(() => {
-    const list = new TicketList(event);
-    let isShown = true;
-    (async () => {
-      while (isShown) {
-        try {
-          list.apply(await list.fetch(api));
-          setState({ list });
-        } catch (error) {
-          setState((before) => ({ ...before, error: /** @type {Error} */ (error) }));
-        }
-        await new Promise((resolve) => setTimeout(resolve, RENEW_MS));
-      }
-    })();
-    return () => {
-      isShown = false;
-    };
-  }, [event]);
-  return state;
+  const list = useMemo(() => new TicketList(event), [event]);
+  const load = async () => {
+    list.apply(await list.fetch(api));
+    return { tickets: list.tickets(), conflicts: list.head.conflictCount ?? 0 };
+  };
+  return useLive(load, [list], { pauseMs: () => RENEW_MS });
 }
 
 /** @param {{ event: EventJson }} props */
 export function EventGate({ event }) {
   const state = useTicketList(event.name ?? '');
-  const tickets = useMemo(() => state.list?.tickets(), [state]);
+  const { tickets, conflicts } = state.value ?? {};
   const inside = tickets?.filter(({ admission }) => admission);
-  const conflicts = state.list && (state.list.head.conflictCount ?? 0);
-  /** @type {(label: string, count?: number) => { label: string, value: string }} */
-  const figure = (label, count) => ({ label, value: count === undefined ? '–' : number(count) });
+  /** @type {(label: string, count?: number) => { label: string, value?: string }} */
+  const figure = (label, count) => ({ label, value: count === undefined ? undefined : number(count) });
   const figures = [
     figure(t.inside, inside?.length),
     figure(t.expected, tickets && inside && tickets.length - inside.length),
     figure(gate.conflicts, conflicts),
   ];
   return html`
-    <${Problem} error=${state.error} />
+    <${Problem} error=${state.error} retry=${state.reload} />
+    <${Age} ...${state} />
     <${Figures} figures=${figures} />
     <${GateDevices} event=${event} />
     <${Card} title=${gate.conflicts} text=${gate.conflictsText}>
       <${Conflicts} event=${event} send=${api} count=${conflicts ?? 0} />
     <//>
-    <${Scans} inside=${inside} zone=${event.timeZone} />`;
+    ${(inside || !state.error) && html`<${Scans} inside=${inside} zone=${event.timeZone} />`}`;
 }
 
 /** @param {{ inside?: ListedTicket[], zone?: string }} props */

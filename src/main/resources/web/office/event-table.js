@@ -1,3 +1,4 @@
+import { Problem } from '../staff/notice.js';
 import { html } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
 import { dateRange, number, sum } from '../shared/words.js';
@@ -33,7 +34,7 @@ function useSales(events) {
       performanceDays,
     });
     return new Map(currencies.flatMap(({ rows = [] }) => rows.map(({ event, totals }) => [event?.name, totals])));
-  }, Object.values(performanceDays)).value;
+  }, Object.values(performanceDays));
 }
 
 /** @type {(events: EventJson[], keyOf: (event: EventJson) => unknown) => EventJson[][]} in the order of each group's first */
@@ -83,13 +84,14 @@ function taken(dates) {
  *   `isByRun` joins the dates of each run. The others are those of `Table`.
  */
 export function EventTable({ rows, isRun, isByRun, ...table }) {
-  const sales = useSales((!table.isPartial && rows) || []);
+  const { value: sales, error, reload } = useSales((!table.isPartial && rows) || []);
   /** A production may have further dates on a page that is still to come. @param {EventJson[]} dates */
   const isComplete = ([{ run }]) => !(table.isPartial && run);
   /** @type {(cell: Column<EventJson[]>['cell']) => Column<EventJson[]>['cell']} */
   const ifComplete = (cell) => (dates) => (isComplete(dates) ? cell(dates) : '…');
   /** @param {EventJson[]} dates */
   const sold = (dates) => {
+    if (error) return '–';
     const amounts = grouped(dates, currencyOf).map((some) => some.flatMap(({ name }) => sales?.get(name)?.sales ?? []));
     return sales && (amounts.flatMap((some) => (some.length > 0 ? exactMoney(sum(some)) : [])).join(', ') || '–');
   };
@@ -105,5 +107,7 @@ export function EventTable({ rows, isRun, isByRun, ...table }) {
   ];
   /** @param {EventJson[]} dates */
   const href = (dates) => (dates[1] || !isComplete(dates) ? `/office/runs/${dates[0].run}` : pathOf(dates[0]));
-  return html`<${Table} label=${s.events} ...${table} rows=${rows && grouped(rows, (event) => (isByRun && event.run) || event)} columns=${columns} href=${href} />`;
+  return html`
+    <${Problem} error=${error && Object.assign(error, { subject: e.sales })} retry=${reload} />
+    <${Table} label=${s.events} ...${table} rows=${rows && grouped(rows, (event) => (isByRun && event.run) || event)} columns=${columns} href=${href} />`;
 }

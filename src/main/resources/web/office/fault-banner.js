@@ -37,7 +37,7 @@ export function FaultBanner({ address }) {
     askedAt.current = performance.now();
     call('cluster.ClusterService', 'GetFaults', {}).then(
       (response) => setFaults(response.faults ?? []),
-      () => {}, // The page's own calls show what is wrong.
+      () => setFaults([]), // The page's own calls show what is wrong.
     );
   }, [address]);
   if (faults.length === 0 || address === CHECKLIST) return null;

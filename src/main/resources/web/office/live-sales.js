@@ -1,4 +1,5 @@
 /** Sales as they happen: of the house, and of one event. */
+import { useLive } from '../shared/live.js';
 import { html } from '../shared/preact.js';
 import { clock, nanos, number } from '../shared/words.js';
 import { Card, Empty, Figures, Loaded, PageHeader } from '../staff/layout.js';
@@ -7,7 +8,7 @@ import { exactMoney } from './amounts.js';
 import { Chart } from './chart.js';
 import { Downloads } from './downloads.js';
 import { addDays, periods, pointsOf, today } from './report-days.js';
-import { getSales, SalesTable, Share, useLive } from './report-parts.js';
+import { getSales, SalesTable, Share } from './report-parts.js';
 import { t } from './report-words.js';
 import { getSeats, SeatFigures } from './seat-figures.js';
 
@@ -17,6 +18,7 @@ import { getSeats, SeatFigures } from './seat-figures.js';
 
 const DAYS = 30;
 const BEST_EVENTS = 8;
+const RENEWAL = { pauseMs: () => 10_000 };
 
 /** @type {(report: SalesReportJson, currencyCode?: string) => NonNullable<SalesReportJson['currencies']>[number]} */
 const inCurrency = ({ currencies = [] }, currencyCode) =>
@@ -42,13 +44,13 @@ async function loadHouse() {
 }
 
 export function LiveSalesPage() {
-  const state = useLive(loadHouse, []);
+  const state = useLive(loadHouse, [], RENEWAL);
   /** @param {Awaited<ReturnType<typeof loadHouse>>} house */
   const show = (house) =>
     house.byDay.currencies?.map(({ currencyCode }) => html`<${HouseSales} ...${house} currency=${currencyCode} />`) ??
     html`<${Empty} title=${t.last30} text=${t.noSalesText} />`;
   return html`
-    <${PageHeader} title=${t.live} text=${state.value && t.liveText(clock(state.value.time, houseZone()))} />
+    <${PageHeader} title=${t.live} text=${state.readMs && !state.isBehind && t.liveText(clock(state.readMs, houseZone()))} />
     <${Loaded} state=${state}>${show}<//>`;
 }
 
@@ -99,7 +101,7 @@ async function loadEvent(event) {
 
 /** @param {{ event: EventJson }} props */
 export function EventSales({ event }) {
-  const state = useLive(() => loadEvent(event.name), [event.name]);
+  const state = useLive(() => loadEvent(event.name), [event.name], RENEWAL);
   /** @param {Awaited<ReturnType<typeof loadEvent>>} sales */
   const show = ({ byDay, byCategory, byChannel, request, seats }) => {
     const [daily] = byDay.currencies ?? [];

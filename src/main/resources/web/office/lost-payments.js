@@ -1,4 +1,5 @@
 /** What was paid after the backup from which the cluster was restored. Shows nothing if there is none. */
+import { Problem } from '../staff/notice.js';
 import { beginResale } from '../counter/till.js';
 import { ownWords } from '../shared/own-words.js';
 import { html, useState } from '../shared/preact.js';
@@ -71,7 +72,7 @@ export function LostPayments() {
     const { lostPayments, nextPageToken } = await api(RESTORE, 'ListLostPayments', { pageToken });
     return { rows: lostPayments, nextPageToken };
   }, []);
-  if (!lost.rows?.length) return null;
+  if (!lost.rows?.length) return html`<${Problem} error=${lost.error} retry=${lost.reload} />`;
   const ways = /** @type {[Choice['way'], string][]} */ ([
     ...(hasRole('BOX_OFFICE') ? [['sell', o.sellAgain]] : []),
     ...(hasRole('FINANCE')

@@ -1,8 +1,8 @@
 /** How far mail has got, and which mails were given up. */
+import { useLive } from '../shared/live.js';
 import { ownWords } from '../shared/own-words.js';
 import { Note } from '../shared/parts.js';
 import { html, useState } from '../shared/preact.js';
-import { useLoaded } from '../shared/store.js';
 import { number } from '../shared/words.js';
 import { api, hasRole, useRequestId } from '../staff/api.js';
 import { Confirm } from '../staff/dialog.js';
@@ -56,7 +56,7 @@ const t = ownWords({
 });
 
 export function MailPage() {
-  const state = useLoaded(() => api('mail.MailService', 'GetMailStatus', {}), []);
+  const state = useLive(() => api('mail.MailService', 'GetMailStatus', {}), []);
   const [isAsking, setAsking] = useState(false);
   const once = useRequestId();
   const resend = async () => {

@@ -1,7 +1,5 @@
 /** What the pages of sales have in common. */
-import { html, useEffect, useState } from '../shared/preact.js';
-import { serverNow } from '../shared/rpc.js';
-import { useLoaded } from '../shared/store.js';
+import { html } from '../shared/preact.js';
 import { nanos, number } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { Table } from '../staff/table.js';
@@ -20,39 +18,8 @@ export const REPORTS = 'report.ReportService';
 /** The most that a node allows. A scan of many years takes seconds, and another node would be no faster. */
 export const SCAN = { timeoutMs: 60_000, attemptMs: 60_000 };
 
-const REFRESH_MS = 10_000;
-
 /** @param {GetSalesReportRequestJson} request */
 export const getSales = (request) => api(REPORTS, 'GetSalesReport', request, SCAN);
-
-/**
- * As `useLoaded`, and loads again while the page is in sight. After a failure the figures stay, with their `time`.
- *
- * @template Value
- * @param {() => Promise<Value>} load
- * @param {unknown[]} inputs
- */
-export function useLive(load, inputs) {
-  const timed = async () => ({ ...(await load()), time: serverNow() });
-  const first = useLoaded(timed, inputs);
-  const [later, setLater] = useState(first.value);
-  useEffect(() => {
-    setLater(undefined);
-    if (!first.value) return undefined;
-    let isShown = true;
-    const refresh = async () => {
-      if (!isShown) return;
-      const value = document.hidden ? undefined : await timed().catch(() => undefined);
-      if (value && isShown) setLater(value);
-      setTimeout(refresh, REFRESH_MS);
-    };
-    setTimeout(refresh, REFRESH_MS);
-    return () => {
-      isShown = false;
-    };
-  }, [first.value]);
-  return { ...first, value: first.value && (later ?? first.value) };
-}
 
 /** @param {{ ends?: LedgerPositionJson[], timeZone?: string }} props */
 export const EndsHint = ({ ends = [], timeZone = '' }) =>

@@ -1,6 +1,6 @@
 /** The sales of a day or a longer period. */
+import { useLive } from '../shared/live.js';
 import { html } from '../shared/preact.js';
-import { useLoaded } from '../shared/store.js';
 import { difference, nanos, number, sum } from '../shared/words.js';
 import { hasRole } from '../staff/api.js';
 import { Switch } from '../staff/fields.js';
@@ -53,7 +53,7 @@ export function ReportsPage() {
 /** @param {{ rows: Rows, days: DayRangeJson }} props */
 function Report({ rows, days }) {
   const asked = requestOf(rows, days);
-  const state = useLoaded(() => getSales(asked), []);
+  const state = useLive(() => getSales(asked), []);
   /** @param {SalesReportJson} report */
   const show = ({ currencies = [], ends = [], timeZone = '' }) => {
     // The files have the figures that are on the screen.

@@ -1,7 +1,7 @@
 /** Announces waiting rooms, and shows how they move. */
+import { useLive } from '../shared/live.js';
 import { lastPart } from '../shared/ids.js';
-import { html, useEffect, useState } from '../shared/preact.js';
-import { useLoaded } from '../shared/store.js';
+import { html, useState } from '../shared/preact.js';
 import { number } from '../shared/words.js';
 import { api, hasRole } from '../staff/api.js';
 import { Confirm } from '../staff/dialog.js';
@@ -27,25 +27,12 @@ const listRooms = async () => (await api(ROOMS, 'ListRooms', {})).rooms ?? [];
 const labelOf = ({ displayName, startTime, timeZone }) => `${displayName}, ${when(startTime, timeZone)}`;
 
 export function RoomsPage() {
-  const loaded = useLoaded(listRooms, []);
+  const loaded = useLive(listRooms, [], { pauseMs: () => POLL_MS });
   const events = useEvents();
-  const [polled, setPolled] = useState(/** @type {RoomJson[] | undefined} */ (undefined));
   const [isAnnouncing, setAnnouncing] = useState(false);
-  const refresh = () => listRooms().then(setPolled, () => {});
-  useEffect(() => {
-    let timer = 0;
-    const later = () => {
-      timer = setTimeout(() => refresh().then(() => timer && later()), POLL_MS);
-    };
-    later();
-    return () => {
-      clearTimeout(timer);
-      timer = 0;
-    };
-  }, []);
-  /** @param {RoomJson[]} first */
-  const content = (first) => {
-    const rooms = polled ?? first;
+  const refresh = loaded.reload;
+  /** @param {RoomJson[]} rooms */
+  const content = (rooms) => {
     const taken = rooms.flatMap((room) => (room.state === 'STATE_ENDED' ? [] : (room.events ?? [])));
     const free = events.rows?.filter(
       ({ name = '', saleState }) => saleState !== 'SALE_STATE_ENDED' && !taken.includes(name),
@@ -60,7 +47,7 @@ export function RoomsPage() {
   };
   return html`
     <${PageHeader} title=${t.title} text=${t.text}>
-      ${hasRole('ORGANIZER') && html`<button class="primary" onClick=${() => setAnnouncing(true)}>${t.announce}</button>`}
+      ${hasRole('ORGANIZER') && loaded.value && html`<button class="primary" onClick=${() => setAnnouncing(true)}>${t.announce}</button>`}
     <//>
     <${Loaded} state=${loaded}>${content}<//>`;
 }

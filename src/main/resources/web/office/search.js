@@ -1,5 +1,6 @@
 /** The search of office and counter, and its results. The query is in no address, since it may be a name. */
 
+import { Problem } from '../staff/notice.js';
 import { html, useLayoutEffect, useRef } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { Store, useLoaded, useStore } from '../shared/store.js';
@@ -42,6 +43,9 @@ export function search(...readings) {
 /** @param {Pick<FoundBookingJson, 'match'>} found */
 const isExact = ({ match }) => match !== 'MATCH_BUYER' && match !== 'MATCH_HOLDER' && match !== 'MATCH_TELEPHONE';
 
+/** @param {Error & { reason?: string }} error */
+const ignoreWrongCode = (error) => (error.reason === 'VOUCHER_UNKNOWN' ? undefined : Promise.reject(error));
+
 /** @type {(readings: string[]) => Promise<SearchBookingsResponseJson & { exact?: string }>} `exact` names the only result of a number or code */
 async function find(readings) {
   const answers = await Promise.all(
@@ -54,7 +58,7 @@ async function find(readings) {
   ];
   if (only) return { ...found, exact: others.length === 0 && isExact(only) ? only.name : undefined };
   const codes = readings.filter((text) => VOUCHER_CODE.test(text));
-  const voucher = codes.length > 0 ? await findVoucher(codes).catch(() => undefined) : undefined;
+  const voucher = codes.length > 0 ? await findVoucher(codes).catch(ignoreWrongCode) : undefined;
   return { ...found, exact: voucher?.name };
 }
 
@@ -88,7 +92,7 @@ export function SearchPage() {
 
 /** @param {SearchBookingsResponseJson & { query: string }} props Enter opens the first */
 function Results({ query, bookings = [], orders, incomplete }) {
-  const { customers, status } = useCustomerSearch(query);
+  const { customers, status, error } = useCustomerSearch(query);
   const { ref } = useFirstControl('a');
   const { number, total, state: badge } = bookingColumns();
   // Somebody who was sent a ticket has that booking, and not the subscription.
@@ -123,11 +127,12 @@ function Results({ query, bookings = [], orders, incomplete }) {
     ${incomplete && html`<p class="hint">${b.incomplete}</p>`}
     <div class="stack" ref=${ref}>
       ${
-        (bookings.length > 0 || (!orders && !customers && status !== '…')) &&
+        (bookings.length > 0 || (!orders && !customers && !error && status !== '…')) &&
         html`<${Table} label=${b.bookings} rows=${rows} columns=${[...columns, subscriptionActions(rows)]} href=${rowPath}
         empty=${html`<${RefusalsByNumber} query=${query} otherwise=${nothing} />`} />`
       }
       ${orders && html`<${FoundOrders} orders=${orders} />`}
       <${FoundCustomers} customers=${customers} />
+      <${Problem} error=${error} retry=${() => search(query)} />
     </div>`;
 }

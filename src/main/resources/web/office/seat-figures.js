@@ -36,7 +36,7 @@ export const getSeats = (name) => api('report.ReportService', 'GetSeatReport', {
 /** @param {{ seats?: SeatReportJson }} props without `seats` while they load */
 export function SeatFigures({ seats }) {
   /** @type {(key: 'sold' | 'reserved' | 'held' | 'blocked' | 'free', hint?: string) => object} */
-  const figure = (key, hint) => ({ label: t[key], value: seats ? number(seats[`${key}Count`] ?? 0) : '–', hint });
+  const figure = (key, hint) => ({ label: t[key], value: seats && number(seats[`${key}Count`] ?? 0), hint });
   const figures = [
     figure('sold', seats && t.of(number(seats.seatCount ?? 0))),
     figure('reserved', t.unpaid),

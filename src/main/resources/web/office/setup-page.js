@@ -1,7 +1,7 @@
 /** What the house needs to sell: the list of `usher doctor`. */
+import { useLive } from '../shared/live.js';
 import { ownWords } from '../shared/own-words.js';
-import { html } from '../shared/preact.js';
-import { useLoaded } from '../shared/store.js';
+import { html, useState } from '../shared/preact.js';
 import { language } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { Badge, Card, Loaded, PageHeader } from '../staff/layout.js';
@@ -85,10 +85,12 @@ const t = ownWords({
 });
 
 export function SetupPage() {
-  const state = useLoaded(() => api('cluster.ClusterService', 'CheckSetup', {}, { attemptMs: ATTEMPT_MS }), []);
+  // A new check shows no verdict of the one before.
+  const [check, setCheck] = useState(0);
+  const state = useLive(() => api('cluster.ClusterService', 'CheckSetup', {}, { attemptMs: ATTEMPT_MS }), [check]);
   return html`
     <${PageHeader} title=${t.title} text=${t.text}>
-      <button class="primary" onClick=${state.reload}>${t.again}</button>
+      <button class="primary" onClick=${() => setCheck(check + 1)}>${t.again}</button>
     <//>
     <${Loaded} state=${state}>${showFindings}<//>`;
 }

@@ -1,7 +1,10 @@
 /** What staff pages are made of. `.stack`, `.cluster`, `.columns` and `.field-row` in layout.css arrange them. */
+import { Age } from './age.js';
 import { Title, Waiting } from '../shared/parts.js';
 import { html } from '../shared/preact.js';
 import { Problem } from './notice.js';
+
+/** @import { Freshness } from '../shared/live.js' */
 
 /** @typedef {import('../vendor/preact.js').ComponentChildren} Content */
 
@@ -42,12 +45,12 @@ export const Facts = ({ rows, kind }) => html`
     ${rows.map((row) => row && (row[1] || row[1] === 0) && html`<div><dt>${row[0]}</dt><dd>${row[1]}</dd></div>`)}
   </dl>`;
 
-/** @param {{ figures: { label: string, value: Content, hint?: Content }[] }} props */
+/** @param {{ figures: { label: string, value?: Content, hint?: Content }[] }} props an unknown value is a dash */
 export const Figures = ({ figures }) => html`
   <dl class="figures">
     ${figures.map(
       ({ label, value, hint }) =>
-        html`<div><dt>${label}</dt><dd><b>${value}</b>${hint && html`<small>${hint}</small>`}</dd></div>`,
+        html`<div><dt>${label}</dt><dd><b>${value ?? '–'}</b>${hint && html`<small>${hint}</small>`}</dd></div>`,
     )}
   </dl>`;
 
@@ -67,12 +70,15 @@ export const Empty = ({ title, text, children }) => html`
   </div>`;
 
 /**
- * Shows what `useLoaded` has loaded: `<${Loaded} state=${state}>${(value) => …}<//>`.
+ * Shows what `useLoaded` or `useLive` has loaded: `<${Loaded} state=${state}>${(value) => …}<//>`. Its child never
+ * runs without an answer, and a value that is old comes with its age.
  *
  * @template Value
- * @param {{ state: { value?: Value, error?: Error, reload: () => void }, children: (value: Value) => Content }} props
+ * @param {{ state: Freshness & { value?: Value, error?: Error, reload: () => void }, children: (value: Value) => Content }} props
  */
-export function Loaded({ state: { value, error, reload }, children }) {
-  if (error) return html`<${Problem} error=${error} retry=${reload} />`;
-  return value === undefined ? html`<${Waiting} />` : children(value);
+export function Loaded({ state, children }) {
+  const { value, error, reload, readMs } = state;
+  const problem = html`<${Problem} error=${error} retry=${reload} />`;
+  if (value === undefined || (error && !readMs)) return error ? problem : html`<${Waiting} />`;
+  return html`${problem}<${Age} ...${state} />${children(value)}`;
 }

@@ -1,6 +1,7 @@
 /** The frame around the staff pages. Start here, and with `pages.json`, which says who sees what at which address. */
 import '../shared/focus.js';
 import './unsaved.js';
+import { useUnknownUser } from '../shared/unknown-user.js';
 import { TillBar } from '../counter/till-bar.js';
 import { FaultBanner } from '../office/fault-banner.js';
 import { search } from '../office/search.js';
@@ -8,7 +9,8 @@ import { loadConfig } from '../shared/config.js';
 import { Connection } from '../shared/connection.js';
 import { LoginDialog } from '../shared/login-dialog.js';
 import { findPage, Lazy, loadAhead, loadPage } from '../shared/page-loader.js';
-import { Announcer } from '../shared/parts.js';
+import { Announcer, Waiting } from '../shared/parts.js';
+import { pause } from '../shared/repetition.js';
 import { html, render, useEffect, useRef } from '../shared/preact.js';
 import { navigate, path } from '../shared/router.js';
 import { setNodes } from '../shared/rpc.js';
@@ -27,10 +29,13 @@ import { mayLeave } from './unsaved.js';
 import { s } from './words.js';
 
 const LOAD_AHEAD_MS = 1_000;
+/** The page stays blank for at most this long while it asks who is logged in. */
+const BLANK_MS = 1_000;
 
 function App() {
   const address = useStore(path);
   const person = useStore(staff);
+  const isUnknown = useUnknownUser();
   useStore(language);
   const page = findPage(address);
   const isOffline = page?.row.offline;
@@ -45,7 +50,7 @@ function App() {
       ${layout !== 'bare' && html`<${layout === 'till' ? TillBar : Navigation} />`}
       <main id="main" tabindex="-1">
         ${layout === 'office' && hasRole('OPERATOR', 'ORGANIZER') && html`<${FaultBanner} address=${address} />`}
-        ${isIn ? html`<${Page} address=${address} page=${page} isAllowed=${isOffline || (page && maySee(page.row))} />` : html`<${LoggedOut} />`}
+        ${isIn ? html`<${Page} address=${address} page=${page} isAllowed=${isOffline || (page && maySee(page.row))} />` : html`<${isUnknown || isAccount(user.value) ? Unanswered : LoggedOut} />`}
       </main>
     </div>
     <${LoginDialog} isForStaff />
@@ -75,6 +80,14 @@ function Page({ address, page, isAllowed }) {
       <//>
     </div>`;
 }
+
+/** The session may well be valid, so the page does not ask for a login. */
+const Unanswered = () => html`
+  <div class="logged-out">
+    <img class="logo" src=${site.logo} alt="" />
+    <${PageHeader} title=${siteName()} text=${s.awaitsServer} />
+    <${Waiting} lines=${1} />
+  </div>`;
 
 function LoggedOut() {
   const button = useRef(/** @type {HTMLElement | null} */ (null));
@@ -107,7 +120,7 @@ loadConfig().then(
   },
   () => {}, // The page goes on with this node.
 );
-const known = loadUser();
+const known = Promise.race([loadUser(), pause(BLANK_MS)]);
 Promise.all([wordsLoaded, loadPage(path.value), findPage(path.value)?.row.offline || known]).then(() => {
   render(html`<${App} />`, /** @type {HTMLElement} */ (document.getElementById('app')));
   setTimeout(() => loadAhead(), LOAD_AHEAD_MS);

@@ -7,6 +7,9 @@
  *
  * A page that sorts, filters or counts the rows itself takes `useWholeList` in place of `usePaged`.
  */
+import { isRefusal } from '../shared/live.js';
+import { serverNow } from '../shared/rpc.js';
+import { Age } from './age.js';
 import { Waiting } from '../shared/parts.js';
 import { html, useLayoutEffect, useRef, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
@@ -36,6 +39,7 @@ import { s } from './words.js';
  * @property {boolean} [isPartial] rows are still to come, or a later page has failed
  * @property {Error} [error]
  * @property {() => void} [reload]
+ * @property {number} [readMs] when the first page was read
  */
 
 /**
@@ -48,7 +52,7 @@ import { s } from './words.js';
  */
 export function usePaged(load, inputs, readsOn = false) {
   const [state, setState] = useState(
-    /** @type {{ rows?: Row[], next?: string, error?: Error, isLoading?: boolean }} */ ({}),
+    /** @type {{ rows?: Row[], next?: string, error?: Error, isLoading?: boolean, readMs?: number }} */ ({}),
   );
   const latest = useRef(0);
   /** @type {(before: Row[], token: string) => Promise<void>} */
@@ -57,15 +61,20 @@ export function usePaged(load, inputs, readsOn = false) {
     setState((shown) => ({ ...shown, error: undefined, isLoading: true }));
     try {
       let [rows, next] = [before, token];
+      const readMs = token ? state.readMs : serverNow();
       do {
         const page = await load(next);
         if (turn !== latest.current) return;
         [rows, next] = [[...rows, ...(page.rows ?? [])], page.nextPageToken ?? ''];
-        if (page.rows?.length || !next) setState({ rows, next, isLoading: readsOn && next !== '' });
+        if (page.rows?.length || !next) setState({ rows, next, readMs, isLoading: readsOn && next !== '' });
       } while (next && (readsOn || rows.length === before.length));
     } catch (error) {
       if (turn === latest.current)
-        setState((shown) => ({ ...shown, error: /** @type {Error} */ (error), isLoading: false }));
+        setState((shown) => ({
+          ...((token || !isRefusal(error)) && shown),
+          error: /** @type {Error} */ (error),
+          isLoading: false,
+        }));
     }
   };
   useLayoutEffect(() => {
@@ -73,9 +82,9 @@ export function usePaged(load, inputs, readsOn = false) {
     read([], '');
     return () => latest.current++;
   }, inputs);
-  const { rows, next, error, isLoading } = state;
+  const { rows, next, error, isLoading, readMs } = state;
   const more = next && !readsOn ? () => read(rows ?? [], next) : undefined;
-  return { rows, error, isLoading, isPartial: readsOn && Boolean(next), reload: () => read([], ''), more };
+  return { rows, error, isLoading, readMs, isPartial: readsOn && Boolean(next), reload: () => read([], ''), more };
 }
 
 /**
@@ -115,11 +124,12 @@ export const joinedLists = (keysOf, load) => async (pageToken) => {
  * @param {Progress & { rows?: Row[], isFiltered?: boolean, children: (rows: Row[]) => Content }} props `isFiltered` says
  *   that the user has chosen a filter or an order
  */
-export function Listing({ rows, isPartial, isFiltered, error, reload, children }) {
+export function Listing({ rows, isPartial, isFiltered, error, reload, readMs, children }) {
   const problem = html`<${Problem} error=${error} retry=${reload} />`;
   if (!rows || (isPartial && (isFiltered || rows.length === 0))) return error ? problem : html`<${Waiting} />`;
   return html`
     ${isPartial && error && html`${problem}<p class="hint">${s.incomplete}</p>`}
+    <${Age} readMs=${readMs} isBehind=${Boolean(error) && !isPartial} reload=${reload} />
     ${children(rows)}
     ${!isPartial && problem}
     ${isPartial && !error && html`<p class="loading-rest" role="status">${s.loadingRest}</p>`}`;

@@ -8,6 +8,7 @@ import { language, longDate, shortDate, zonedClock } from '../shared/words.js';
 export const s = ownWords({
   en: {
     forStaff: 'Office, counter and gate',
+    awaitsServer: 'The server has not answered yet. This page opens by itself when it does.',
     notAllowed: 'This page is not for your role',
     needsRole: (/** @type {string} */ roles) =>
       `It needs one of these roles: ${roles}. An operator can give it to you.`,
@@ -114,6 +115,7 @@ export const s = ownWords({
   },
   de: {
     forStaff: 'Büro, Kasse und Einlass',
+    awaitsServer: 'Der Server hat noch nicht geantwortet. Die Seite öffnet sich von selbst, sobald er es tut.',
     notAllowed: 'Diese Seite ist nicht für Ihre Rolle',
     needsRole: (roles) => `Sie braucht eine dieser Rollen: ${roles}. Die Administration kann sie Ihnen geben.`,
     notFoundText: 'Vielleicht ist die Adresse vertippt, oder ihr Ziel wurde gelöscht.',

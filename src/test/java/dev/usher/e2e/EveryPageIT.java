@@ -11,6 +11,7 @@ import com.microsoft.playwright.options.ReducedMotion;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -20,8 +21,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Opens each path of the two {@code pages.json} with each thing of a {@link FullHouse} that fits
- * it, and presses each switch there. Then it counts the requests of each page of the shop while the
- * house fails.
+ * it, and presses each switch there. It opens each page of the staff again while its calls fail.
+ * Then it counts the requests of each page of the shop while the house fails.
  */
 @OnOneNode
 class EveryPageIT {
@@ -31,6 +32,8 @@ class EveryPageIT {
   private static final Path WATCH = Path.of("src/test/resources/dev/usher/e2e/watch-page.js");
 
   private static final Path FAILING_HOUSE = WATCH.resolveSibling("failing-house.js");
+
+  private static final Path FAILING_CALLS = WATCH.resolveSibling("failing-calls.js");
 
   /** The first repetitions follow soon, since the next node may answer. */
   private static final int MAX_MORE_REQUESTS_AT_FIRST = 10;
@@ -50,6 +53,7 @@ class EveryPageIT {
           .forEach(address -> visit(office, address));
       readTheReportsOfEachPeriod(office);
       search(office);
+      failTheCalls(office, fixture, house);
       office.close();
 
       var shop = open(fixture, house.customerToken, "/");
@@ -119,6 +123,35 @@ class EveryPageIT {
     page.evaluate("(address) => watched.go(address)", address);
     check(page);
     pressTheSwitches(page);
+  }
+
+  /** Opens each page of the staff with one thing, and fails its calls in each way. */
+  private void failTheCalls(Page page, EndToEndFixture fixture, FullHouse house)
+      throws IOException {
+    page.context().addInitScript(FAILING_CALLS);
+    page.navigate(fixture.site() + "/office/profile");
+    var oneOfEachKind = new LinkedHashMap<String, String>();
+    house.names.forEach(
+        name -> oneOfEachKind.putIfAbsent(name.replaceAll("([^/]+)/[^/]+", "$1"), name));
+    var addresses = addresses("staff", List.copyOf(oneOfEachKind.values()), house.onlyAddresses);
+    addresses.add("/office/events/%s-cancelled".formatted(FullHouse.ID));
+    for (var address : addresses) {
+      addFaults(page, "(address) => failing.faultsOf(address)", address);
+    }
+    for (var query : List.of(FullHouse.CUSTOMER, "Nobody Atall")) {
+      addFaults(page, "(query) => failing.faultsOfSearch(query)", query);
+    }
+    assertThat((int) page.evaluate("failing.failedCount")).isGreaterThan(3 * addresses.size());
+    for (var address : List.of("/operator.html", "/office")) {
+      for (var way : List.of("fails", "refused", "unanswered")) {
+        page.navigate(fixture.site() + address + "?calls=" + way);
+        addFaults(page, "(way) => failing.faultsOfStart(way)", way);
+      }
+    }
+  }
+
+  private void addFaults(Page page, String script, String argument) {
+    ((List<?>) page.evaluate(script, argument)).forEach(fault -> faults.add(fault.toString()));
   }
 
   /** On a simulated clock, each page has two calm minutes, and then two minutes of each failure. */
