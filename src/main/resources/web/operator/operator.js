@@ -3,11 +3,14 @@ import '../shared/focus.js';
 import { html, render, useEffect, useRef, useState } from '../shared/preact.js';
 import { loadConfig } from '../shared/config.js';
 import { newRequestId } from '../shared/ids.js';
+import { useLive } from '../shared/live.js';
 import { LoginDialog } from '../shared/login-dialog.js';
+import { originOf, useClusterView } from './cluster-view.js';
 import { readRates } from './metrics.js';
-import { call, callNode, onConnection, setNodes, stream } from '../shared/rpc.js';
+import { call, callNode, setNodes } from '../shared/rpc.js';
 import { askForLogin, loadUser, logOut, user } from '../shared/session.js';
 import { useStore } from '../shared/store.js';
+import { useUnknownUser } from '../shared/unknown-user.js';
 import { wordsLoaded } from '../shared/words.js';
 
 const RATES_MS = 2_000;
@@ -25,9 +28,6 @@ const duration = (seconds) =>
     .map(([size, word]) => plural(Math.floor(seconds / size), word))[0] ?? '0 seconds';
 
 const inWords = (constant = '') => constant.charAt(0) + constant.slice(1).toLowerCase().replaceAll('_', ' ');
-/** To a browser, localhost and 127.0.0.1 are different sites with their own sessions. */
-const originOf = (address = '') =>
-  `${location.protocol}//${location.hostname === 'localhost' ? address.replace('127.0.0.1:', 'localhost:') : address}`;
 const callAt = (address, method) => callNode(originOf(address), 'cluster.ClusterService', method);
 
 /** What a group holds, in words. */
@@ -179,7 +179,21 @@ function summary({ nodes = [], groups = [] }) {
   if (silent.length > 0) {
     return { isGood: false, text: `${list.format(silent)} ${silent.length === 1 ? 'does' : 'do'} not answer. The others sell on. Check process and network.` };
   }
-  return { isGood: true, text: `All ${nodes.length} nodes are up, and every group has a leader.` };
+  return { isGood: true, text: `${nodes.length === 1 ? 'The only node is' : `All ${nodes.length} nodes are`} up, and every group has a leader.` };
+}
+
+/** What can be said while no node tells the status. */
+function unknownSummary({ last, down, isAnyRunning }) {
+  if (down.length === 0 && !isAnyRunning && !last) return { isGood: true, text: 'One moment…' };
+  const nodeAt = (origin) => last?.status.nodes?.find((node) => originOf(node.clientAddress) === origin);
+  const names = down.map((origin) => (nodeAt(origin) ? id(nodeAt(origin).name) : new URL(origin).host));
+  const sentences = [
+    'The state of the cluster is not known.',
+    last && `The last report came at ${new Date(last.timeMs).toLocaleTimeString('en-GB')}.`,
+    names.length > 0 && `No answer from ${list.format(names)}: check your network, and start what is down.`,
+    'This page keeps asking.',
+  ];
+  return { isGood: false, text: sentences.filter(Boolean).join(' ') };
 }
 
 function Node({ node, groups, rates, ask }) {
@@ -200,27 +214,28 @@ function Node({ node, groups, rates, ask }) {
       <td>${state}<small>${node.reachable && `for ${duration(Number(node.uptimeSeconds ?? 0))}`}</small></td>
       ${groups.map(role)}
       <td data-label="Disk write">${rates?.diskMillis ? `${number.format(rates.diskMillis)} ms` : '–'}<small>${rates && `${number.format(rates.logBytes / 2 ** 20)} MiB of log`}</small></td>
-      <td class="actions">
+      ${ask && html`<td class="actions">
         ${node.draining
           ? html`<button class="quiet" onClick=${() => ask('undrain', node)}>End drain</button>`
           : node.reachable && isVoter && html`<button class="quiet" onClick=${() => ask('drain', node)}>Drain</button>`}
         ${isMember && !isVoter && html`<button class="quiet" onClick=${() => ask('promote', node)}>Let it vote</button>`}
         ${isMember && html`<button class="quiet" onClick=${() => ask('remove', node)}>Remove</button>`}
-      </td>
+      </td>`}
     </tr>`;
 }
 
-const Figure = ({ value, label }) => html`<div><b>${value}</b><span>${label}</span></div>`;
+const Figure = ({ value, label }) => html`<div><b>${value ?? '–'}</b><span>${label}</span></div>`;
 
+/** `rates` and `settlements` are unset while they are not known. */
 function Figures({ rates, settlements }) {
-  const sum = (key) => rates.reduce((total, each) => total + each[key], 0);
-  const slowest = Math.max(0, ...rates.map((each) => each.latencyMillis));
-  const pending = settlements?.length ?? 0;
+  const sum = (key) => rates && number.format(rates.reduce((total, each) => total + each[key], 0));
+  const slowest = Math.max(0, ...(rates ?? []).map((each) => each.latencyMillis));
+  const pending = settlements?.length;
   return html`
     <section class="figures" aria-label="Now">
-      <${Figure} value=${number.format(sum('bookings'))} label="bookings a second" />
-      <${Figure} value=${number.format(sum('refusals'))} label="refusals a second" />
-      <${Figure} value=${slowest === 0 ? '–' : `${slowest} ms`} label="booking latency (p95)" />
+      <${Figure} value=${sum('bookings')} label="bookings a second" />
+      <${Figure} value=${sum('refusals')} label="refusals a second" />
+      <${Figure} value=${slowest === 0 ? undefined : `${slowest} ms`} label="booking latency (p95)" />
       <${Figure} value=${pending >= 500 ? 'over 500' : pending} label="pending settlements" />
     </section>`;
 }
@@ -273,59 +288,39 @@ function useRates(nodes) {
   return rates;
 }
 
-const reached = ({ nodes = [] }) => nodes.filter((node) => node.reachable).length;
+const listSettlements = async () =>
+  (await call('payment.PaymentService', 'ListPendingSettlements', {}, { isOnce: true })).settlements ?? [];
 
-/** A node that is cut off reports that all others are gone. Then they are asked, and one that reaches more counts. */
-function useWidestView(status) {
-  const [other, setOther] = useState(null);
-  const { nodes = [] } = status;
-  const isMinority = 2 * reached(status) <= nodes.length;
-  useEffect(() => {
-    setOther(null);
-    if (!isMinority) return undefined;
-    const ask = async ({ clientAddress }) => {
-      const view = await callAt(clientAddress, 'GetClusterStatus');
-      if (reached(view) <= reached(status)) throw new Error('It knows no more.');
-      return view;
-    };
-    const read = () => Promise.any(nodes.filter((node) => !node.reachable).map(ask)).then(setOther, () => setOther(null));
-    read();
-    const timer = setInterval(read, RATES_MS);
-    return () => clearInterval(timer);
-  }, [isMinority]);
-  return isMinority && other ? other : status;
-}
-
-function Cluster({ status: reported }) {
-  const status = useWidestView(reported);
+function Cluster({ isOperator }) {
+  const view = useClusterView();
+  const { status, refusal } = view;
   const [action, setAction] = useState(null);
-  const [settlements, setSettlements] = useState([]);
-  const { nodes = [], groups = [] } = status;
+  const { nodes = [], groups = [] } = status ?? {};
   const rates = useRates(nodes);
-  const ask = (name, ...about) => setAction(ACTIONS[name](...about, status));
-  useEffect(() => {
-    const read = () => call('payment.PaymentService', 'ListPendingSettlements').then(
-      (answer) => setSettlements(answer.settlements ?? []), () => {});
-    read();
-    const timer = setInterval(read, 2 * RATES_MS);
-    return () => clearInterval(timer);
-  }, []);
-  const { isGood, text } = summary(status);
-  const failed = settlements.filter((settlement) => settlement.refundFailed);
-  const refused = settlements.find((settlement) => settlement.providerMessage);
+  const ask = isOperator && status && ((name, ...about) => setAction(ACTIONS[name](...about, status)));
+  const pending = useLive(listSettlements, [], { pauseMs: () => 2 * RATES_MS });
+  if (refusal) {
+    return html`<p class="note" role="alert">${refusal.reason === 'ROLE_REQUIRED'
+      ? 'This account is not an operator’s. Log in with another one.' : refusal.message}</p>`;
+  }
+  const { isGood, text } = status ? summary(status) : unknownSummary(view);
+  const settlements = status && !pending.isBehind ? pending.value : undefined;
+  const failed = settlements?.filter((settlement) => settlement.refundFailed) ?? [];
+  const refused = settlements?.find((settlement) => settlement.providerMessage);
+  const ofRunning = nodes.filter((node) => node.reachable).map((node) => rates[node.name]);
   return html`
     <p class=${isGood ? 'summary' : 'summary note'} role="status">${text}</p>
-    <${Figures} rates=${Object.values(rates).filter(Boolean)} settlements=${settlements} />
-    <div class="table"><table>
+    <${Figures} rates=${ofRunning.length > 0 && ofRunning.every(Boolean) ? ofRunning : undefined} settlements=${settlements} />
+    ${status && html`<div class="table" role="region" aria-label="Nodes" tabindex="0"><table>
       <thead><tr>
         <th scope="col">Node</th><th scope="col">State</th>
         ${groups.map((group) => html`<th scope="col" class="of-group">${groupName(group.name)}
-          <button class="link" onClick=${() => ask('transfer', group)} aria-label=${`Move the leader of ${groupName(group.name)}`}>move leader</button></th>`)}
-        <th scope="col">Disk write</th><th scope="col"><span class="unseen">Actions</span></th>
+          ${ask && html`<button class="link" onClick=${() => ask('transfer', group)} aria-label=${`Move the leader of ${groupName(group.name)}`}>move leader</button>`}</th>`)}
+        <th scope="col">Disk write</th>${ask && html`<th scope="col"><span class="unseen">Actions</span></th>`}
       </tr></thead>
       <tbody>${nodes.map((node) => html`
         <${Node} key=${node.name} node=${node} groups=${groups} rates=${rates[node.name]} ask=${ask} />`)}</tbody>
-    </table></div>
+    </table></div>`}
     ${failed.length > 0 && html`
       <section class="note">
         <strong>${plural(failed.length, 'refund')} failed</strong>
@@ -336,48 +331,31 @@ function Cluster({ status: reported }) {
         <strong>The payment provider refuses settlements</strong>
         <p>${refused.providerMessage}</p>
       </section>`}
-    <${AddNode} ask=${ask} />
+    ${ask && html`<${AddNode} ask=${ask} />`}
     ${action && html`<${Confirmation} key=${action.title} action=${action} close=${() => setAction(null)} />`}`;
 }
 
 function App() {
   const person = useStore(user);
-  const [status, setStatus] = useState(null);
-  const [refusal, setRefusal] = useState('');
-  const [isLost, setLost] = useState(false);
-  useEffect(() => onConnection(({ lost }) => setLost(lost)), []);
-  useEffect(() => {
-    if (!person) return undefined;
-    setRefusal('');
-    return stream('cluster.ClusterService', 'WatchCluster', () => ({}), {
-      onMessage: (message) => setStatus(message.status),
-      onError: (error) => {
-        setStatus(null);
-        if (error.code === 'unauthenticated') user.set(null);
-        else setRefusal(error.reason === 'ROLE_REQUIRED' ? 'This account is not an operator’s. Log in with another one.' : error.message);
-        return false;
-      },
-    });
-  }, [person]);
+  const hasLogin = useUnknownUser() || person;
   return html`
     <header class="site">
       <a class="brand" href="/">Usher</a>
-      <nav aria-label="Menu">${person
-        ? html`<button class="link" title=${person.email} onClick=${logOut}>Log out</button>`
+      <nav aria-label="Menu">${hasLogin
+        ? html`<button class="link" title=${person?.email} onClick=${logOut}>Log out</button>`
         : html`<button class="link" onClick=${askForLogin}>Log in</button>`}</nav>
     </header>
-    ${isLost && html`<p class="connection" role="status">This node does not answer. Looking for another one…</p>`}
     <main class="operator">
       <h1>Cluster</h1>
-      ${!person
+      ${!hasLogin
         ? html`<p>Log in as an operator to see the nodes.</p>
             <p class="actions"><button class="primary" onClick=${askForLogin}>Log in</button></p>`
-        : refusal ? html`<p class="note" role="alert">${refusal}</p>`
-          : status ? html`<${Cluster} status=${status} />` : html`<p class="hint" role="status">One moment…</p>`}
+        : html`<${Cluster} key=${person?.name} isOperator=${person?.roles?.includes('ROLE_OPERATOR')} />`}
     </main>
     <${LoginDialog} isForStaff />`;
 }
 
-setNodes((await loadConfig()).nodes);
-await Promise.all([loadUser(), wordsLoaded]);
+loadConfig().then(({ nodes }) => setNodes(nodes), () => {}); // The page goes on with this node.
+loadUser();
+await wordsLoaded;
 render(html`<${App} />`, document.querySelector('#app'));

@@ -342,10 +342,11 @@ public final class CallAuthorizer {
 
   private CompletionStage<CallContext> requireCaller(
       CallContext anonymous, MethodPolicy policy, Optional<Secret> token) {
-    return authenticate(
-            anonymous,
-            token.orElseThrow(CallAuthorizer::sessionRequired),
-            policy.declared().getSession() != Policy.Session.SESSION_OPTIONAL_STALE)
+    boolean allowsStale =
+        policy.declared().getSession() == Policy.Session.SESSION_OPTIONAL_STALE
+            || (policy.declared().getWorksWithoutMajority()
+                && backend.directory().replica().leader().isEmpty());
+    return authenticate(anonymous, token.orElseThrow(CallAuthorizer::sessionRequired), !allowsStale)
         .thenApply(call -> requireRole(call, policy));
   }
 

@@ -10,8 +10,7 @@ import org.apache.pekko.stream.javadsl.Source;
  * buyer's watch can be resumed at another node, so it also ends when this node drains, and when
  * this node is cut off unless its request has {@code allow_stale}.
  *
- * <p>The watches of health and of the cluster stay open, because they report those very states. An
- * operator could not open the cluster's watch again while the majority is down.
+ * <p>The watches of health and of the cluster stay open, because they report those very states.
  */
 public record StreamLifetime(DrainControl drainControl, LeaderWatch leaders) {
 

@@ -10,6 +10,7 @@ import dev.usher.api.cluster.v1.GetMetricsResponse;
 import dev.usher.api.cluster.v1.GroupStatus;
 import dev.usher.api.cluster.v1.Node;
 import dev.usher.api.cluster.v1.TransferLeadershipRequest;
+import dev.usher.app.testing.ApiScene;
 import dev.usher.app.testing.EdgeFixture;
 import dev.usher.app.testing.TestAccounts;
 import io.grpc.Status.Code;
@@ -41,6 +42,21 @@ class ClusterServiceTest {
     assertThat(group.getVotersList()).containsExactly("nodes/node-1", "nodes/node-2");
     assertThat(group.getLearnersList()).containsExactly("nodes/node-3");
     assertThat(group.getOutgoingVotersList()).isEmpty();
+  }
+
+  @Test
+  void withoutAMajorityTheStatusStillAnswersItsRolesAndNothingElseDoes() {
+    try (var own = new EdgeFixture()) {
+      ApiScene.prepare(own);
+      var scene = new ApiScene(own);
+      scene.call("OPERATOR", "GetClusterStatus", "");
+      scene.call("owner", "GetUser", "name: 'users/me'");
+      own.system.setAvailable(false);
+
+      assertThat(scene.reason("OPERATOR", "GetClusterStatus", "")).isEmpty();
+      assertThat(scene.reason("owner", "GetClusterStatus", "")).isEqualTo("ROLE_REQUIRED");
+      assertThat(scene.reason("OPERATOR", "GetMetrics", "")).isEqualTo("NO_LEADER");
+    }
   }
 
   private static ClusterStatus status() {
