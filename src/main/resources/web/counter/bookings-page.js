@@ -1,5 +1,8 @@
 /** The reservations, orders and payouts that wait. */
 
+import { useLive } from '../shared/live.js';
+import { explainFailure, f } from '../office/failed-refunds.js';
+import { REPORTS, SCAN } from '../office/report-parts.js';
 import { moneyOrDash } from '../office/amounts.js';
 import { EventName, isOrder } from '../office/booking-parts.js';
 import { useEvents } from '../office/catalog.js';
@@ -27,7 +30,7 @@ import { t } from './words.js';
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
 /** @import { Column } from '../staff/table.js' */
 
-/** @typedef {{ booking?: BookingJson, dateCount?: number, customer?: string, email?: string, event?: EventJson }} Row */
+/** @typedef {{ booking?: BookingJson, dateCount?: number, customer?: string, email?: string, event?: EventJson, failure?: string }} Row */
 
 const ALL_EVENTS = 'events/-';
 const PAGE_SIZE = 1000;
@@ -62,13 +65,41 @@ function useWaiting(method, events) {
     return foldSubscriptions(byPurchase(sorted, (row) => row.booking).map(([first]) => first));
   }, [list.rows, events.rows]);
   const isPartial = list.isPartial || (events.isPartial && list.rows?.length !== 0);
-  return { rows, isPartial, error: list.error ?? events.error, reload: events.error ? events.reload : list.reload };
+  const reload = events.error ? events.reload : list.reload;
+  return { rows, isPartial, error: list.error ?? events.error, reload, readMs: list.readMs };
+}
+
+/** The buyer of a refund that has failed is told to ask the box office. @returns {Promise<Row[]>} */
+async function loadFailedRefunds() {
+  const { items = [] } = await api(REPORTS, 'GetOwedReport', {}, SCAN);
+  return items
+    .filter(({ kind }) => kind === 'KIND_RETURNED_BY_BANK')
+    .map((item) => ({
+      booking: { name: item.booking, number: item.bookingNumber, balance: item.balance },
+      customer: item.buyer?.displayName,
+      email: item.buyer?.email,
+      event: item.event,
+      failure: explainFailure(item),
+    }));
+}
+
+/** What waits to be paid out, with each purchase once. @param {ReturnType<typeof useEvents>} events */
+function useOwed(events) {
+  const due = useWaiting('ListPayoutsDue', events);
+  const failed = useLive(loadFailedRefunds, []);
+  const known = failed.value && due.rows && [...failed.value, ...due.rows];
+  return {
+    ...due,
+    rows: known && byPurchase(known, (row) => row.booking).map((all) => all.find(({ failure }) => failure) ?? all[0]),
+    error: due.error ?? failed.error,
+    reload: () => Promise.all([due.reload(), failed.reload()]),
+  };
 }
 
 function Waiting() {
   const events = useEvents();
   const reserved = useWaiting('ListReservations', events);
-  const due = useWaiting('ListPayoutsDue', events);
+  const due = useOwed(events);
   const reservations = reserved.rows ?? [];
   // What one booking owes may only lower what its purchase has to pay.
   const payouts = (due.rows ?? []).filter(({ booking }) => booking?.balance?.standing !== 'STANDING_TO_PAY');
@@ -83,7 +114,7 @@ function Waiting() {
   /** @type {(Column<Row>)[]} */
   const columns = [
     { title: t.booking, cell: ({ booking, dateCount }) => (dateCount ? w.subscription : booking?.number) },
-    { title: t.customer, cell: ({ customer, email }) => html`<bdi>${customer || email}</bdi>` },
+    { title: t.customer, cell: ({ customer, email, failure }) => html`<bdi>${customer || email}</bdi>${failure && html`<small>${f.failed}. ${failure}</small>`}` },
     {
       title: t.event,
       isMinor: true,

@@ -1,5 +1,6 @@
 /** What cannot be taken back: a move, a message to the holders, a cancellation, a deletion. */
 
+import { useLive } from '../shared/live.js';
 import { ownWords } from '../shared/own-words.js';
 import { Note } from '../shared/parts.js';
 import { html } from '../shared/preact.js';
@@ -122,7 +123,7 @@ export const t = ownWords({
     tickets: 'Karten',
     voided: 'Vorgemerkt, wird freigegeben',
     to: {
-      cards: 'Zurück auf Karten und andere Online-Zahlungen',
+      cards: 'Zurück auf Zahlungskarten und andere Online-Zahlungen',
       vouchers: 'Zurück auf Gutscheine',
       counter: 'An der Kasse auszuzahlen',
       outside: 'Zu alt für den Anbieter; die Buchhaltung zahlt',
@@ -306,6 +307,9 @@ export function CancelDialog(props) {
     <//>`;
 }
 
+const FIRST_PAUSE_MS = 1_000;
+const MAX_PAUSE_MS = 60_000;
+
 /** Adds up a cancellation, before or after it is made. @param {string} [name] of the event */
 const previewCancellation = (name) => api(CATALOG, 'CancelEvent', { name, reason: t.cancel, validateOnly: true }, SCAN);
 
@@ -323,13 +327,20 @@ function sumsOf({ bookingCount = 0, ticketCount = 0, voided, offInvoices, destin
 }
 
 /**
- * The sums of a cancelled event, with what is still to be credited.
+ * The sums of a cancelled event, with what is still to be credited. They are read again while a refund is under way,
+ * and ever less often, since that reads each purchase.
  *
  * @param {EventJson} event
  */
 export function useCancellationSums({ name, cancellation }) {
-  const { value } = useLoaded(() => previewCancellation(name), [name, cancellation?.complete]);
-  return value && { total: value.bookingCount ?? 0, rows: sumsOf(value) };
+  const load = async () => {
+    const sums = await previewCancellation(name);
+    return { total: sums.bookingCount ?? 0, rows: sumsOf(sums), progress: sums.progress ?? {} };
+  };
+  return useLive(load, [name, cancellation?.complete], {
+    pauseMs: (reads) => Math.min(FIRST_PAUSE_MS * 2 ** reads, MAX_PAUSE_MS),
+    until: ({ progress }) => isFree(progress.pending),
+  });
 }
 
 /** @param {Props} props */

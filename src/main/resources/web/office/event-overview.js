@@ -1,14 +1,17 @@
 /** The first tab of an event: how it stands, and what can be done with it. */
 
+import { Note } from '../shared/parts.js';
+import { Age } from '../staff/age.js';
+import { explainFailure, f } from './failed-refunds.js';
+import { useLive } from '../shared/live.js';
 import { useAction } from '../shared/action.js';
 import { lastPart } from '../shared/ids.js';
 import { ownWords } from '../shared/own-words.js';
-import { html, useEffect, useState } from '../shared/preact.js';
-import { useLoaded } from '../shared/store.js';
-import { nanos, number, w } from '../shared/words.js';
+import { html, useState } from '../shared/preact.js';
+import { isFree, nanos, number, w } from '../shared/words.js';
 import { api, hasRole } from '../staff/api.js';
 import { Icon } from '../staff/icons.js';
-import { Card, Facts } from '../staff/layout.js';
+import { Card, Facts, Loaded } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
 import { Table } from '../staff/table.js';
 import { s, when } from '../staff/words.js';
@@ -61,7 +64,9 @@ const t = ownWords({
     delete: 'Delete…',
     cancelled: (time = '') => `Cancelled on ${time}`,
     crediting: (n = 0) => `Bookings are being credited: ${n} so far. This goes on if you leave the page.`,
-    credited: 'Every booking is credited. Refunds can take a few days to reach the buyers.',
+    credited: 'Every booking is credited.',
+    pending: (amount = '') => `The payment provider has yet to confirm refunds of ${amount}. Usher keeps asking.`,
+    toMoneyOwed: 'See what is still owed',
   },
   de: {
     draft: 'Das ist ein Entwurf',
@@ -93,7 +98,9 @@ const t = ownWords({
     cancelled: (time = '') => `Abgesagt am ${time}`,
     crediting: (n = 0) =>
       `Buchungen werden gutgeschrieben: bisher ${n}. Das läuft weiter, wenn Sie die Seite verlassen.`,
-    credited: 'Jede Buchung ist gutgeschrieben. Erstattungen können einige Tage unterwegs sein.',
+    credited: 'Jede Buchung ist gutgeschrieben.',
+    pending: (amount = '') => `Erstattungen über ${amount} hat der Zahlungsdienst noch nicht bestätigt. Usher fragt weiter nach.`,
+    toMoneyOwed: 'Offene Erstattungen ansehen',
   },
 });
 
@@ -151,8 +158,8 @@ export function EventOverview(props) {
 
 /** @param {{ event: EventJson }} props */
 function Seats({ event: { name } }) {
-  const { value, error, reload } = useLoaded(() => getSeats(name), [name]);
-  return error ? html`<${Problem} error=${error} retry=${reload} />` : html`<${SeatFigures} seats=${value} />`;
+  const state = useLive(() => getSeats(name), [name]);
+  return html`<${Problem} error=${state.error} retry=${state.reload} /><${Age} ...${state} /><${SeatFigures} seats=${state.value} />`;
 }
 
 /** @param {{ event: EventJson }} props */
@@ -209,16 +216,38 @@ function Manage({ event, onChange }) {
 /** @param {Props} props */
 function Cancellation({ event, onChange }) {
   const { reason, cancelTime, complete, bookingCount = 0 } = event.cancellation ?? {};
-  const sums = useCancellationSums(event);
-  useEffect(() => {
-    if (complete) return;
-    const timer = setInterval(() => api(CATALOG, 'GetEvent', { name: event.name }).then(onChange, () => {}), POLL_MS);
-    return () => clearInterval(timer);
-  }, [complete]);
   return html`
     <${Card} title=${t.cancelled(when(cancelTime, event.timeZone))} text=${reason}>
+      ${!complete && html`<${Crediting} event=${event} onChange=${onChange} />`}
       <p role="status">${complete ? t.credited : t.crediting(bookingCount)}</p>
-      ${!complete && html`<progress aria-label=${s.states.cancelled} max=${sums?.total} value=${sums && bookingCount}></progress>`}
-      ${sums && html`<${Facts} kind="sums" rows=${sums.rows} />`}
+      ${hasRole('ORGANIZER') ? html`<${CancellationSums} event=${event} />` : html`<${ToMoneyOwed} />`}
     <//>`;
+}
+
+/** Reads the event again and again, and shows only if that fails. @param {Props} props */
+function Crediting({ event: { name }, onChange }) {
+  const load = () => api(CATALOG, 'GetEvent', { name }).then(onChange);
+  return html`<${Age} ...${useLive(load, [name], { pauseMs: () => POLL_MS })} />`;
+}
+
+const ToMoneyOwed = () => hasRole('BOX_OFFICE', 'FINANCE') && html`<p><a href="/office/owed">${t.toMoneyOwed}</a></p>`;
+
+/** @param {{ event: EventJson }} props */
+function CancellationSums({ event }) {
+  const { complete, bookingCount = 0 } = event.cancellation ?? {};
+  const state = useCancellationSums(event);
+  /** @param {NonNullable<typeof state.value>} sums */
+  const show = ({ total, rows, progress: { pending, failed, resendable, failureReasons } }) => html`
+    ${!complete && html`<progress aria-label=${s.states.cancelled} max=${total} value=${bookingCount}></progress>`}
+    ${
+      !isFree(failed) &&
+      html`
+      <${Note} title=${f.failedSum(exactMoney(failed))}>
+        <p>${explainFailure({ failureReasons, resendable: !isFree(resendable) })}</p>
+        <${ToMoneyOwed} />
+      <//>`
+    }
+    ${!isFree(pending) && html`<p>${t.pending(exactMoney(pending))}</p>`}
+    <${Facts} kind="sums" rows=${rows} />`;
+  return html`<${Loaded} state=${state}>${show}<//>`;
 }

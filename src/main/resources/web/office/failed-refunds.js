@@ -1,4 +1,5 @@
 /** Refunds that have failed at the payment provider: why, and sending them again. */
+import { Problem } from '../staff/notice.js';
 import { ownWords } from '../shared/own-words.js';
 import { Note } from '../shared/parts.js';
 import { html, useState } from '../shared/preact.js';
@@ -14,6 +15,10 @@ import { b } from './booking-words.js';
 export const f = ownWords({
   en: {
     failed: 'A refund has failed',
+    failedSum: (amount = '') => `Refunds of ${amount} have failed`,
+    payOut: 'The box office or finance pays the buyer another way.',
+    refusing: 'The payment provider refuses what Usher sends',
+    refusingText: 'Usher keeps trying. Ask an operator to deal with the provider’s message:',
     canResend: 'Finance can send the refund again once the balance is topped up.',
     cannotResend: 'This refund cannot be sent again.',
     otherWay: 'Settle pays the buyer another way.',
@@ -42,6 +47,10 @@ export const f = ownWords({
   },
   de: {
     failed: 'Eine Erstattung ist gescheitert',
+    failedSum: (amount = '') => `Erstattungen über ${amount} sind gescheitert`,
+    payOut: 'Kasse oder Buchhaltung zahlen auf anderem Weg aus.',
+    refusing: 'Der Zahlungsdienst lehnt ab, was Usher sendet',
+    refusingText: 'Usher versucht es weiter. Bitten Sie die Administration, der Meldung des Zahlungsdienstes nachzugehen:',
     canResend: 'Die Buchhaltung kann erneut senden, sobald das Guthaben aufgefüllt ist.',
     cannotResend: 'Diese Erstattung lässt sich nicht erneut senden.',
     otherWay: 'Mit Abrechnen zahlen Sie auf anderem Weg aus.',
@@ -90,6 +99,10 @@ export function failureText(code) {
   return known ? f.reasons[known] : f.other(code);
 }
 
+/** Says why refunds have failed, and what comes next. @param {{ failureReasons?: string[], resendable?: boolean }} failure */
+export const explainFailure = ({ failureReasons = [], resendable }) =>
+  [...new Set(failureReasons.map(failureText)), resendable ? f.canResend : f.payOut].join(' ');
+
 /**
  * @param {object} props
  * @param {Pick<BookingJson, 'name' | 'refunds'>} props.payer a booking or an order
@@ -97,7 +110,7 @@ export function failureText(code) {
  * @param {(notice: string) => void} props.onDone
  */
 export function FailedRefund({ payer: { name, refunds }, onWriteOff, onDone }) {
-  const { value: history } = useLoaded(
+  const { value: history, error, reload } = useLoaded(
     () => api('report.ReportService', 'GetBookingHistory', { name }),
     [name, JSON.stringify(refunds)],
   );
@@ -105,7 +118,8 @@ export function FailedRefund({ payer: { name, refunds }, onWriteOff, onDone }) {
   const prospect = history && onWriteOff && (resendable ? f.canResend : f.cannotResend);
   return html`
     <${Note} title=${f.failed}>
-      <p>${failureReasons.map(failureText).join(' ')} ${prospect} ${f.otherWay}</p>
+      <p>${failureReasons.map(failureText).join(' ')} ${prospect} ${history && f.otherWay}</p>
+      <${Problem} error=${error} retry=${reload} />
       ${
         hasRole('FINANCE') &&
         onWriteOff &&

@@ -1,4 +1,5 @@
 /** Lowers the donation or a gift voucher of an order, and asks what a refund at the provider was for. */
+import { f } from './failed-refunds.js';
 import { COUNTER_ORDERS } from '../counter/till.js';
 import { Note } from '../shared/parts.js';
 import { html } from '../shared/preact.js';
@@ -116,13 +117,15 @@ export function RefundQuestion({ order, events, open }) {
     <//>`;
 }
 
-/** For finance: the orders that ask that question. There is no card while there are none. */
-export function UnexplainedRefunds() {
+/** For finance: what the provider refuses, and the orders that ask that question. It is empty while there is neither. */
+export function StuckSettlements() {
   const { value, error, reload } = useLoaded(() => api('payment.PaymentService', 'ListPendingSettlements', {}), []);
   const rows = (value?.settlements ?? [])
     .filter(({ unexplained }) => unexplained)
     .map(({ booking, amount }) => [html`<a href=${inArea(booking)}>${o.purpose}</a>`, exactMoney(amount)]);
+  const messages = [...new Set((value?.settlements ?? []).flatMap(({ providerMessage }) => providerMessage ?? []))];
   return html`
     <${Problem} error=${error} retry=${reload} />
+    ${messages.length > 0 && html`<${Note} title=${f.refusing}><p>${f.refusingText}</p>${messages.map((text) => html`<p lang="en"><q>${text}</q></p>`)}<//>`}
     ${rows.length > 0 && html`<${Card} title=${o.unexplained}><${Facts} rows=${rows} /><//>`}`;
 }

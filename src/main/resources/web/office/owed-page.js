@@ -1,11 +1,11 @@
 /** What buyers are owed, and whether the books agree with the payment provider. */
 
+import { useLive } from '../shared/live.js';
 import { UnlessUnanswered } from '../counter/frame.js';
 import { useSettleColumn } from '../counter/settle.js';
 import { useAction } from '../shared/action.js';
 import { Note } from '../shared/parts.js';
 import { html, useState } from '../shared/preact.js';
-import { useLoaded } from '../shared/store.js';
 import { isFree, number } from '../shared/words.js';
 import { api, hasRole } from '../staff/api.js';
 import { Badge, Card, Empty, Figures, Loaded, PageHeader } from '../staff/layout.js';
@@ -15,9 +15,9 @@ import { exactMoney } from './amounts.js';
 import { EventName, PersonName } from './booking-parts.js';
 import { b } from './booking-words.js';
 import { Downloads } from './downloads.js';
-import { f, failureText, ResendButton } from './failed-refunds.js';
+import { explainFailure, f, ResendButton } from './failed-refunds.js';
 import { LostPayments } from './lost-payments.js';
-import { UnexplainedRefunds } from './order-credits.js';
+import { StuckSettlements } from './order-credits.js';
 import { REPORTS, SCAN } from './report-parts.js';
 import { t } from './report-words.js';
 import { byPurchase } from './subscription-rows.js';
@@ -59,6 +59,7 @@ const rowsOf = (items) =>
       ...new Map(all.flatMap(({ refundedEvents = [] }) => refundedEvents).map((each) => [each.name, each])).values(),
     ],
     kinds: [...new Set(all.map(({ kind = '' }) => kind))],
+    resendable: all.some(({ resendable }) => resendable),
     failureReasons: [...new Set(all.flatMap(({ failureReasons = [] }) => failureReasons))],
   }));
 
@@ -71,7 +72,7 @@ const Cause = ({ events }) =>
 export const OwedPage = () => html`<${UnlessUnanswered}><${Owed} /><//>`;
 
 function Owed() {
-  const state = useLoaded(() => api(REPORTS, 'GetOwedReport', {}, SCAN), []);
+  const state = useLive(() => api(REPORTS, 'GetOwedReport', {}, SCAN), []);
   const settle = useSettleColumn(state.reload);
   /** @type {Column<Row>[]} */
   const columns = [
@@ -85,9 +86,9 @@ function Owed() {
     },
     {
       title: t.why,
-      cell: ({ kinds, failureReasons = [] }) => html`
+      cell: ({ kinds, ...failure }) => html`
         ${kinds.map((kind) => html`<${Badge} tone=${Reflect.get(TONES, kind)}>${Reflect.get(t.kinds, kind)}<//> `)}
-        ${failureReasons.map((code) => html`<small>${failureText(code)}</small>`)}`,
+        ${kinds.includes('KIND_RETURNED_BY_BANK') && html`<small>${explainFailure(failure)}</small>`}`,
     },
     { title: t.amount, kind: 'number', cell: (item) => exactMoney(item.amount) },
     { ...settle.column, cell: (item) => settle.column.cell({ booking: memberOf(item) }) },
@@ -111,7 +112,7 @@ function Owed() {
       <${Downloads} what=${t.owed} request=${{ owed: {} }} />
     <//>
     ${hasRole('FINANCE', 'BOX_OFFICE') && html`<${LostPayments} />`}
-    ${hasRole('FINANCE') && html`<${UnexplainedRefunds} />`}
+    ${hasRole('FINANCE') && html`<${StuckSettlements} />`}
     <${Loaded} state=${state}>${show}<//>
     ${settle.dialog}
     ${hasRole('FINANCE') && html`<${Reconciliation} />`}`;

@@ -115,7 +115,7 @@ export const t = ownWords({
       KIND_AT_COUNTER: 'At the counter',
     },
     kindHints: {
-      KIND_PENDING: 'needs nothing',
+      KIND_PENDING: 'not confirmed yet',
       KIND_RETURNED_BY_BANK: 'send again, or pay another way',
       KIND_AT_COUNTER: 'to be collected',
     },
@@ -242,7 +242,7 @@ export const t = ownWords({
       KIND_AT_COUNTER: 'An der Kasse',
     },
     kindHints: {
-      KIND_PENDING: 'nichts zu tun',
+      KIND_PENDING: 'noch nicht bestätigt',
       KIND_RETURNED_BY_BANK: 'erneut senden oder anders auszahlen',
       KIND_AT_COUNTER: 'wird abgeholt',
     },

@@ -40,7 +40,7 @@ final class CancelEventRpcHandler {
     var command = SeatCommand.newBuilder().setCancelEvent(cancel).build();
     if (in.getValidateOnly()) {
       var event = read(eventId, call);
-      var totals = new CancellationTotals(event, call);
+      var totals = new CancellationTotals(event, clock.millis(), call);
       return totals.addTo(response(event, addRest(credited(event), cancel, totals::add, call)));
     }
     CatalogProposer.propose(command, call);

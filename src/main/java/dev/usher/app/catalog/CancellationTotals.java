@@ -12,21 +12,23 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroupView.Refunding;
 import dev.usher.seats.booking.BookingPayments;
 import dev.usher.seats.booking.BookingRefs;
+import dev.usher.seats.booking.FailedRefunds;
 import dev.usher.seats.booking.RefundTrail.Destination;
 import dev.usher.seats.booking.RefundTrail.Share;
 import dev.usher.seats.proto.LedgerRecord;
-import dev.usher.seats.proto.MoneyMovement;
-import dev.usher.seats.proto.RefundRecord;
 import dev.usher.seats.purchase.Purchase;
 import dev.usher.seats.purchase.PurchaseReader;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
  * Adds up what the cancellation of an event refunds, and what it takes off open invoices. It reads
- * whole purchases, so its sums are the same before, while and after the bookings are credited.
+ * whole purchases, so its sums are the same before, while and after the bookings are credited. Only
+ * the progress of the refunds changes.
  */
 final class CancellationTotals {
   /** Keeps each read of the ledger short, since it runs between the entries of the group's log. */
@@ -35,9 +37,15 @@ final class CancellationTotals {
   private final SeatGroupView.Event event;
   private final CallContext call;
   private final Map<Destination, Long> sums = new EnumMap<>(Destination.class);
+  private final long nowMs;
+  private final Set<String> failureReasons = new TreeSet<>();
+  private long pendingMinor;
+  private long failedMinor;
+  private long resendableMinor;
 
-  CancellationTotals(SeatGroupView.Event event, CallContext call) {
+  CancellationTotals(SeatGroupView.Event event, long nowMs, CallContext call) {
     this.event = event;
+    this.nowMs = nowMs;
     this.call = call;
   }
 
@@ -74,32 +82,64 @@ final class CancellationTotals {
   }
 
   private void add(List<Share> shares, Purchase purchase) {
-    shares.forEach(share -> sums.merge(plannedWay(share, purchase), share.minor(), Long::sum));
+    for (var share : shares) {
+      var way = plannedWay(share, purchase);
+      sums.merge(way, share.minor(), Long::sum);
+      if (way == Destination.PROVIDER) {
+        addProgress(share);
+      }
+    }
   }
 
-  /** Money that staff have paid since stays in the sum in which it was owed. */
+  private void addProgress(Share share) {
+    if (share.destination() == Destination.PROVIDER && share.isDue()) {
+      pendingMinor += share.minor();
+    } else if (share.destination() == Destination.OWED) {
+      failedMinor += share.minor();
+      failureReasons.addAll(FailedRefunds.reasons(share.payer()));
+      if (FailedRefunds.resendable(share.payer(), nowMs).contains(share.refund())) {
+        resendableMinor += share.minor();
+      }
+    }
+  }
+
+  /** A refund stays in the sum of its first way, also if it fails or staff pay it since. */
   private static Destination plannedWay(Share share, Purchase purchase) {
     return switch (share.destination()) {
-      case SETTLED -> {
-        if (share.refund().getState() == RefundRecord.State.STATE_WRITTEN_OFF) {
-          yield Destination.OWED;
-        }
-        // What had gone back at the provider before is not refunded by the cancellation.
-        yield share.refund().getMethod() == MoneyMovement.Method.METHOD_OTHER
-            ? Destination.SETTLED
-            : Destination.COUNTER;
-      }
+      case OWED -> wayOfFailed(share);
+      case SETTLED ->
+          switch (BookingPayments.methodOf(share.refund())) {
+            case METHOD_CARD -> wayOfFailed(share);
+            // What had gone back at the provider before is not refunded by the cancellation.
+            case METHOD_OTHER -> Destination.SETTLED;
+            default -> Destination.COUNTER;
+          };
       // An exchange without pay_later does not trace its refunds, but its old tickets were paid.
       case ORDER, OLD_TICKETS ->
           BookingPayments.takenAtProvider(purchase.first()) > 0
               ? Destination.PROVIDER
               : Destination.COUNTER;
-      case PROVIDER, SPENT_VOUCHER, CREDIT, COUNTER, OWED, UNPAID, WITHHELD -> share.destination();
+      case PROVIDER, SPENT_VOUCHER, CREDIT, COUNTER, UNPAID, WITHHELD -> share.destination();
     };
   }
 
+  private static Destination wayOfFailed(Share share) {
+    return FailedRefunds.isTooOld(share.payer(), share.refund())
+        ? Destination.OWED
+        : Destination.PROVIDER;
+  }
+
   CancelEventResponse addTo(CancelEventResponse response) {
-    return response.toBuilder()
+    var totals = response.toBuilder();
+    if (event.row().hasCancellation()) {
+      totals
+          .getProgressBuilder()
+          .setPending(MoneyCodec.toProto(pendingMinor, event.currency()))
+          .setFailed(MoneyCodec.toProto(failedMinor, event.currency()))
+          .setResendable(MoneyCodec.toProto(resendableMinor, event.currency()))
+          .addAllFailureReasons(failureReasons);
+    }
+    return totals
         .setDestinations(
             RefundDestinations.newBuilder()
                 .setCards(sum(Destination.PROVIDER))

@@ -83,7 +83,7 @@ final class OwedReports {
         Comparator.<Item>comparingLong(item -> item.booking().getCreateTimeMillis())
             .thenComparing(item -> item.booking().getBookingId()));
     var listed = items.subList(0, Math.min(maxItems, items.size()));
-    addItems(report, listed, call);
+    addItems(report, listed, timeMs, call);
     return report.setOmittedCount(items.size() - listed.size()).build();
   }
 
@@ -163,7 +163,7 @@ final class OwedReports {
         items.stream().filter(item -> is.test(item.kind())).mapToLong(Item::minor).sum(), currency);
   }
 
-  private void addItems(OwedReport.Builder report, List<Item> items, CallContext call) {
+  private void addItems(OwedReport.Builder report, List<Item> items, long timeMs, CallContext call) {
     Map<String, RecordedEvent> events = new HashMap<>();
     Function<String, RecordedEvent> eventOf =
         eventId ->
@@ -179,6 +179,7 @@ final class OwedReports {
     for (var item : items) {
       var booking = item.booking();
       var purchase = purchases.of(booking);
+      boolean hasFailed = item.kind() == Kind.KIND_RETURNED_BY_BANK;
       report
           .addItemsBuilder()
           .setBooking(name(booking))
@@ -189,10 +190,8 @@ final class OwedReports {
           .setKind(item.kind())
           .setBalance(BalanceMessages.of(purchase))
           .setAmount(MoneyCodec.toProto(item.minor(), booking.getCurrency()))
-          .addAllFailureReasons(
-              item.kind() == Kind.KIND_RETURNED_BY_BANK
-                  ? FailedRefunds.reasons(booking)
-                  : List.of());
+          .addAllFailureReasons(hasFailed ? FailedRefunds.reasons(booking) : List.of())
+          .setResendable(hasFailed && !FailedRefunds.resendable(booking, timeMs).isEmpty());
     }
   }
 

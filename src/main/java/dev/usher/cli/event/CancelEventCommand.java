@@ -58,7 +58,7 @@ final class CancelEventCommand extends ApiCommand {
     var preview = call(client, request.toBuilder().setValidateOnly(true));
     var ways = Optional.of(preview);
     if (dryRun) {
-      var printed = preview.toBuilder().clearDestinations().clearOffInvoices().build();
+      var printed = preview.toBuilder().clearDestinations().clearOffInvoices().clearProgress().build();
       return print(printed, () -> sums(preview, ways) + "\nNothing was changed.");
     }
     if (!preview.getEvent().hasCancellation()) {
@@ -120,7 +120,8 @@ final class CancelEventCommand extends ApiCommand {
         + line("Refunds to vouchers", to.getVouchers())
         + line("Owed at the counter", to.getCounter())
         + line("Owed for payments too old for the provider", to.getOutside())
-        + line("Taken off open invoices", preview.getOffInvoices());
+        + line("Taken off open invoices", preview.getOffInvoices())
+        + line("Refunds that have failed", preview.getProgress().getFailed());
   }
 
   private static String sums(CancelEventResponse sums, Optional<CancelEventResponse> ways) {

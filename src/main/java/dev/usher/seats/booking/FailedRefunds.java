@@ -18,6 +18,11 @@ public final class FailedRefunds {
   private static final Set<String> LOW_BALANCE =
       Set.of("insufficient_funds", "balance_insufficient");
 
+  private static final String TOO_LATE = "too_late";
+
+  /** Usher's own reason and the provider's code for a payment that is too old. */
+  private static final Set<String> TOO_OLD = Set.of(TOO_LATE, "charge_not_refundable");
+
   private FailedRefunds() {}
 
   /** Those of Usher's own that are still owed. */
@@ -65,13 +70,18 @@ public final class FailedRefunds {
   public static String reason(BookingRecord booking, RefundRecord refund) {
     var own = refund.getFailureReason();
     if (own.isEmpty()) {
-      return BookingPayments.isPastRefunds(booking, refund.getCreateTimeMillis()) ? "too_late" : "";
+      return BookingPayments.isPastRefunds(booking, refund.getCreateTimeMillis()) ? TOO_LATE : "";
     }
     return isRefused(booking, refund)
         ? reasonOfCard(booking)
             .or(() -> predecessor(booking, refund).map(earlier -> reason(booking, earlier)))
             .orElse(own)
         : own;
+  }
+
+  /** Whether a refund has failed because its payment is too old for the provider. */
+  public static boolean isTooOld(BookingRecord booking, RefundRecord refund) {
+    return TOO_OLD.contains(reason(booking, refund));
   }
 
   /** Whether the refund was sent again, and the provider has refused to make it. */

@@ -270,6 +270,7 @@ class OrderAddressTest {
         .doesNotContain("could not send");
     var owed = finance.ok("report/GetOwedReport", Map.of());
     assertThat(owed.at("/items/0/failureReasons/0").asText()).isEqualTo("insufficient_funds");
+    assertThat(owed.at("/items/0/resendable").asBoolean()).isTrue();
     assertThat(owed.at("/totals/0/resendable")).isEqualTo(owed.at("/items/0/amount"));
     assertThat(finance.ok("report/GetBookingHistory", Map.of("name", name)).get("resendable"))
         .isEqualTo(owed.at("/items/0/amount"));

@@ -10,6 +10,7 @@ import dev.usher.api.report.v1.FoundBooking.Match;
 import dev.usher.api.report.v1.SearchBookingsResponse;
 import dev.usher.app.testing.PurchaseScene;
 import dev.usher.app.testing.StaffScene;
+import dev.usher.app.testing.TestReversals;
 import dev.usher.auth.Role;
 import dev.usher.chat.TestAssistant;
 import dev.usher.cli.TestCli;
@@ -136,13 +137,16 @@ class UnpaidMoneyTest {
         .allMatch(out -> out.contains("Off the invoice: ") && !out.contains("Refund"));
   }
 
+  private static CancelEventResponse previewCancellation(PurchaseScene scene) {
+    return scene.things.call(
+        CancelEventResponse.class,
+        "ORGANIZER",
+        "CancelEvent",
+        "name: '$event' reason: 'Storm' validate_only: true");
+  }
+
   private static List<Long> sumsOfCancellation(PurchaseScene scene) {
-    var sums =
-        scene.things.call(
-            CancelEventResponse.class,
-            "ORGANIZER",
-            "CancelEvent",
-            "name: '$event' reason: 'Storm' validate_only: true");
+    var sums = previewCancellation(scene);
     return List.of(
         sums.getDestinations().getCards().getUnits(),
         sums.getDestinations().getCounter().getUnits(),
@@ -174,6 +178,41 @@ class UnpaidMoneyTest {
 
     assertThat(List.of(before, after, sumsOfCancellation(scene)))
         .containsOnly(List.of(cards, counter, unpaid));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "insufficient_funds, 80, 0, 80",
+    "declined, 80, 0, 0",
+    "charge_not_refundable, 0, 80, 0"
+  })
+  void aCancellationSaysWhyItsRefundsHaveFailed(
+      String reason, long cards, long tooOld, long resendable) {
+    var scene = bought("card");
+    scene.undergo("cancelled");
+    var before = previewCancellation(scene).getProgress();
+
+    TestReversals.failLastRefund(house.edge, scene.things.get("$it"), reason);
+
+    var after = previewCancellation(scene);
+    assertThat(before.getPending().getUnits()).isEqualTo(80);
+    assertThat(after.getDestinations().getCards().getUnits()).isEqualTo(cards);
+    assertThat(after.getDestinations().getOutside().getUnits()).isEqualTo(tooOld);
+    var progress = after.getProgress();
+    assertThat(progress.getPending().getUnits()).isZero();
+    assertThat(progress.getFailed().getUnits()).isEqualTo(cards);
+    assertThat(progress.getResendable().getUnits()).isEqualTo(resendable);
+    assertThat(progress.getFailureReasonsList())
+        .isEqualTo(cards == 0 ? List.of() : List.of(reason));
+  }
+
+  @Test
+  void theMailOfAnExchangeNamesWhatWasPaidInAddition() {
+    var mails = new PurchaseScene(house, outbox).buy("exchanged").mails();
+
+    assertThat(mails.getLast().text())
+        .contains("Paid with exchanged tickets: €50.00", "Paid in addition: €30.00")
+        .doesNotContain("Paid: ");
   }
 
   @Test
