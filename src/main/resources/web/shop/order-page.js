@@ -128,12 +128,18 @@ function Order({ order, source, isByLink }) {
     if (tickets) navigate(tickets, { replace: true });
   }, [tickets]);
   if (tickets) return html`<${Waiting} lines=${5} />`;
+  const sums = describeOrderMoney(order);
+  // The sums are those of the whole purchase, which may have begun with another booking.
+  const others = (order.balance?.members ?? []).filter(
+    ({ name }) => name?.startsWith('events/') && !parts.some(({ booking }) => booking === name),
+  );
+  const hasFacts = (sums && others.length > 0) || order.balance?.standing === 'STANDING_TO_PAY';
   const isNumbered = !sole || (stage !== 'paying' && stage !== 'finishing');
   return html`
     <${Title}>${t.titles[stage]}<//>
     ${refusal && !refusal.metadata?.part && html`<p>${explain(refusal).title}.</p>`}
-    <p class="money" role="status">${describeOrderMoney(order)}</p>
-    ${order.balance?.standing === 'STANDING_TO_PAY' && html`<${Lazy} module="purchase-facts.js" component="PurchaseFacts" props=${{ member: order }} />`}
+    <p class="money" role="status">${sums}</p>
+    ${hasFacts && html`<${Lazy} module="purchase-facts.js" component="PurchaseFacts" props=${{ member: order, others }} />`}
     ${isNumbered && html`<p class="hint">${sole?.bookingNumber ? t.bookingNumber : t.number} <b>${numberOf(order)}</b></p>`}
     ${stage === 'confirmed' && html`<${Lazy} module="booking-mail.js" component="OrderMailFacts" props=${{ order, source }} />`}
     ${stage === 'paying' && expireTime && html`<p class="hint">${t.endsAt(zonedClock(expireTime, site.house.timeZone))}</p>`}

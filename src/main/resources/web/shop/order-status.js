@@ -21,6 +21,9 @@ export const solePart = ({ parts = [], gifts }) => (parts.length === 1 && !gifts
 /** @type {(order: OrderJson) => string | undefined} */
 export const numberOf = (order) => solePart(order)?.bookingNumber ?? order.number;
 
+/** @type {(order: OrderJson) => boolean} an exchange continues the purchase of its old tickets */
+const hasEarlierPayments = ({ name, balance }) => (balance?.purchase ?? name) !== name;
+
 /** @type {(order: OrderJson) => string} what was paid, what has gone back, and what is open */
 export function describeOrderMoney(order) {
   const stage = stageOf(order);
@@ -33,6 +36,7 @@ export function describeOrderMoney(order) {
   /** @param {string} paid with vouchers, and with what was paid for exchanged tickets */
   const sayPaid = (paid) => {
     if (stage === 'ended') return t.paidLate(paid);
+    if (hasEarlierPayments(order)) return t.paidInAll(paid);
     if (isFree(order.money)) return `${w.paid(paid)} ${t.noMoneyNeeded}`;
     if (!way) return w.paid(paid);
     return nanos(order.money) === nanos(order.balance?.paid)

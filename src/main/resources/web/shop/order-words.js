@@ -36,6 +36,7 @@ export const t = ownWords({
     confirmation: 'Download the confirmation',
     noMoneyNeeded: 'Nothing was left to pay.',
     partWith: (amount = '', way = '') => `${amount} of that was paid with ${way}.`,
+    paidInAll: (amount = '') => `With your earlier tickets, you have paid ${amount} in all.`,
     paidLate: (amount = '') => `Your payment of ${amount} arrived after the order had ended, so nothing was bought.`,
     releasing: 'Our payment provider has yet to confirm that it took nothing. If it did, all of it goes back to you.',
     nothingReceived: 'We have received no money for it. Any that still arrives goes back to you.',
@@ -150,6 +151,7 @@ export const t = ownWords({
     confirmation: 'Bestätigung herunterladen',
     noMoneyNeeded: 'Es war nichts mehr zu zahlen.',
     partWith: (amount = '', way = '') => `Davon wurden ${amount} mit ${way} bezahlt.`,
+    paidInAll: (amount = '') => `Mit Ihren früheren Karten haben Sie insgesamt ${amount} bezahlt.`,
     paidLate: (amount = '') =>
       `Ihre Zahlung von ${amount} kam erst nach dem Ende der Bestellung an, darum wurde nichts gekauft.`,
     releasing:

@@ -1,7 +1,7 @@
 /** Tells a buyer the balance of a purchase, and where its refunds go. */
 import { ownWords } from '../shared/own-words.js';
 import { wayName } from '../shared/way-names.js';
-import { isFree, longDate, money, sum, w } from '../shared/words.js';
+import { difference, isFree, longDate, money, nanos, sum, w } from '../shared/words.js';
 
 /** @import { Money } from '../shared/words.js' */
 /** @import { PurchaseBalanceJson as Balance } from '@api/booking/v1/balance_pb.js' */
@@ -12,14 +12,15 @@ export const refundWords = ownWords({
     unpaid: 'This purchase is not wholly paid yet.',
     toPay: (amount = '', day = '') => `Please transfer ${amount} by ${day}.`,
     paidBack: (amount = '') => `We have refunded ${amount}.`,
+    alsoPaidBack: (amount = '') => `We have refunded another ${amount}.`,
     setOff: (amount = '') => `Set off with another of your purchases: ${amount}.`,
     settled: (amount = '') => `The box office has settled a refund of ${amount}.`,
     collect: (amount = '') => `You can collect ${amount} at the box office.`,
     transfer: (amount = '') => `We will refund ${amount} by bank transfer.`,
     nothingToPay: 'Nothing is left to pay.',
-    toCard: (amount = '') => `${amount} went back to your card. Banks take a few days to show it.`,
-    through: (amount = '', way = '') => `${amount} went back through ${way}.`,
-    toSpentVoucher: (amount = '') => `${amount} went back to the voucher that you paid with.`,
+    toCard: (amount = '') => `We have refunded ${amount} to your card. Banks take a few days to show it.`,
+    through: (amount = '', way = '') => `We have refunded ${amount} through ${way}.`,
+    toSpentVoucher: (amount = '') => `We have refunded ${amount} to the voucher that you paid with.`,
     toOldBooking: (amount = '') => `${amount} went back to the booking of your old tickets.`,
     toPayer: (amount = '') => `Whoever paid gets ${amount} as credit, at their own email address.`,
     offInvoice: (amount = '') => `${amount} comes off your invoice.`,
@@ -42,14 +43,15 @@ export const refundWords = ownWords({
     unpaid: 'Dieser Kauf ist noch nicht ganz bezahlt.',
     toPay: (amount = '', day = '') => `Bitte überweisen Sie ${amount} bis ${day}.`,
     paidBack: (amount = '') => `Wir haben ${amount} erstattet.`,
+    alsoPaidBack: (amount = '') => `Weitere ${amount} haben wir ebenfalls erstattet.`,
     setOff: (amount = '') => `Mit einem anderen Ihrer Käufe verrechnet: ${amount}.`,
     settled: (amount = '') => `Eine Erstattung von ${amount} hat die Theaterkasse erledigt.`,
     collect: (amount = '') => `${amount} können Sie an der Theaterkasse abholen.`,
     transfer: (amount = '') => `Wir überweisen Ihnen ${amount} zurück.`,
     nothingToPay: 'Es ist nichts mehr zu zahlen.',
-    toCard: (amount = '') => `${amount} gingen auf Ihre Karte zurück. Banken zeigen das nach einigen Tagen.`,
-    through: (amount = '', way = '') => `${amount} gingen über ${way} zurück.`,
-    toSpentVoucher: (amount = '') => `${amount} gingen auf den Gutschein zurück, mit dem Sie bezahlt haben.`,
+    toCard: (amount = '') => `Wir haben ${amount} auf Ihre Zahlungskarte erstattet. Banken zeigen das nach einigen Tagen.`,
+    through: (amount = '', way = '') => `Wir haben ${amount} über ${way} erstattet.`,
+    toSpentVoucher: (amount = '') => `Wir haben ${amount} auf den Gutschein erstattet, mit dem Sie bezahlt haben.`,
     toOldBooking: (amount = '') => `${amount} gingen an die Buchung Ihrer alten Karten zurück.`,
     toPayer: (amount = '') => `Wer bezahlt hat, erhält ${amount} als Guthaben an die eigene E-Mail-Adresse.`,
     offInvoice: (amount = '') => `${amount} gehen von Ihrer Rechnung ab.`,
@@ -59,7 +61,7 @@ export const refundWords = ownWords({
     credited: (amount = '') => `Davon wurden ${amount} zurückgenommen.`,
     takeVoucher: 'Stattdessen einen Gutschein nehmen',
     planned: {
-      card: (amount = '') => `${amount} gehen auf Ihre Karte zurück.`,
+      card: (amount = '') => `${amount} gehen auf Ihre Zahlungskarte zurück.`,
       through: (amount = '', way = '') => `${amount} gehen über ${way} zurück.`,
       spentVoucher: (amount = '') =>
         `${amount} gehen auf den Gutschein zurück, mit dem Sie bezahlt haben. Falls Sie seinen Code nicht mehr haben, hilft die Theaterkasse.`,
@@ -99,19 +101,21 @@ function plannedSentence({ state, method, wayToPay, spentVoucher, payerElsewhere
  * Tells the buyer of issued tickets what was paid, what has gone back, and what is open.
  *
  * @param {Balance | undefined} balance
- * @param {{ zone?: string, sayPaid?: (amount: string) => string, refunds?: string[] }} options `refunds` say where money has gone
+ * @param {{ zone?: string, sayPaid?: (amount: string) => string, refunds?: string[], toldBack?: Money }} options `refunds`
+ *   say where money has gone, and `toldBack` is how much of what was paid back they name
  */
-function describeBalance(balance, { zone, sayPaid = w.paid, refunds = [] }) {
+function describeBalance(balance, { zone, sayPaid = w.paid, refunds = [], toldBack }) {
   const { standing, value, payByTime } = balance ?? {};
   if (standing === 'STANDING_NOTHING_TO_PAY') return [refundWords.nothingToPay];
   if (!balance || !value) return standing === 'STANDING_TO_PAY' ? [refundWords.unpaid, ...refunds] : refunds;
   /** @type {(amount: Money | undefined, sentence: (amount: string) => string) => string[]} */
   const say = (amount, sentence) => (isFree(amount) ? [] : [sentence(money(amount))]);
+  const restBack = difference(balance.paidBack, toldBack);
   return [
     say(balance.paid, sayPaid),
     say(balance.setOff, refundWords.setOff),
-    say(balance.paidBack, refundWords.paidBack),
     refunds,
+    nanos(restBack) > 0 ? say(restBack, isFree(toldBack) ? refundWords.paidBack : refundWords.alsoPaidBack) : [],
     say(balance.writtenOff, refundWords.settled),
     say(balance.toPay, (amount) =>
       payByTime ? refundWords.toPay(amount, longDate(payByTime, zone)) : w.beingCharged(amount),
@@ -137,7 +141,8 @@ export function describePurchase({ balance, refunds = [], orderRefunds = refunds
   const told = balance?.value
     ? orderRefunds.filter(addsToBalance)
     : orderRefunds.filter(({ method }) => method !== 'set_off');
-  return describeBalance(balance, { ...options, refunds: describe(told, sentence, balance) }).concat(
+  const toldBack = sum(told.flatMap(({ withheld, amount }) => (withheld ? [] : (amount ?? []))));
+  return describeBalance(balance, { ...options, toldBack, refunds: describe(told, sentence, balance) }).concat(
     Reflect.get(w.disputes, dispute ?? '') ?? [],
   );
 }

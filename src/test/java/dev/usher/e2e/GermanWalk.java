@@ -91,7 +91,7 @@ final class GermanWalk implements AutoCloseable {
     tab.waitForRequest("**/CreateBooking", this::submit);
     tab.unrouteAll();
     awaitTickets();
-    giveBack("auf Ihre Karte");
+    giveBack("auf Ihre Zahlungskarte");
   }
 
   private String payByIdeal() {
@@ -137,7 +137,7 @@ final class GermanWalk implements AutoCloseable {
     pay(GOOD_CARD);
     read(".order-page .basket-part a");
     tab.locator(".basket-part a").last().click();
-    giveBack("auf Ihre Karte");
+    giveBack("auf Ihre Zahlungskarte");
     tab.goBack();
     read("text=Buchung storniert");
     assertThat(tab.locator(".basket-part a.primary").count()).isOne();

@@ -234,7 +234,7 @@ class OrdersIT {
     click(tab, "Return this voucher");
     click(tab, "Return it");
 
-    tab.getByText("You paid €30. We have refunded €30.").waitFor();
+    tab.getByText("You paid €30. We have refunded €30 to your card.").waitFor();
     assertThat(charges()).containsExactly(3000L);
 
     tab.getByText("Withdraw from contract here").click();

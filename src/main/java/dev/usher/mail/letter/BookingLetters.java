@@ -30,6 +30,7 @@ import dev.usher.seats.proto.ExchangeRecord;
 import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.MailJob;
 import dev.usher.seats.proto.MailNotice;
+import dev.usher.seats.proto.MoneyMovement;
 import dev.usher.seats.proto.TicketLine;
 import dev.usher.seats.purchase.Balance;
 import java.util.Comparator;
@@ -254,13 +255,15 @@ public final class BookingLetters {
     old.ifPresent(tickets -> tickets.addRefund(letter));
     long taken = takenMinor();
     long paid = (isInOrderMail() ? balance.hasPaid(taken) : balance.isJustPaid(taken)) ? taken : 0;
+    long byOldTickets = paid == 0 ? 0 : paidWithOldTickets();
     withLinks(withBalance(letter), "tickets.button")
         .facts(
             List.of(
                 when(),
                 where(),
                 validTickets(words.count("tickets", ticketCount())),
-                new Fact(words.say("paid"), paid == 0 ? "" : papers.money(paid)),
+                sum("paid.exchange", byOldTickets),
+                sum(byOldTickets == 0 ? "paid" : "paid.besides", paid - byOldTickets),
                 number()))
         .note(papers.returnRule());
     if (invoice.isPresent() || night.stream().anyMatch(BookingPapers::isInvoiced)) {
@@ -270,6 +273,19 @@ public final class BookingLetters {
     }
     old.ifPresent(tickets -> tickets.addTo(letter, printer));
     return letter;
+  }
+
+  private long paidWithOldTickets() {
+    return night.stream()
+        .flatMap(each -> BookingPayments.of(each.booking()).stream())
+        .filter(payment -> payment.getMethod() == MoneyMovement.Method.METHOD_EXCHANGE)
+        .mapToLong(MoneyMovement::getAmountMinor)
+        .sum();
+  }
+
+  /** A letter leaves out a sum of 0. */
+  private Fact sum(String labelKey, long minor) {
+    return new Fact(words.say(labelKey), minor == 0 ? "" : papers.money(minor));
   }
 
   /** The mail of an order with one part begins as that part's, and has the balance further down. */

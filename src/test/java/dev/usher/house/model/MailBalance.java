@@ -40,8 +40,8 @@ record MailBalance(HouseModel house, ModelPayer subject, ModelMail.Delivered mai
             || mail.text().saysWhatItsInvoiceCovers(),
         "the mail %s asks for money, and does not say what for",
         mail.id());
-    // A purchase that is simply paid shows only that amount.
-    long paid = mail.text().sum(Figure.PAID);
+    // A purchase that is simply paid shows only that amount, which an exchange has in two parts.
+    long paid = mail.text().sum(Figure.PAID) + mail.text().sum(Figure.PAID_BY_TICKETS);
     if (subject instanceof ModelBooking && paid != 0) {
       var had = balancesWith(Set.of());
       Expect.that(

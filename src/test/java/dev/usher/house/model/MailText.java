@@ -34,7 +34,7 @@ public record MailText(String text) {
     VOUCHER_REST("Left on voucher|Rest auf Gutschein"),
     PAID_BY_VOUCHER("Paid with a voucher|Bezahlt mit Gutschein"),
     PAID_BY_TICKETS("Paid with exchanged|Mit umgetauschten"),
-    PAID("Paid|Bezahlt|(Mit|Bar|An der) .*bezahlt"),
+    PAID("Paid|Bezahlt|Zusätzlich bezahlt|(Mit|Bar|An der) .*bezahlt"),
     CREDIT("We have taken|Wir haben .* verringert|Our earlier|Unsere frühere|Returned or|Seither"),
     TO_PAY("Please (pay|transfer)|To pay|Bitte|Zu zahlen"),
     REFUND("");
