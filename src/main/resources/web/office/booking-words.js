@@ -353,7 +353,7 @@ export const b = ownWords({
     chooseTicket: 'Wählen Sie mindestens eine Karte.',
     keptFee: 'Einbehaltene Gebühren',
     shares: {
-      card: 'Zurück auf die Karte',
+      card: 'Zurück auf die Zahlungskarte',
       through: (way) => `Zurück über ${way}`,
       spentVoucher: 'Zurück auf den eingelösten Gutschein',
       credit: 'Als neuer Gutschein',

@@ -62,7 +62,7 @@ nichts zu bezahlen:
 noch keine Karte zum Bezahlen:
   language: de
   steps:
-    - { say: "Zwei Karten für The Tempest", card: none, hear: ["Mit welcher Karte", "1. American Express", "90,00 £"], bookings: [] }
+    - { say: "Zwei Karten für The Tempest", card: none, hear: ["Mit welcher Zahlungskarte", "1. American Express", "90,00 £"], bookings: [] }
     - { say: "Buche das", hear: ["Soll ich das zahlungspflichtig bestellen"], bookings: [] }
     - { say: "ja", hear: ["Erledigt"], bookings: ["tempest:A-3,A-4"] }
 
@@ -76,8 +76,8 @@ eine Karte statt eines Ja:
 eine Karte, die zur Wahl steht, und eine, die es nicht gibt:
   language: de
   steps:
-    - { say: "Zwei Karten für The Tempest", card: none, hear: ["Mit welcher Karte"], free: 14 }
-    - { say: "Meine Karte 1234", card: none, hear: ["Eine solche Karte haben Sie hier nicht", "Mit welcher Karte"], free: 14 }
+    - { say: "Zwei Karten für The Tempest", card: none, hear: ["Mit welcher Zahlungskarte"], free: 14 }
+    - { say: "Meine Karte 1234", card: none, hear: ["Eine solche Karte haben Sie hier nicht", "Mit welcher Zahlungskarte"], free: 14 }
     - { say: "Nehmen Sie die Visa", card: none, hear: ["Ihrer Visa, die auf 4242 endet", "Soll ich das zahlungspflichtig bestellen"], free: 14 }
     - { say: "lieber mit der Karte die auf 0005 endet", card: none, hear: ["auf 0005 endet", "Soll ich das zahlungspflichtig bestellen"], free: 14, bookings: [] }
 
