@@ -24,9 +24,17 @@ export const ReportsHeader = ({ tab, text }) => html`
 /** While a year is typed, a date field passes through the years 2, 20 and 202. */
 const isTyped = (day = '') => !day || /^[12]\d{3}-/.test(day);
 
+/** The period that was last chosen holds for the other reports too. @type {DayRangeJson | undefined} */
+let chosen;
+
 /** @param {string} initial a key of `periods` */
 export function usePeriod(initial) {
-  const [days, setDays] = usePageState('days', periods()[initial]);
+  const [days, showDays] = usePageState('days', chosen ?? periods()[initial]);
+  /** @param {DayRangeJson} next */
+  const setDays = (next) => {
+    chosen = next;
+    showDays(next);
+  };
   const { firstDay = '', lastDay = '' } = days;
   const isValid = isTyped(firstDay) && isTyped(lastDay) && (!lastDay || firstDay <= lastDay);
   const [period = 'own'] =

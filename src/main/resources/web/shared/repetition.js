@@ -176,7 +176,7 @@ export async function repeat(failures, options, attempt) {
         if (isWait(error)) showWait();
         else showPlace(request, 0);
         onRetry?.(error);
-        await pause(error.retryMs, signal, error.mustWait ? undefined : failures.ended);
+        await pause(error.retryMs, signal, error.mustWait || error.keepsPause ? undefined : failures.ended);
       }
     }
   } finally {

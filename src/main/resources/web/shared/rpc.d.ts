@@ -29,6 +29,8 @@ export class CallError extends Error {
   isCut?: boolean;
   /** The house has no room for the request, and has named the pause in `retryMs`. */
   mustWait?: boolean;
+  /** A proxy has named the pause, so the answer to another call does not end it. */
+  keepsPause?: boolean;
 }
 
 export function fromNetwork<Result>(promise: Promise<Result>): Promise<Result>;

@@ -122,6 +122,7 @@ async function errorOf(response) {
   const error = body?.code ? new CallError(body) : noAnswer();
   const namedMs = 1_000 * Number(response.headers.get('retry-after')) || 0;
   error.retryMs = Math.max(error.retryMs, namedMs);
+  error.keepsPause = namedMs > 0 && !body?.code;
   error.mustWait = namedMs > 0 && response.headers.get('usher-load') === 'rush';
   return error;
 }

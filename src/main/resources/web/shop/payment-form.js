@@ -2,7 +2,7 @@
 import { useAction } from '../shared/action.js';
 import { loadConfig } from '../shared/config.js';
 import { Note, Refusal, Waiting } from '../shared/parts.js';
-import { html, useRef, useState } from '../shared/preact.js';
+import { html, useEffect, useRef, useState } from '../shared/preact.js';
 import { CallError, isScriptError } from '../shared/rpc.js';
 import { isAccount } from '../shared/session.js';
 import { useLoaded } from '../shared/store.js';
@@ -44,6 +44,7 @@ import { leaveForNextPayment, takes, WayChoice, wayWords } from './ways-to-pay.j
  * @property {ComponentChildren} [extras] fields that change the total
  * @property {boolean} [isUnpriced] the total is not known for sure, so nothing can be paid
  * @property {boolean} isOrdering
+ * @property {CallError} [refusal] why the last attempt has failed
  * @property {boolean} [isByLink] a link names the customer, whoever is logged in: no address is asked, and no card kept
  * @property {boolean} [mayPayFirst] `onPay` makes an order, so iDEAL and the like are offered too
  * @property {(method: Method, paysFirst?: boolean) => void} onPay
@@ -51,7 +52,7 @@ import { leaveForNextPayment, takes, WayChoice, wayWords } from './ways-to-pay.j
  */
 
 /** @param {Props} props */
-export function PaymentForm({ hold, wording, extras, isUnpriced, isOrdering, isByLink, mayPayFirst, onPay, children }) {
+export function PaymentForm({ hold, wording, extras, isUnpriced, isOrdering, refusal, isByLink, mayPayFirst, onPay, children }) {
   const form = useRef(/** @type {HTMLFormElement | null} */ (null));
   const config = useLoaded(loadConfig, []);
   const contact = useContact();
@@ -70,6 +71,10 @@ export function PaymentForm({ hold, wording, extras, isUnpriced, isOrdering, isB
   const wayToPay = way?.id === 'card' ? undefined : way?.id;
   const saved = cards.value ?? [];
   const selected = picked ?? saved[0]?.name ?? '';
+  useEffect(() => {
+    // The provider no longer has the saved card, so the form for a new one opens.
+    if (refusal?.metadata?.declineCode === 'resource_missing') setPicked('');
+  }, [refusal]);
   const provider = config.value?.cardForm;
   const isStripe = provider?.kind === 'stripe';
   const takesNewCards = !isStripe || Boolean(provider.publishableKey);

@@ -1,4 +1,5 @@
 /** Sends a ticket to a friend. The address is shown again before that, because the buyer cannot undo it. */
+import { EmailTypo } from './email-typo.js';
 import { useAction } from '../shared/action.js';
 import { EMAIL_INPUT } from '../shared/field.js';
 import { newRequestId } from '../shared/ids.js';
@@ -46,6 +47,7 @@ export function SendTicket({ source, seats }) {
   return html`
     ${send.error && html`<${Refusal} error=${send.error} />`}
     <${Note} tone="question" title=${t.sendSure(order.email)}>
+      <${EmailTypo} email=${order.email} onChange=${(/** @type {string} */ email) => send.isBusy || setOrder({ email, requestId: newRequestId() })} />
       <p>${t.sendText}</p>
       <p class="actions">
         <button class="quiet" disabled=${send.isBusy} onClick=${send.run}>${t.sendYes}</button>
