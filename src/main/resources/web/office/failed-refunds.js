@@ -69,7 +69,7 @@ export const f = ownWords({
       refused: 'Der Zahlungsdienst hat sie abgelehnt.',
       unknown: 'Der Zahlungsdienst nennt keinen Grund.',
     },
-    other: (code) => `Der Zahlungsdienst meldet: ${code}`,
+    other: (code = '') => `Der Zahlungsdienst meldet: ${code}`,
     problems: {
       SETTLEMENT_NOT_PENDING: [
         'Nichts lässt sich erneut senden',

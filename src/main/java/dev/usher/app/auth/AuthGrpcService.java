@@ -248,7 +248,10 @@ public final class AuthGrpcService {
     }
     var user = changed.user();
     // Somebody who still has a temporary password is invited when they get a new one.
-    if (!wasStaff && user.isStaff() && !user.account().getDisabled() && !LinkMailer.isInvited(user)) {
+    if (!wasStaff
+        && user.isStaff()
+        && !user.account().getDisabled()
+        && !LinkMailer.isInvited(user)) {
       links.welcome(user, user.account().getPasswordExpireMillis() != 0, call);
     }
     return UserMapper.user(user);

@@ -163,7 +163,8 @@ final class OwedReports {
         items.stream().filter(item -> is.test(item.kind())).mapToLong(Item::minor).sum(), currency);
   }
 
-  private void addItems(OwedReport.Builder report, List<Item> items, long timeMs, CallContext call) {
+  private void addItems(
+      OwedReport.Builder report, List<Item> items, long timeMs, CallContext call) {
     Map<String, RecordedEvent> events = new HashMap<>();
     Function<String, RecordedEvent> eventOf =
         eventId ->

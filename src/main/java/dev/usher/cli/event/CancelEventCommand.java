@@ -58,7 +58,8 @@ final class CancelEventCommand extends ApiCommand {
     var preview = call(client, request.toBuilder().setValidateOnly(true));
     var ways = Optional.of(preview);
     if (dryRun) {
-      var printed = preview.toBuilder().clearDestinations().clearOffInvoices().clearProgress().build();
+      var printed =
+          preview.toBuilder().clearDestinations().clearOffInvoices().clearProgress().build();
       return print(printed, () -> sums(preview, ways) + "\nNothing was changed.");
     }
     if (!preview.getEvent().hasCancellation()) {

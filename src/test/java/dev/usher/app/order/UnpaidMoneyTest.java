@@ -189,8 +189,9 @@ class UnpaidMoneyTest {
   void aCancellationSaysWhyItsRefundsHaveFailed(
       String reason, long cards, long tooOld, long resendable) {
     var scene = bought("card");
-    scene.undergo("cancelled");
+    scene.cancelShow();
     var before = previewCancellation(scene).getProgress();
+    PurchaseScene.recover(house.edge);
 
     TestReversals.failLastRefund(house.edge, scene.things.get("$it"), reason);
 
