@@ -1,12 +1,11 @@
 /** The reservations, orders and payouts that wait. */
 
-import { useLive } from '../shared/live.js';
-import { explainFailure, f } from '../office/failed-refunds.js';
-import { REPORTS, SCAN } from '../office/report-parts.js';
 import { moneyOrDash } from '../office/amounts.js';
 import { EventName, isOrder } from '../office/booking-parts.js';
 import { useEvents } from '../office/catalog.js';
+import { explainFailure, f } from '../office/failed-refunds.js';
 import { OpenOrders } from '../office/order-parts.js';
+import { REPORTS, SCAN } from '../office/report-parts.js';
 import {
   byPurchase,
   eventOf,
@@ -15,6 +14,7 @@ import {
   subscriptionActions,
   useSubscriptionCell,
 } from '../office/subscription-rows.js';
+import { useLive } from '../shared/live.js';
 import { html, useMemo, useState } from '../shared/preact.js';
 import { w } from '../shared/words.js';
 import { api } from '../staff/api.js';
@@ -114,7 +114,11 @@ function Waiting() {
   /** @type {(Column<Row>)[]} */
   const columns = [
     { title: t.booking, cell: ({ booking, dateCount }) => (dateCount ? w.subscription : booking?.number) },
-    { title: t.customer, cell: ({ customer, email, failure }) => html`<bdi>${customer || email}</bdi>${failure && html`<small>${f.failed}. ${failure}</small>`}` },
+    {
+      title: t.customer,
+      cell: ({ customer, email, failure }) =>
+        html`<bdi>${customer || email}</bdi>${failure && html`<small>${f.failed}. ${failure}</small>`}`,
+    },
     {
       title: t.event,
       isMinor: true,

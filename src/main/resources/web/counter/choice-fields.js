@@ -99,6 +99,6 @@ function AreaLine({ sale, choice, area }) {
 }
 
 /** @param {{ choice: Choice }} props */
-export const ChoiceTotal = ({ choice: { places, quote, error } }) => html`
+export const ChoiceTotal = ({ choice: { places, quote, error, awaitsProposal } }) => html`
   <${Problem} error=${error} texts=${t.problems} />
-  <p class="choice-total"><span>${t.tickets}: ${places}</span>${quote && html`<b>${exactMoney(quote.total)}</b>`}</p>`;
+  <p class="choice-total"><span>${t.tickets}: ${awaitsProposal || (error && !places) ? '–' : places}</span>${quote && html`<b>${exactMoney(quote.total)}</b>`}</p>`;

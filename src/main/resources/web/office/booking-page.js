@@ -1,6 +1,5 @@
 /** A booking with the rest of its night, in the office and at the counter: who bought what, its money, mail and history, and what staff can do with it. */
 
-import { useLive } from '../shared/live.js';
 import { loadBill } from '../counter/bill.js';
 import { KindDialog } from '../counter/corrections.js';
 import { UnlessUnanswered } from '../counter/frame.js';
@@ -11,6 +10,7 @@ import { useAction } from '../shared/action.js';
 import { isValid, offers } from '../shared/booking-status.js';
 import { savePdf } from '../shared/download.js';
 import { bookingName, lastPart } from '../shared/ids.js';
+import { useLive } from '../shared/live.js';
 import { Note } from '../shared/parts.js';
 import { html } from '../shared/preact.js';
 import { t as buyerWords } from '../shared/receipt-buyer-words.js';

@@ -1,13 +1,14 @@
 /** The tab of an event for its doors: who is inside, the conflicts, and the devices. */
-import { useLive } from '../shared/live.js';
-import { Age } from '../staff/age.js';
+
 import { Conflicts, UndoDialog } from '../gate/conflicts.js';
 import { RENEW_MS, TicketList } from '../gate/ticket-list.js';
 import { t as gate, placeOf, whenAndWhere } from '../gate/words.js';
 import { newRequestId } from '../shared/ids.js';
+import { useLive } from '../shared/live.js';
 import { ownWords } from '../shared/own-words.js';
 import { html, useMemo, useState } from '../shared/preact.js';
 import { number } from '../shared/words.js';
+import { Age } from '../staff/age.js';
 import { api } from '../staff/api.js';
 import { TextField } from '../staff/fields.js';
 import { Card, Figures } from '../staff/layout.js';

@@ -1,14 +1,13 @@
 /** The first tab of an event: how it stands, and what can be done with it. */
 
-import { Note } from '../shared/parts.js';
-import { Age } from '../staff/age.js';
-import { explainFailure, f } from './failed-refunds.js';
-import { useLive } from '../shared/live.js';
 import { useAction } from '../shared/action.js';
 import { lastPart } from '../shared/ids.js';
+import { useLive } from '../shared/live.js';
 import { ownWords } from '../shared/own-words.js';
+import { Note } from '../shared/parts.js';
 import { html, useState } from '../shared/preact.js';
 import { isFree, nanos, number, w } from '../shared/words.js';
+import { Age } from '../staff/age.js';
 import { api, hasRole } from '../staff/api.js';
 import { Icon } from '../staff/icons.js';
 import { Card, Facts, Loaded } from '../staff/layout.js';
@@ -27,6 +26,7 @@ import {
   useCancellationSums,
 } from './event-dialogs.js';
 import { e, labels } from './event-words.js';
+import { explainFailure, f } from './failed-refunds.js';
 import { Task } from './parts.js';
 import { PictureCard } from './picture-card.js';
 import { getSeats, SeatFigures } from './seat-figures.js';
@@ -99,7 +99,8 @@ const t = ownWords({
     crediting: (n = 0) =>
       `Buchungen werden gutgeschrieben: bisher ${n}. Das läuft weiter, wenn Sie die Seite verlassen.`,
     credited: 'Jede Buchung ist gutgeschrieben.',
-    pending: (amount = '') => `Erstattungen über ${amount} hat der Zahlungsdienst noch nicht bestätigt. Usher fragt weiter nach.`,
+    pending: (amount = '') =>
+      `Erstattungen über ${amount} hat der Zahlungsdienst noch nicht bestätigt. Usher fragt weiter nach.`,
     toMoneyOwed: 'Offene Erstattungen ansehen',
   },
 });

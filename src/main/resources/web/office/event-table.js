@@ -1,9 +1,9 @@
-import { Problem } from '../staff/notice.js';
 import { html } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
 import { dateRange, number, sum } from '../shared/words.js';
 import { hasRole } from '../staff/api.js';
 import { EventBadge, stateOf } from '../staff/event-frame.js';
+import { Problem } from '../staff/notice.js';
 import { Table } from '../staff/table.js';
 import { toLocal } from '../staff/typed.js';
 import { houseZone, s, when } from '../staff/words.js';

@@ -1,11 +1,12 @@
 /** Refunds that have failed at the payment provider: why, and sending them again. */
-import { Problem } from '../staff/notice.js';
+
 import { ownWords } from '../shared/own-words.js';
 import { Note } from '../shared/parts.js';
 import { html, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
 import { api, hasRole } from '../staff/api.js';
 import { Confirm } from '../staff/dialog.js';
+import { Problem } from '../staff/notice.js';
 import { exactMoney } from './amounts.js';
 import { b } from './booking-words.js';
 
@@ -50,7 +51,8 @@ export const f = ownWords({
     failedSum: (amount = '') => `Erstattungen über ${amount} sind gescheitert`,
     payOut: 'Kasse oder Buchhaltung zahlen auf anderem Weg aus.',
     refusing: 'Der Zahlungsdienst lehnt ab, was Usher sendet',
-    refusingText: 'Usher versucht es weiter. Bitten Sie die Administration, der Meldung des Zahlungsdienstes nachzugehen:',
+    refusingText:
+      'Usher versucht es weiter. Bitten Sie die Administration, der Meldung des Zahlungsdienstes nachzugehen:',
     canResend: 'Die Buchhaltung kann erneut senden, sobald das Guthaben aufgefüllt ist.',
     cannotResend: 'Diese Erstattung lässt sich nicht erneut senden.',
     otherWay: 'Mit Abrechnen zahlen Sie auf anderem Weg aus.',
@@ -110,10 +112,11 @@ export const explainFailure = ({ failureReasons = [], resendable }) =>
  * @param {(notice: string) => void} props.onDone
  */
 export function FailedRefund({ payer: { name, refunds }, onWriteOff, onDone }) {
-  const { value: history, error, reload } = useLoaded(
-    () => api('report.ReportService', 'GetBookingHistory', { name }),
-    [name, JSON.stringify(refunds)],
-  );
+  const {
+    value: history,
+    error,
+    reload,
+  } = useLoaded(() => api('report.ReportService', 'GetBookingHistory', { name }), [name, JSON.stringify(refunds)]);
   const { failureReasons = [], resendable } = history ?? {};
   const prospect = history && onWriteOff && (resendable ? f.canResend : f.cannotResend);
   return html`

@@ -1,9 +1,10 @@
 /** What the pages of API keys and of webhooks share. */
-import { ShownOnce } from './shown-once.js';
+
 import { ownWords } from '../shared/own-words.js';
 import { html } from '../shared/preact.js';
 import { Dialog } from '../staff/dialog.js';
 import { Form } from '../staff/fields.js';
+import { ShownOnce } from './shown-once.js';
 
 const t = ownWords({
   en: {

@@ -1,5 +1,5 @@
 /** What was paid after the backup from which the cluster was restored. Shows nothing if there is none. */
-import { Problem } from '../staff/notice.js';
+
 import { beginResale } from '../counter/till.js';
 import { ownWords } from '../shared/own-words.js';
 import { html, useState } from '../shared/preact.js';
@@ -8,6 +8,7 @@ import { isFree } from '../shared/words.js';
 import { api, hasRole, useRequestId } from '../staff/api.js';
 import { Confirm } from '../staff/dialog.js';
 import { Badge, Card, Facts, Loaded } from '../staff/layout.js';
+import { Problem } from '../staff/notice.js';
 import { Table, usePaged } from '../staff/table.js';
 import { houseZone, when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';

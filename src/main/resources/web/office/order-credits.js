@@ -1,5 +1,5 @@
 /** Lowers the donation or a gift voucher of an order, and asks what a refund at the provider was for. */
-import { f } from './failed-refunds.js';
+
 import { COUNTER_ORDERS } from '../counter/till.js';
 import { Note } from '../shared/parts.js';
 import { html } from '../shared/preact.js';
@@ -14,6 +14,7 @@ import { Problem } from '../staff/notice.js';
 import { exactMoney } from './amounts.js';
 import { BuyersReasonField } from './booking-dialogs.js';
 import { b } from './booking-words.js';
+import { f } from './failed-refunds.js';
 import { loadHall } from './hall-places.js';
 import { ORDERS } from './order-parts.js';
 import { o } from './order-words.js';

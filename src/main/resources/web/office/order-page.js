@@ -52,7 +52,9 @@ async function load(name) {
   ]);
   const events = await Promise.all(
     (order.parts ?? []).map(({ event }) =>
-      api('catalog.CatalogService', 'GetEvent', { name: event }).catch(() => ({ displayName: event })),
+      api('catalog.CatalogService', 'GetEvent', { name: event }).catch((error) =>
+        error.code === 'not_found' ? { displayName: event } : Promise.reject(error),
+      ),
     ),
   );
   return { booking: {}, ...history, order, events };

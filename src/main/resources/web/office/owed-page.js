@@ -1,9 +1,9 @@
 /** What buyers are owed, and whether the books agree with the payment provider. */
 
-import { useLive } from '../shared/live.js';
 import { UnlessUnanswered } from '../counter/frame.js';
 import { useSettleColumn } from '../counter/settle.js';
 import { useAction } from '../shared/action.js';
+import { useLive } from '../shared/live.js';
 import { Note } from '../shared/parts.js';
 import { html, useState } from '../shared/preact.js';
 import { isFree, number } from '../shared/words.js';

@@ -1,5 +1,5 @@
 /** One's own password and second factor. */
-import { ShownOnce } from './shown-once.js';
+
 import { ownWords } from '../shared/own-words.js';
 import { html, useState } from '../shared/preact.js';
 import { changePassword, loadUser } from '../shared/session.js';
@@ -12,6 +12,7 @@ import { Card, Loaded, PageHeader } from '../staff/layout.js';
 import { notify } from '../staff/notice.js';
 import { s } from '../staff/words.js';
 import { Task } from './parts.js';
+import { ShownOnce } from './shown-once.js';
 
 /** @import { TotpSecretJson } from '@api/auth/v1/auth_service_pb.js' */
 

@@ -1,6 +1,7 @@
 /** Announces waiting rooms, and shows how they move. */
-import { useLive } from '../shared/live.js';
+
 import { lastPart } from '../shared/ids.js';
+import { useLive } from '../shared/live.js';
 import { html, useState } from '../shared/preact.js';
 import { number } from '../shared/words.js';
 import { api, hasRole } from '../staff/api.js';

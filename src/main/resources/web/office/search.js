@@ -1,6 +1,5 @@
 /** The search of office and counter, and its results. The query is in no address, since it may be a name. */
 
-import { Problem } from '../staff/notice.js';
 import { html, useLayoutEffect, useRef } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { Store, useLoaded, useStore } from '../shared/store.js';
@@ -9,6 +8,7 @@ import { inArea } from '../staff/area.js';
 import { useFirstControl } from '../staff/first-control.js';
 import { Icon } from '../staff/icons.js';
 import { Empty, Loaded, PageHeader } from '../staff/layout.js';
+import { Problem } from '../staff/notice.js';
 import { Table } from '../staff/table.js';
 import { mayLeave } from '../staff/unsaved.js';
 import { exactMoney } from './amounts.js';

@@ -1,6 +1,5 @@
 /** The accounts that have a role other than customer. */
 
-import { ShownOnce } from './shown-once.js';
 import { EMAIL_INPUT } from '../shared/field.js';
 import { newRequestId } from '../shared/ids.js';
 import { ownWords } from '../shared/own-words.js';
@@ -19,6 +18,7 @@ import { joinedLists, Table, useWholeList } from '../staff/table.js';
 import { s, when } from '../staff/words.js';
 import { useEditing } from './editing.js';
 import { Task } from './parts.js';
+import { ShownOnce } from './shown-once.js';
 
 /** @import { ApiKeyJson } from '@api/apikey/v1/api_key_service_pb.js' */
 /** @import { RoleJson, UserJson } from '@api/auth/v1/auth_service_pb.js' */

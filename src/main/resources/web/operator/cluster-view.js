@@ -33,10 +33,12 @@ const isRunning = (origin) =>
     () => false,
   );
 
-/** @type {(origin: string) => Promise<Answer>} */
-async function ask(origin) {
-  if (!(await isRunning(origin))) return { isDown: true };
-  return { status: await callNode(origin, CLUSTER, 'GetClusterStatus').catch(() => undefined) };
+/** @type {(origin: string, tell: (change: Answer) => void) => Promise<void>} */
+async function ask(origin, tell) {
+  const isDown = !(await isRunning(origin));
+  // The status may take long, and the operator must not be told meanwhile to start a node that runs.
+  tell({ isDown });
+  tell({ status: isDown ? undefined : await callNode(origin, CLUSTER, 'GetClusterStatus').catch(() => undefined) });
 }
 
 /** The status is unset while the stream is interrupted. */
@@ -81,10 +83,9 @@ export function useClusterView() {
       if (asked.has(origin)) continue;
       asked.add(origin);
       // A silent node must not hold up the answers of the others.
-      ask(origin).then((answer) => {
-        asked.delete(origin);
-        setAnswers((before) => ({ ...before, [origin]: answer }));
-      });
+      /** @param {Answer} change */
+      const tell = (change) => setAnswers((all) => ({ ...all, [origin]: { ...all[origin], ...change } }));
+      ask(origin, tell).then(() => asked.delete(origin));
     }
   };
   usePoll(asksAll, askAll, (reads) => (reads === 0 ? 0 : POLL_MS));

@@ -314,12 +314,12 @@ function Cluster({ isOperator }) {
     ${status && html`<div class="table" role="region" aria-label="Nodes" tabindex="0"><table>
       <thead><tr>
         <th scope="col">Node</th><th scope="col">State</th>
-        ${groups.map((group) => html`<th scope="col" class="of-group">${groupName(group.name)}
+        ${groups.map((group) => html`<th scope="col" class=${ask ? 'of-group' : ''}>${groupName(group.name)}
           ${ask && html`<button class="link" onClick=${() => ask('transfer', group)} aria-label=${`Move the leader of ${groupName(group.name)}`}>move leader</button>`}</th>`)}
         <th scope="col">Disk write</th>${ask && html`<th scope="col"><span class="unseen">Actions</span></th>`}
       </tr></thead>
       <tbody>${nodes.map((node) => html`
-        <${Node} key=${node.name} node=${node} groups=${groups} rates=${rates[node.name]} ask=${ask} />`)}</tbody>
+        <${Node} key=${node.name} node=${node} groups=${groups} rates=${node.reachable ? rates[node.name] : undefined} ask=${ask} />`)}</tbody>
     </table></div>`}
     ${failed.length > 0 && html`
       <section class="note">

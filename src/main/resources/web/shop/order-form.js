@@ -150,7 +150,7 @@ export function OrderForm({
   return html`
     <${PaymentForm} hold=${{ total: due, ticketPrices }}
       wording=${words} extras=${(takesVouchers || takesDonation || exchange) && extras} mayPayFirst isByLink=${Boolean(bill)} isOrdering=${isOrdering}
-      refusal=${refusal} isUnpriced=${!donation || !(isPlain || loaded.value)} onPay=${pay}>
+      refusal=${refusal ?? holds[0]?.lastRefusal} isUnpriced=${!donation || !(isPlain || loaded.value)} onPay=${pay}>
       <${Unanswered} placing=${placing} />
       ${refusal ? html`<${RefusedOrder} refusal=${refusal} retry=${loaded.error && loaded.reload} />` : !placing.sent && children}
     <//>`;

@@ -18,7 +18,7 @@ import { Included } from './ticket-kinds.js';
 import { leaveForNextPayment, takes, WayChoice, wayWords } from './ways-to-pay.js';
 
 /** @import { ComponentChildren } from '../shared/preact.js' */
-/** @import { HoldJson } from '@api/booking/v1/booking_service_pb.js' */
+/** @import { Hold_RefusalJson, HoldJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { PaymentMethodJson } from '@api/payment/v1/payment_service_pb.js' */
 /** @import { Method } from './purchase.js' */
 /** @import { Way } from './ways-to-pay.js' */
@@ -44,7 +44,7 @@ import { leaveForNextPayment, takes, WayChoice, wayWords } from './ways-to-pay.j
  * @property {ComponentChildren} [extras] fields that change the total
  * @property {boolean} [isUnpriced] the total is not known for sure, so nothing can be paid
  * @property {boolean} isOrdering
- * @property {CallError} [refusal] why the last attempt has failed
+ * @property {Hold_RefusalJson} [refusal] why the last attempt has failed
  * @property {boolean} [isByLink] a link names the customer, whoever is logged in: no address is asked, and no card kept
  * @property {boolean} [mayPayFirst] `onPay` makes an order, so iDEAL and the like are offered too
  * @property {(method: Method, paysFirst?: boolean) => void} onPay
@@ -52,7 +52,18 @@ import { leaveForNextPayment, takes, WayChoice, wayWords } from './ways-to-pay.j
  */
 
 /** @param {Props} props */
-export function PaymentForm({ hold, wording, extras, isUnpriced, isOrdering, refusal, isByLink, mayPayFirst, onPay, children }) {
+export function PaymentForm({
+  hold,
+  wording,
+  extras,
+  isUnpriced,
+  isOrdering,
+  refusal,
+  isByLink,
+  mayPayFirst,
+  onPay,
+  children,
+}) {
   const form = useRef(/** @type {HTMLFormElement | null} */ (null));
   const config = useLoaded(loadConfig, []);
   const contact = useContact();
@@ -71,10 +82,11 @@ export function PaymentForm({ hold, wording, extras, isUnpriced, isOrdering, ref
   const wayToPay = way?.id === 'card' ? undefined : way?.id;
   const saved = cards.value ?? [];
   const selected = picked ?? saved[0]?.name ?? '';
+  const isCardGone = !isOrdering && refusal?.metadata?.declineCode === 'resource_missing';
   useEffect(() => {
     // The provider no longer has the saved card, so the form for a new one opens.
-    if (refusal?.metadata?.declineCode === 'resource_missing') setPicked('');
-  }, [refusal]);
+    if (isCardGone) setPicked('');
+  }, [isCardGone]);
   const provider = config.value?.cardForm;
   const isStripe = provider?.kind === 'stripe';
   const takesNewCards = !isStripe || Boolean(provider.publishableKey);

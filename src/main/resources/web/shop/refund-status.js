@@ -49,7 +49,8 @@ export const refundWords = ownWords({
     collect: (amount = '') => `${amount} können Sie an der Theaterkasse abholen.`,
     transfer: (amount = '') => `Wir überweisen Ihnen ${amount} zurück.`,
     nothingToPay: 'Es ist nichts mehr zu zahlen.',
-    toCard: (amount = '') => `Wir haben ${amount} auf Ihre Zahlungskarte erstattet. Banken zeigen das nach einigen Tagen.`,
+    toCard: (amount = '') =>
+      `Wir haben ${amount} auf Ihre Zahlungskarte erstattet. Banken zeigen das nach einigen Tagen.`,
     through: (amount = '', way = '') => `Wir haben ${amount} über ${way} erstattet.`,
     toSpentVoucher: (amount = '') => `Wir haben ${amount} auf den Gutschein erstattet, mit dem Sie bezahlt haben.`,
     toOldBooking: (amount = '') => `${amount} gingen an die Buchung Ihrer alten Karten zurück.`,

@@ -1,5 +1,5 @@
 /** Sends a ticket to a friend. The address is shown again before that, because the buyer cannot undo it. */
-import { EmailTypo } from './email-typo.js';
+
 import { useAction } from '../shared/action.js';
 import { EMAIL_INPUT } from '../shared/field.js';
 import { newRequestId } from '../shared/ids.js';
@@ -7,6 +7,7 @@ import { announce, Note, Refusal } from '../shared/parts.js';
 import { html, useState } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
 import { language } from '../shared/words.js';
+import { EmailTypo } from './email-typo.js';
 import { t } from './ticket-words.js';
 
 /** @import { BookingSource } from './booking-source.js' */

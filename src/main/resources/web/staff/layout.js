@@ -1,7 +1,8 @@
 /** What staff pages are made of. `.stack`, `.cluster`, `.columns` and `.field-row` in layout.css arrange them. */
-import { Age } from './age.js';
+
 import { Title, Waiting } from '../shared/parts.js';
 import { html } from '../shared/preact.js';
+import { Age } from './age.js';
 import { Problem } from './notice.js';
 
 /** @import { Freshness } from '../shared/live.js' */

@@ -1,7 +1,6 @@
 /** The frame around the staff pages. Start here, and with `pages.json`, which says who sees what at which address. */
 import '../shared/focus.js';
 import './unsaved.js';
-import { useUnknownUser } from '../shared/unknown-user.js';
 import { TillBar } from '../counter/till-bar.js';
 import { FaultBanner } from '../office/fault-banner.js';
 import { search } from '../office/search.js';
@@ -9,14 +8,15 @@ import { loadConfig } from '../shared/config.js';
 import { Connection } from '../shared/connection.js';
 import { LoginDialog } from '../shared/login-dialog.js';
 import { findPage, Lazy, loadAhead, loadPage } from '../shared/page-loader.js';
-import { Announcer, Waiting } from '../shared/parts.js';
-import { pause } from '../shared/repetition.js';
+import { Announcer } from '../shared/parts.js';
 import { html, render, useEffect, useRef } from '../shared/preact.js';
+import { pause } from '../shared/repetition.js';
 import { navigate, path } from '../shared/router.js';
 import { setNodes } from '../shared/rpc.js';
 import { askForLogin, isAccount, loadUser, logOut, pendingLogin, user } from '../shared/session.js';
 import { site, siteName } from '../shared/site.js';
 import { useStore } from '../shared/store.js';
+import { useUnknownUser } from '../shared/unknown-user.js';
 import { language, setTimeZone, w, wordsLoaded } from '../shared/words.js';
 import { hasRole, maySee, staff } from './api.js';
 import { isAtCounter } from './area.js';
@@ -83,10 +83,9 @@ function Page({ address, page, isAllowed }) {
 
 /** The session may well be valid, so the page does not ask for a login. */
 const Unanswered = () => html`
-  <div class="logged-out">
+  <div class="logged-out" aria-busy="true">
     <img class="logo" src=${site.logo} alt="" />
     <${PageHeader} title=${siteName()} text=${s.awaitsServer} />
-    <${Waiting} lines=${1} />
   </div>`;
 
 function LoggedOut() {

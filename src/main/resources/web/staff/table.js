@@ -8,11 +8,11 @@
  * A page that sorts, filters or counts the rows itself takes `useWholeList` in place of `usePaged`.
  */
 import { isRefusal } from '../shared/live.js';
-import { serverNow } from '../shared/rpc.js';
-import { Age } from './age.js';
 import { Waiting } from '../shared/parts.js';
 import { html, useLayoutEffect, useRef, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
+import { serverNow } from '../shared/rpc.js';
+import { Age } from './age.js';
 import { Empty } from './layout.js';
 import { Problem } from './notice.js';
 import { s } from './words.js';

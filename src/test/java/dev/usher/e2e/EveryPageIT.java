@@ -136,22 +136,22 @@ class EveryPageIT {
     var addresses = addresses("staff", List.copyOf(oneOfEachKind.values()), house.onlyAddresses);
     addresses.add("/office/events/%s-cancelled".formatted(FullHouse.ID));
     for (var address : addresses) {
-      addFaults(page, "(address) => failing.faultsOf(address)", address);
+      addFaults(page.evaluate("(address) => failing.faultsOf(address)", address));
     }
     for (var query : List.of(FullHouse.CUSTOMER, "Nobody Atall")) {
-      addFaults(page, "(query) => failing.faultsOfSearch(query)", query);
+      addFaults(page.evaluate("(query) => failing.faultsOfSearch(query)", query));
     }
     assertThat((int) page.evaluate("failing.failedCount")).isGreaterThan(3 * addresses.size());
     for (var address : List.of("/operator.html", "/office")) {
       for (var way : List.of("fails", "refused", "unanswered")) {
         page.navigate(fixture.site() + address + "?calls=" + way);
-        addFaults(page, "(way) => failing.faultsOfStart(way)", way);
+        addFaults(page.evaluate("failing.faultsOfStart()"));
       }
     }
   }
 
-  private void addFaults(Page page, String script, String argument) {
-    ((List<?>) page.evaluate(script, argument)).forEach(fault -> faults.add(fault.toString()));
+  private void addFaults(Object found) {
+    ((List<?>) found).forEach(fault -> faults.add(fault.toString()));
   }
 
   /** On a simulated clock, each page has two calm minutes, and then two minutes of each failure. */

@@ -10,6 +10,9 @@
   const VERDICT_WORDS = /^(No|Nothing|Nobody|None|Every|Everything|All \d|The only)\b.* /;
   /** These texts say that something is not known. */
   const DOUBTS = '.note, .age, .waiting, .connection';
+  /** A seat whose name is not known goes by its id, such as floor-a-1. */
+  const SEAT_ID = /\b[a-z]+-[a-z]+-\d+\b/g;
+  const PLACEHOLDERS = ['One moment…', 'The hall appears here.', 'booking latency (p95)'];
   const QUIET_TURNS = 6;
 
   const answers = new Map();
@@ -60,7 +63,7 @@
 
   const settle = async () => {
     for (quietTurns = 0; quietTurns < QUIET_TURNS; quietTurns = busy > 0 ? 0 : quietTurns + 1) {
-      await scheduler.postTask(() => {}, { priority: 'background', delay: busy > 0 ? 5 : 0 });
+      await scheduler.postTask(() => {}, { delay: busy > 0 ? 5 : 1 });
     }
   };
 
@@ -71,7 +74,7 @@
       .flatMap((element) => [...element.childNodes].filter((node) => node instanceof Text))
       .map((node) => node.data.trim());
     const verdicts = [...document.querySelectorAll(VERDICTS)].map((element) => element.textContent.trim());
-    return [...texts.filter((text) => /\d/.test(text) || VERDICT_WORDS.test(text)), ...verdicts];
+    return [...texts.filter((text) => /\d/.test(text.replace(SEAT_ID, '')) || VERDICT_WORDS.test(text)), ...verdicts];
   };
 
   /** What only an answer can tell. A guess of 0 is found here also where 0 is right. */
@@ -84,6 +87,11 @@
   const without = (texts, known) =>
     known.reduce((rest, text) => (rest.includes(text) ? rest.toSpliced(rest.indexOf(text), 1) : rest), texts);
 
+  const describe = (guesses, title) =>
+    guesses
+      .filter((text) => !PLACEHOLDERS.includes(text))
+      .map((text) => `${title} says "${text}" while ${failure.method} ${failure.way}`);
+
   const go = async (address) => {
     watched.go(address);
     await settle();
@@ -92,7 +100,10 @@
   /** Ends what the last page has left waiting, so that the next one asks anew. */
   const leave = async () => {
     failure = {};
+    // Painting would take most of the time.
+    document.body.style.opacity = '0';
     await go(NEUTRAL);
+    if (hanging.size === 0) return;
     for (const end of hanging) end();
     hanging.clear();
     await settle();
@@ -113,7 +124,7 @@
         failure = { method, way };
         await open();
         const guesses = [...without(claims(), known), ...(method === ALL || methods.length === 1 ? results() : [])];
-        if (guesses.length > 0) faults.push(`${title} says ${JSON.stringify(guesses)} while ${method} ${way}`);
+        faults.push(...describe(guesses, title));
       }
     }
     return faults;
@@ -135,12 +146,12 @@
       }),
 
     /** For a page that was loaded with `?calls=WAY`. It must not take the failure for the end of its session either. */
-    async faultsOfStart(way) {
+    async faultsOfStart() {
       while (!document.querySelector('main h1')) await settle();
       await settle();
-      const guesses = claims().filter((text) => text !== 'One moment…' && !text.includes('(p95)'));
+      const guesses = claims();
       if (/Log in( as|$)/.test(document.querySelector('main').textContent.trim())) guesses.push('Log in');
-      return guesses.map((text) => `${location.pathname} says "${text}" while every call ${way}`);
+      return describe(guesses, location.pathname);
     },
   };
 }
