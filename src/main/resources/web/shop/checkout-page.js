@@ -123,7 +123,7 @@ function Payment({
   const lastAttempt = html`
     ${isOrdering && obstacle && html`<${UnansweredOrder} obstacle=${obstacle} onCancel=${payAnotherWay} />`}
     ${!isOrdering && !obstacle && refusal && html`<${RefusedPayment} refusal=${refusal} event=${event} />`}`;
-  return html`<${OrderForm} placing=${placing} holds=${[hold]} events=${[event]} isBooking=${isOrdering} onBook=${book} onQuote=${onQuote}>${lastAttempt}<//>`;
+  return html`<${OrderForm} placing=${placing} holds=${[hold]} events=${[event]} isBooking=${isOrdering} bookingRefusal=${refusal} onBook=${book} onQuote=${onQuote}>${lastAttempt}<//>`;
 }
 
 /** @param {HoldJson} hold */

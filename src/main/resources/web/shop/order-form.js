@@ -70,6 +70,7 @@ function returnRules(events, parts) {
  * @param {(method: Method) => void} [props.onBook] pays a single hold without an order, where that is enough
  * @param {(quote?: OrderJson) => void} [props.onQuote] a single hold that needs no order has no quote
  * @param {boolean} [props.isBooking] that payment is under way
+ * @param {Hold_RefusalJson} [props.bookingRefusal] why that payment has failed
  * @param {unknown} [props.children] what is known about it
  */
 export function OrderForm({
@@ -83,6 +84,7 @@ export function OrderForm({
   onBook,
   onQuote,
   isBooking,
+  bookingRefusal,
   children,
 }) {
   const kept = useExtras();
@@ -150,7 +152,7 @@ export function OrderForm({
   return html`
     <${PaymentForm} hold=${{ total: due, ticketPrices }}
       wording=${words} extras=${(takesVouchers || takesDonation || exchange) && extras} mayPayFirst isByLink=${Boolean(bill)} isOrdering=${isOrdering}
-      refusal=${refusal ?? holds[0]?.lastRefusal} isUnpriced=${!donation || !(isPlain || loaded.value)} onPay=${pay}>
+      refusal=${refusal ?? bookingRefusal} isUnpriced=${!donation || !(isPlain || loaded.value)} onPay=${pay}>
       <${Unanswered} placing=${placing} />
       ${refusal ? html`<${RefusedOrder} refusal=${refusal} retry=${loaded.error && loaded.reload} />` : !placing.sent && children}
     <//>`;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 @OnThreeNodes
 class OperatorPageIT {
   @Test
-  void aNodeThatIsCutOffDoesNotMakeTheOthersLookDead(EndToEndFixture fixture) {
+  void aNodeThatIsCutOffDoesNotMakeTheOthersLookDeadAndSilenceIsNoVerdict(EndToEndFixture fixture) {
     var status =
         """
         {"status":{"nodes":[{"name":"nodes/node-1","reachable":true},{"name":"nodes/node-2","clientAddress":"%s"}]}}
@@ -29,6 +29,15 @@ class OperatorPageIT {
           route -> route.fulfill(new Route.FulfillOptions().setBodyBytes(frame.array())));
       logIn(page, fixture);
 
+      page.getByText("All 3 nodes are up").waitFor();
+
+      page.route("**/*", Route::abort);
+      page.getByText("The state of the cluster is not known").waitFor();
+      page.getByText("No answer from node-1, node-2 and node-3").waitFor();
+      assertThat(page.locator(".figures b").allTextContents()).containsOnly("–");
+      assertThat(page.locator("main button").count()).isZero();
+
+      page.unrouteAll();
       page.getByText("All 3 nodes are up").waitFor();
     }
   }
