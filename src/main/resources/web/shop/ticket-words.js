@@ -73,15 +73,7 @@ export const t = ownWords({
     together: 'A wheelchair space and its companion seats go together.',
 
     send: 'Send to a friend',
-    friendsEmail: 'Your friend’s email',
-    sendHint: 'Your friend gets the ticket by email, with a new code, and sees your address.',
-    next: 'Continue',
-    sendSure: (/** @type {string} */ email) => `Send it to ${email}?`,
-    sendText: 'Your code stops working, also on paper and in the PDF. Only the box office can undo this.',
-    sendYes: 'Send the ticket',
-    otherAddress: 'Change the address',
     keep: 'Keep it',
-    sendDone: 'The ticket was sent.',
 
     upcoming: 'Upcoming',
     past: 'Past and cancelled',
@@ -178,16 +170,7 @@ export const t = ownWords({
     together: 'Ein Rollstuhlplatz und seine Begleitplätze bleiben zusammen.',
 
     send: 'An jemanden senden',
-    friendsEmail: 'E-Mail-Adresse der Person',
-    sendHint: 'Sie erhält die Karte per E-Mail, mit einem neuen Code, und sieht Ihre Adresse.',
-    next: 'Weiter',
-    sendSure: (email) => `An ${email} senden?`,
-    sendText:
-      'Ihr Code gilt dann nicht mehr, auch nicht auf Papier oder im PDF. Nur die Kasse kann das rückgängig machen.',
-    sendYes: 'Karte senden',
-    otherAddress: 'Adresse ändern',
     keep: 'Behalten',
-    sendDone: 'Die Karte wurde gesendet.',
 
     upcoming: 'Demnächst',
     past: 'Vergangen und storniert',
