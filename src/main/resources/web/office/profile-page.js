@@ -1,4 +1,5 @@
 /** One's own password and second factor. */
+
 import { ownWords } from '../shared/own-words.js';
 import { html, useState } from '../shared/preact.js';
 import { changePassword, loadUser } from '../shared/session.js';
@@ -11,6 +12,7 @@ import { Card, Loaded, PageHeader } from '../staff/layout.js';
 import { notify } from '../staff/notice.js';
 import { s } from '../staff/words.js';
 import { Task } from './parts.js';
+import { ShownOnce } from './shown-once.js';
 
 /** @import { TotpSecretJson } from '@api/auth/v1/auth_service_pb.js' */
 
@@ -80,7 +82,7 @@ export function ProfilePage() {
     ${
       !Open &&
       codes.length > 0 &&
-      html`<${Dialog} title=${t.recovery} onClose=${() => setCodes([])}><p>${t.recoveryText}</p><code class="shown-once">${codes.join('\n')}</code><//>`
+      html`<${Dialog} title=${t.recovery} onClose=${() => setCodes([])}><p>${t.recoveryText}</p><${ShownOnce} text=${codes.join('\n')} /><//>`
     }`;
 }
 

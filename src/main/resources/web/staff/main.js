@@ -10,11 +10,13 @@ import { LoginDialog } from '../shared/login-dialog.js';
 import { findPage, Lazy, loadAhead, loadPage } from '../shared/page-loader.js';
 import { Announcer } from '../shared/parts.js';
 import { html, render, useEffect, useRef } from '../shared/preact.js';
+import { pause } from '../shared/repetition.js';
 import { navigate, path } from '../shared/router.js';
 import { setNodes } from '../shared/rpc.js';
 import { askForLogin, isAccount, loadUser, logOut, pendingLogin, user } from '../shared/session.js';
 import { site, siteName } from '../shared/site.js';
 import { useStore } from '../shared/store.js';
+import { useUnknownUser } from '../shared/unknown-user.js';
 import { language, setTimeZone, w, wordsLoaded } from '../shared/words.js';
 import { hasRole, maySee, staff } from './api.js';
 import { isAtCounter } from './area.js';
@@ -27,10 +29,13 @@ import { mayLeave } from './unsaved.js';
 import { s } from './words.js';
 
 const LOAD_AHEAD_MS = 1_000;
+/** The page stays blank for at most this long while it asks who is logged in. */
+const BLANK_MS = 1_000;
 
 function App() {
   const address = useStore(path);
   const person = useStore(staff);
+  const isUnknown = useUnknownUser();
   useStore(language);
   const page = findPage(address);
   const isOffline = page?.row.offline;
@@ -45,7 +50,7 @@ function App() {
       ${layout !== 'bare' && html`<${layout === 'till' ? TillBar : Navigation} />`}
       <main id="main" tabindex="-1">
         ${layout === 'office' && hasRole('OPERATOR', 'ORGANIZER') && html`<${FaultBanner} address=${address} />`}
-        ${isIn ? html`<${Page} address=${address} page=${page} isAllowed=${isOffline || (page && maySee(page.row))} />` : html`<${LoggedOut} />`}
+        ${isIn ? html`<${Page} address=${address} page=${page} isAllowed=${isOffline || (page && maySee(page.row))} />` : html`<${isUnknown || isAccount(user.value) ? Unanswered : LoggedOut} />`}
       </main>
     </div>
     <${LoginDialog} isForStaff />
@@ -75,6 +80,13 @@ function Page({ address, page, isAllowed }) {
       <//>
     </div>`;
 }
+
+/** The session may well be valid, so the page does not ask for a login. */
+const Unanswered = () => html`
+  <div class="logged-out" aria-busy="true">
+    <img class="logo" src=${site.logo} alt="" />
+    <${PageHeader} title=${siteName()} text=${s.awaitsServer} />
+  </div>`;
 
 function LoggedOut() {
   const button = useRef(/** @type {HTMLElement | null} */ (null));
@@ -107,7 +119,7 @@ loadConfig().then(
   },
   () => {}, // The page goes on with this node.
 );
-const known = loadUser();
+const known = Promise.race([loadUser(), pause(BLANK_MS)]);
 Promise.all([wordsLoaded, loadPage(path.value), findPage(path.value)?.row.offline || known]).then(() => {
   render(html`<${App} />`, /** @type {HTMLElement} */ (document.getElementById('app')));
   setTimeout(() => loadAhead(), LOAD_AHEAD_MS);

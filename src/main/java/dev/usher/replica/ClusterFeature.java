@@ -150,6 +150,8 @@ public enum ClusterFeature {
   ERASED_ADDRESSES(ClusterVersion.V12),
   /** The ledger records each buyer that is erased. */
   ERASED_BUYERS(ClusterVersion.V12),
+  /** The one-time code that turns a second factor on is used up. */
+  USED_FIRST_CODES(ClusterVersion.V12),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 
