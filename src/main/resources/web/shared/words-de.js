@@ -267,7 +267,7 @@ export const de = {
       text: 'Bitte wählen Sie beide zusammen, geben Sie beide zusammen zurück oder fragen Sie an der Kasse.',
     },
     PROMO_CODE_UNKNOWN: {
-      title: 'Dieser Code gilt nicht für diese Vorstellung',
+      title: 'Dieser Code ist unbekannt oder gilt hier nicht',
       text: 'Bitte prüfen Sie die Schreibweise und den Termin.',
     },
     PROMO_CODE_USED_UP: {
@@ -378,7 +378,7 @@ export const de = {
       title: 'Diese Buchung hatte viele Erstattungen',
       text: 'Stornieren Sie sie ganz, oder fragen Sie die Theaterkasse.',
     },
-    TICKET_CANCELLED: { title: 'Diese Karte ist schon zurückgegeben', text: 'Bitte laden Sie die Seite neu.' },
+    TICKET_CANCELLED: { title: 'Diese Karte ist schon zurückgegeben', text: 'Bitte beginnen Sie unter „Meine Karten“ neu.' },
     TICKET_DISPUTED: { title: 'Die Zahlung wurde angefochten', text: 'Die Theaterkasse hilft Ihnen weiter.' },
     TICKET_REFUNDED: { title: 'Für diese Karten wurde Geld erstattet', text: 'Die Theaterkasse hilft Ihnen weiter.' },
     TICKET_UNPAID: { title: 'Die Zahlung wird noch eingezogen', text: 'Bitte versuchen Sie es gleich noch einmal.' },

@@ -255,7 +255,7 @@ export const en = {
       text: 'Please choose or return both together, or ask the box office.',
     },
     PROMO_CODE_UNKNOWN: {
-      title: 'This code is not valid for this performance',
+      title: 'This code is unknown, or for another performance',
       text: 'Please check the spelling and the date.',
     },
     PROMO_CODE_USED_UP: {
@@ -348,7 +348,7 @@ export const en = {
     PAYMENT_METHOD_REQUIRED: { title: 'A card is needed', text: 'Please enter or choose one.' },
     REQUEST_ID_REUSED: { title: 'Another order is under way', text: 'Please check your tickets before you pay again.' },
     REFUND_LIMIT: { title: 'This booking has had many refunds', text: 'Cancel all of it, or ask the box office.' },
-    TICKET_CANCELLED: { title: 'This ticket was returned already', text: 'Please reload the page.' },
+    TICKET_CANCELLED: { title: 'This ticket was returned already', text: 'Please begin again under “My tickets”.' },
     TICKET_DISPUTED: { title: 'The payment is disputed at your bank', text: 'The box office can help you.' },
     TICKET_REFUNDED: { title: 'Money for these tickets was refunded', text: 'The box office can help you.' },
     TICKET_UNPAID: { title: 'The payment is still being taken', text: 'Please try again in a moment.' },

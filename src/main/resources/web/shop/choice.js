@@ -118,7 +118,8 @@ function useBookedSeats(event, holds) {
     const bookings = user.value ? listBookings({ parent: event }) : Promise.resolve([]);
     bookings.then(
       (all) => isCurrent && setSeats(all.filter(hasSeats).flatMap((booking) => booking.seats ?? [])),
-      () => {}, // The seats then look like any that are taken.
+      // The seats then look like any that are taken.
+      () => {},
     );
     return () => {
       isCurrent = false;

@@ -6,7 +6,7 @@ import { call } from '../shared/rpc.js';
 import { callPublic, user, withSession } from '../shared/session.js';
 import { site } from '../shared/site.js';
 import { useLoaded, useStore } from '../shared/store.js';
-import { isFree, shortDate, sum, translated, w } from '../shared/words.js';
+import { isFree, nanos, shortDate, sum, translated, w } from '../shared/words.js';
 import { t } from './checkout-words.js';
 import { Codes, Donation, Sums } from './extra-fields.js';
 import { useExtras } from './extras.js';
@@ -117,8 +117,10 @@ export function OrderForm({
   useLayoutEffect(() => onQuote?.(quote), [quote]);
   const ticketPrices = (isPlain ? holds : (quote?.parts ?? [])).flatMap((each) => each.ticketPrices ?? []);
 
+  const totalWithVouchers = useRef(/** @type {number | undefined} */ (undefined));
   /** @type {(method: Method, paysFirst?: boolean) => void} */
   const pay = (method, paysFirst) => {
+    totalWithVouchers.current = quote?.spentVouchers && nanos(quote.total);
     if (isPlain && !paysFirst) {
       placing.forgetRefusal();
       onBook(method);
@@ -146,7 +148,12 @@ export function OrderForm({
       isFree(due) && { button: quote.spentVouchers ? t.payByVoucher : t.exchangeNow, assurance: t.covered }),
     ...wording,
   };
-  const refusal = loaded.error ?? placing.refusal;
+  // If the order costs what it did, only a voucher can have changed what is left to pay.
+  const refusal =
+    loaded.error ??
+    (Object(placing.refusal).reason === 'PRICE_CHANGED' && totalWithVouchers.current === nanos(quote?.total)
+      ? { reason: 'VOUCHER_SPENT' }
+      : placing.refusal);
   return html`
     <${PaymentForm} hold=${{ total: due, ticketPrices }}
       wording=${words} extras=${(takesVouchers || takesDonation || exchange) && extras} mayPayFirst isByLink=${Boolean(bill)} isOrdering=${isOrdering}

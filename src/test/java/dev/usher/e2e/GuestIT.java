@@ -251,7 +251,7 @@ class GuestIT {
     var tab = open("/" + event);
     tab.getByText("The sale has not started yet").waitFor();
     enterCode(tab, "Have a presale code?", "strangers");
-    tab.getByText("This code is not valid for this performance").waitFor();
+    tab.getByText("This code is unknown, or for another performance").waitFor();
     assertFits(tab);
     tab.getByLabel("Code").fill(" friends ");
     click(tab, "Apply");
