@@ -1,5 +1,4 @@
 /** The texts of the gate. */
-import { lastPart } from '../shared/ids.js';
 import { ownWords } from '../shared/own-words.js';
 import { clock, describeSeats, shortDate } from '../shared/words.js';
 
@@ -49,6 +48,7 @@ export const t = ownWords({
     reserved: 'Reserved, not paid',
     reservedText: 'This reservation is not paid. Please send the visitor to the box office.',
     letIn: 'Let in',
+    seatOnTicket: 'Seat as on the ticket',
     letAllIn: 'Let all in',
     groupIn: (/** @type {number} */ admitted, /** @type {number} */ size) => `${admitted} of ${size} let in`,
     tickets: 'Tickets',
@@ -135,6 +135,7 @@ export const t = ownWords({
     reserved: 'Reserviert, nicht bezahlt',
     reservedText: 'Diese Reservierung ist nicht bezahlt. Bitte schicken Sie den Gast zur Kasse.',
     letIn: 'Einlassen',
+    seatOnTicket: 'Platz wie auf der Karte',
     letAllIn: 'Alle einlassen',
     groupIn: (admitted, size) => `${admitted} von ${size} eingelassen`,
     tickets: 'Tickets',
@@ -182,7 +183,7 @@ export const t = ownWords({
 });
 
 /** @type {(ticket?: GateTicketJson) => string} */
-export const placeOf = (ticket) => (ticket?.seat ? describeSeats([ticket.seat])[0] : lastPart(ticket?.name ?? ''));
+export const placeOf = (ticket) => (ticket?.seat ? describeSeats([ticket.seat])[0] : t.seatOnTicket);
 
 /** @type {(admission: AdmissionJson | undefined, zone?: string) => string} */
 export function whenAndWhere({ time = '', gate } = {}, zone) {

@@ -168,7 +168,7 @@ class GateIT {
 
     BrowserGate.film(film, code(late, 0));
     gate.toggleCamera();
-    gate.awaitVerdict("Come in", "b-1", "Decided without a network");
+    gate.awaitVerdict("Come in", "Seat as on the ticket", "Decided without a network");
     assertFits(gate.page);
     gate.toggleCamera();
     return late;
