@@ -79,5 +79,5 @@ export function useCodeFile(event) {
     ${codes.length > 0 && html`<p role="status"><strong>${t.found(codes.length)}:</strong> ${shown.join(', ')}. ${existing > 0 && t.existing(existing)} ${t.ownTerms(codes.filter((each) => each.ticketLimit).length, codes.filter((each) => each.endTime).length)}</p>`}
     ${endedCount && html`<p>${t.ended(endedCount)}</p>`}
     ${usedUpCount && html`<p>${t.usedUp(usedUpCount)}</p>`}`;
-  return { field, send, isChosen: Boolean(name), isUnclear: Boolean(name) && codes.length === 0 };
+  return { field, send, isChosen: Boolean(name), isUnclear: choose.isBusy || (Boolean(name) && codes.length === 0) };
 }

@@ -1,7 +1,7 @@
 /** Takes over an address file: shows what it would save, then saves it. */
 import { useAction } from '../shared/action.js';
 import { Note } from '../shared/parts.js';
-import { html, useEffect, useState } from '../shared/preact.js';
+import { html, useLayoutEffect, useState } from '../shared/preact.js';
 import { number } from '../shared/words.js';
 import { api, hasRole } from '../staff/api.js';
 import { CheckField } from '../staff/fields.js';
@@ -42,7 +42,7 @@ function Preview({ file }) {
   const [numbers, setNumbers] = useState(/** @type {string[]} */ ([]));
   const [{ report, error }, setState] = useState(/** @type {{ report?: Report, error?: Error }} */ ({}));
   const request = { file, answers, keepMapping: true, collectiveNumbers: { numbers } };
-  useEffect(() => {
+  useLayoutEffect(() => {
     const end = new AbortController();
     setState({});
     api(IMPORTS, 'ImportCustomerList', { ...request, validateOnly: true }, { ...UPLOAD, signal: end.signal }).then(

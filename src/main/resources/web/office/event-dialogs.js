@@ -249,7 +249,8 @@ export function MoveDialog(props) {
   const once = useRequestId();
   const audience = useAudience(event);
   const staying = useLoaded(() => timesThatStay(event), [etag]);
-  const overlaps = useOverlaps(values.startTime === event.startTime ? [] : [{ ...event, ...values }]);
+  const isUnchanged = Date.parse(values.startTime ?? '') === Date.parse(event.startTime ?? '');
+  const overlaps = useOverlaps(isUnchanged ? [] : [{ ...event, ...values }]);
   const isLoading = overlaps.isLoading || [audience, staying].some(({ value, error }) => !value && !error);
   const sums = [
     [t.fixedDeadlines, audience.value?.fixedDeadlineCount],
@@ -263,7 +264,7 @@ export function MoveDialog(props) {
     });
   return html`
     <${Confirm} title=${t.move} text=${t.moveText} label=${t.move} labels=${labels} action=${() => orRefresh(props, move())} onClose=${onClose}
-      sums=${sums} disabled=${isLoading}>
+      sums=${sums} disabled=${isLoading || isUnchanged}>
       <${Problem} error=${staying.error} retry=${staying.reload} />
       <${TimeField} label=${t.newStart} zone=${zone} hint=${t.zone(zone)} required ...${field('startTime')} />
       ${overlaps.question}

@@ -2,7 +2,7 @@
 
 import { useAction } from '../shared/action.js';
 import { Note } from '../shared/parts.js';
-import { html, useEffect, useState } from '../shared/preact.js';
+import { html, useLayoutEffect, useState } from '../shared/preact.js';
 import { number } from '../shared/words.js';
 import { api } from '../staff/api.js';
 import { CheckField } from '../staff/fields.js';
@@ -77,7 +77,7 @@ function useDryRun(file, expected, series) {
   const [state, setState] = useState(
     /** @type {{ read?: ReadSoldTicketsResponseJson, results?: Result[], error?: Error, isBusy?: boolean }} */ ({}),
   );
-  useEffect(() => {
+  useLayoutEffect(() => {
     const end = new AbortController();
     /** @param {typeof state} change */
     const show = (change) => end.signal.aborted || setState((before) => ({ ...before, ...change }));

@@ -92,7 +92,7 @@ function usePreview(typed) {
  *
  * @param {string} finding
  */
-const withoutFlags = (finding) => finding.replace(/\. [^.]* --[a-z][^.]*\.$/, '.');
+const withoutFlags = (finding) => finding.replace(/[.;] (?:(?![.;] ).)*--[a-z].*$/, '.');
 
 export function NewVenuePage() {
   const details = useValues({ displayName: '', city: '', timeZone: houseZone() });
@@ -108,6 +108,7 @@ export function NewVenuePage() {
       ...(isOther && { ...NO_MARKS, ...NO_FILE_OPTIONS }),
     });
   });
+  const isCurrent = preview.venue?.plan && !preview.isBusy && !preview.error && !choose.isBusy;
   const create = async () => {
     const request = { ...(await planOf(form.values)), venue: details.values };
     const venue = await withFreeId([idOf(details.values.displayName, 'hall')], (venueId) =>
@@ -122,7 +123,7 @@ export function NewVenuePage() {
   return html`
     <${PageHeader} title=${e.newVenue} text=${v.newText} back=${{ href: '/office/venues', text: e.venues }} />
     <div class="new-venue">
-      <${Form} action=${create} label=${v.create} labels=${labels} disabled=${!preview.venue?.plan}>
+      <${Form} action=${create} label=${v.create} labels=${labels} disabled=${!isCurrent}>
         <${Card}>
           <${TextField} label=${labels.displayName} required maxlength="200" ...${details.field('displayName')} />
           <div class="field-row">
@@ -146,26 +147,26 @@ export function NewVenuePage() {
         <${Card} title=${v.standing}><${StandingFields} form=${form} /><//>
         <${Card} title=${v.access} text=${v.accessHint}><${MarkFields} form=${form} /><//>
       <//>
-      <${Preview} ...${preview} isFile=${source === 'file'} onChoose=${mark} />
+      <${Preview} ...${preview} isFile=${source === 'file'} onChoose=${mark} retry=${() => form.change({})} />
     </div>`;
 }
 
-/** @param {ReturnType<typeof usePreview> & { isFile: boolean, onChoose: (seat: number) => void }} props */
-function Preview({ venue, error, isBusy, isFile, onChoose }) {
+/** @param {ReturnType<typeof usePreview> & { isFile: boolean, onChoose: (seat: number) => void, retry: () => void }} props */
+function Preview({ venue, error, isBusy, isFile, onChoose, retry }) {
   /** @type {(title: string, lines?: string[]) => unknown} */
   const list = (title, lines = []) =>
     lines.length > 0 &&
     html`<div class="findings"><h3>${title}</h3><ul lang="en">${lines.map((line) => html`<li>${line}</li>`)}</ul></div>`;
-  const faults = (error?.fields ?? []).map(({ field = '', description }) =>
-    [field.replace(/^seating_plan\.?/, ''), description].filter(Boolean).join(': '),
+  const faults = (error?.fields ?? []).map(({ field = '', description = '' }) =>
+    [field.replace(/^seating_plan\.?/, ''), withoutFlags(description)].filter(Boolean).join(': '),
   );
   return html`
     <section class="stack preview" aria-label=${v.preview} aria-busy=${isBusy}>
       <h2>${v.preview}${venue?.plan && !error && html` <span class="hint" role="status">${v.placeCount(number(venue.seatCount ?? 0))}</span>`}</h2>
-      ${faults.length > 0 ? html`<${Note} title=${v.faulty}><ul lang="en">${faults.map((fault) => html`<li>${fault}</li>`)}</ul><//>` : error?.code && html`<${Problem} error=${error} />`}
+      ${faults.length > 0 ? html`<${Note} title=${v.faulty}><ul lang="en">${faults.map((fault) => html`<li>${fault}</li>`)}</ul><//>` : error?.code && html`<${Problem} error=${error} retry=${retry} />`}
       ${error && !error.code && html`<p class="fault">${error.message}</p>`}
       ${venue?.plan ? html`<${VenuePlan} plan=${venue.plan} onChoose=${onChoose} />` : !error && html`<${Empty} text=${venue?.questions ? v.answerFirst : v.noPreview} />`}
-      ${list(v.repairs, venue?.repairs)}
+      ${list(v.repairs, venue?.repairs?.map(withoutFlags))}
       ${isFile && list(v.findings, venue?.findings?.map(withoutFlags))}
     </section>`;
 }

@@ -141,7 +141,9 @@ function InvoiceForm({ invoice, choice, isShared, onDone, onClose }) {
   };
   const close = () => (base === invoice ? onClose() : onDone(s.saved));
   const required = Boolean(values.buyerDisplayName || values.buyerPostalAddress);
-  const limits = changed.includes('payByTime') && { min: inDays(-MAX_DAYS), max: inDays(MAX_DAYS) };
+  const issueDay = receipt?.createTime ? toLocal(receipt.createTime, houseZone()).split('T')[0] : '';
+  const [, min] = [issueDay, inDays(-MAX_DAYS)].sort();
+  const limits = changed.includes('payByTime') && { min, max: inDays(MAX_DAYS) };
   const buyerFields = html`
     <${TextField} label=${labels.buyerDisplayName} maxlength="200" required=${required} ...${field('buyerDisplayName')} />
     <${TextField} label=${labels.buyerPostalAddress} rows=${3} maxlength="300" required=${required} ...${field('buyerPostalAddress')} />`;

@@ -48,7 +48,7 @@ export function VoucherImport({ onDone, onClose }) {
   );
   return html`
     <${Confirm} isWide title=${v.import} label=${v.import} text=${v.importText} onClose=${onClose} labels=${v}
-      action=${() => send(false).then(() => onDone(v.imported))} disabled=${!report?.newCount || Boolean(report.faultyCount)}>
+      action=${() => send(false).then(() => onDone(v.imported))} disabled=${!report?.newCount || choose.isBusy || Boolean(report.faultyCount)}>
       <div class="cluster"><${FileButton} label=${v.choose} onFile=${choose.run} /><bdi>${name}</bdi></div>
       ${currency.field}
       ${name && html`<${ExpectedFields} things="vouchers" value=${expected} onChange=${setExpected} />`}
