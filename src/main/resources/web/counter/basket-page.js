@@ -16,14 +16,25 @@ import { inArea } from '../staff/area.js';
 import { Dialog } from '../staff/dialog.js';
 import { AmountField, TextField } from '../staff/fields.js';
 import { useFirstControl } from '../staff/first-control.js';
-import { useScans } from '../staff/keyboard.js';
+import { useEscape, useScans } from '../staff/keyboard.js';
 import { Card, Empty, Facts } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
 import { houseZone, when } from '../staff/words.js';
 import { CounterFrame } from './frame.js';
+import { useIsShown } from './parts.js';
 import { SellAgain } from './sell-again.js';
 import { Settle } from './settle-dialog.js';
-import { basket, COUNTER, COUNTER_ORDERS, eventsOf, toRequest } from './till.js';
+import {
+  basket,
+  COUNTER,
+  COUNTER_ORDERS,
+  caller,
+  clearSale,
+  eventsOf,
+  release,
+  toRequest,
+  useSaleKey,
+} from './till.js';
 import { t } from './words.js';
 
 /** @import { ShiftJson } from '@api/counter/v1/counter_service_pb.js' */
@@ -43,9 +54,11 @@ const WAYS = /** @type {const} */ ([
 export function AddToBasket({ sale, choice, next, onClose }) {
   const requestId = useMemo(newRequestId, []);
   const [isTwice] = useState(eventsOf(basket.value ?? []).some(({ name }) => name === sale.name));
+  const isShown = useIsShown();
   const { error, reload } = useLoaded(async () => {
     if (isTwice) return;
     const hold = await api(COUNTER, 'HoldSeats', { parent: sale.name, choice, requestId });
+    if (!isShown.current) return release([hold.name]);
     basket.set([...(basket.value ?? []), { hold, event: sale.event }]);
     if (!next.includes('#')) notify(o.added);
     navigate(next);
@@ -58,12 +71,16 @@ export function AddToBasket({ sale, choice, next, onClose }) {
     <//>`;
 }
 
-export const BasketPage = () =>
-  html`<${CounterFrame} title=${o.order}>${(/** @type {ShiftJson} */ shift) => html`<${Basket} shift=${shift} />`}<//>`;
+export function BasketPage() {
+  const key = useSaleKey();
+  useEscape(clearSale);
+  return html`<${CounterFrame} title=${o.order}>${(/** @type {ShiftJson} */ shift) => html`<${Basket} key=${key} shift=${shift} />`}<//>`;
+}
 
 /** @param {{ shift: ShiftJson }} props */
 function Basket({ shift }) {
   const items = useStore(basket) ?? [];
+  const hasCustomer = Boolean(useStore(caller));
   // The seats that were added last bring their way to pay along, but only once.
   const [way, setWay] = useState(
     /** @type {string} */ (WAYS.find(([name]) => items.length > 0 && location.hash === `#${name}`)?.[0] ?? ''),
@@ -74,11 +91,10 @@ function Basket({ shift }) {
   /** @param {Item} item */
   const add = (item) =>
     keep([...(basket.value ?? []).filter(({ voucher }) => !voucher || voucher.name !== item.voucher?.name), item]);
-  /** @param {Item[]} gone */
+  /** @param {Item} gone */
   const remove = (gone) => {
-    // A hold also ends by itself.
-    for (const name of toRequest(gone).holds ?? []) api(COUNTER, 'ReleaseSeats', { name }).catch(() => {});
-    keep(items.filter((item) => !gone.includes(item)));
+    release(toRequest([gone]).holds ?? []);
+    keep(items.filter((item) => item !== gone));
   };
   const [code, setCode] = useState('');
   const ways = useRef(/** @type {HTMLElement | null} */ (null));
@@ -88,17 +104,26 @@ function Basket({ shift }) {
   }, [basket.value]);
   const buys = items.some(({ voucher, lost }) => !voucher && !lost);
   const lost = items.find((item) => item.lost)?.lost;
-  const { value: quote, error } = useLoaded(
+  const {
+    value: quote,
+    error,
+    reload,
+  } = useLoaded(
     async () => (buys ? api(COUNTER_ORDERS, 'QuoteCounterOrder', { items: toRequest(items) }) : undefined),
     [basket.value],
   );
+  // A voucher may have been spent, or a hold may have ended, while the dialog was open.
+  const onClose = () => {
+    setWay('');
+    reload();
+  };
   return html`
     <div class="columns booking basket" data-takes-scans aria-busy=${buys && !quote && !error}>
       <${Card} title=${o.order} actions=${html`
-        ${items.length > 0 && html`<button class="link" onClick=${() => remove(items)}>${t.clear}</button>`}
+        ${(hasCustomer || items.length > 0) && html`<button class="link" onClick=${clearSale}>${t.clear}</button>`}
         <a class="button quiet" href="/counter">${o.addEvent}</a>
         <a class="button quiet" href="/counter/series">${o.addSeries}</a>`}>
-        ${items.length > 0 ? html`<ul class="order-items">${items.map((item) => html`<${Line} ...${item} quote=${quote} onRemove=${() => remove([item])} />`)}</ul>` : html`<${Empty} text=${o.empty} />`}
+        ${items.length > 0 ? html`<ul class="order-items">${items.map((item) => html`<${Line} ...${item} quote=${quote} onRemove=${() => remove(item)} />`)}</ul>` : html`<${Empty} text=${o.empty} />`}
         <div class="field-row">
           ${['gift', 'donation'].map((kind) => html`<${AmountForm} kind=${kind} currency=${shift.openingFloat?.currencyCode} onAdd=${add} />`)}
         </div>
@@ -117,8 +142,8 @@ function Basket({ shift }) {
           )}
         </div>
       <//>
-      ${way && way !== 'lost' && html`<${Settle} way=${way} onClose=${() => setWay('')} />`}
-      ${way && lost && quote && html`<${SellAgain} ...${{ lost, items, quote }} onClose=${() => setWay('')} />`}
+      ${way && way !== 'lost' && html`<${Settle} way=${way} onClose=${onClose} />`}
+      ${way && lost && quote && html`<${SellAgain} ...${{ lost, items, quote }} onClose=${onClose} />`}
     </div>`;
 }
 

@@ -2,7 +2,7 @@
 import { exactMoney } from '../office/amounts.js';
 import { t as mapWords } from '../shared/map-words.js';
 import { Note, Waiting } from '../shared/parts.js';
-import { html, useEffect, useState } from '../shared/preact.js';
+import { html, useEffect, useLayoutEffect, useState } from '../shared/preact.js';
 import { seatRanges } from '../shared/seat-ranges.js';
 import { useLoaded } from '../shared/store.js';
 import { sum, w } from '../shared/words.js';
@@ -19,6 +19,43 @@ import { t } from './words.js';
 /** @import { Area, Choice } from './seat-choice.js' */
 
 /** @typedef {{ sale: Sale, choice: Choice }} Props */
+
+/** Gives the keyboard to the first number, which the next digit then replaces. */
+export function focusCount() {
+  const counts = /** @type {HTMLInputElement[]} */ ([...document.querySelectorAll('.quoted input')]);
+  const count = counts.find(({ value }) => value) ?? counts[0];
+  count?.focus();
+  count?.select();
+}
+
+/**
+ * Returns the properties of a change's panel. The keyboard begins on its numbers, where Enter calls `goOn` as soon as
+ * the sums are current.
+ *
+ * @param {Choice} choice
+ * @param {'loading' | 'current' | 'refused'} sums
+ * @param {() => void} goOn
+ */
+export function useCountKeys({ awaitsProposal, canSell }, sums, goOn) {
+  const [isAsked, setAsked] = useState(false);
+  useLayoutEffect(() => {
+    // Each tick in the list of old tickets makes a new panel.
+    if (!awaitsProposal && !document.activeElement?.closest('.check-list')) focusCount();
+  }, [awaitsProposal]);
+  useLayoutEffect(() => {
+    if (!isAsked || (sums === 'loading' && canSell)) return;
+    setAsked(false);
+    if (sums === 'current') goOn();
+  }, [isAsked, sums, canSell]);
+  /** @param {KeyboardEvent & { target: HTMLElement }} press */
+  const onKeyDown = (press) => {
+    if (press.key !== 'Enter' || !press.target.matches('.quoted input')) return;
+    // Otherwise the same press would also reach the control that gets the keyboard.
+    press.preventDefault();
+    setAsked(true);
+  };
+  return { 'aria-busy': isAsked, onKeyDown };
+}
 
 /** @param {Props} props */
 export function ChoiceFields({ sale, choice }) {
@@ -45,6 +82,7 @@ export function ChoiceFields({ sale, choice }) {
     ${areas.length > 0 && html`<${BlockField} sale=${sale} choice=${choice} />`}
     <${NotKept} terms=${choice.quote?.notKept} />
     ${choice.isBest && choice.near.length === 0 && choice.quote && !choice.quote.adjacent && html`<p class="hint">${t.apart}</p>`}
+    ${choice.isShort && html`<${Note} title=${t.noneBeside} />`}
     ${choice.places > MAX_PLACES && html`<${Note} title=${t.tooMany(MAX_PLACES)} />`}`;
 }
 
@@ -52,16 +90,15 @@ export function ChoiceFields({ sale, choice }) {
 function CodeField({ choice }) {
   const discounts = (choice.quote?.ticketPrices ?? []).flatMap(({ discount }) => discount ?? []);
   /** Enter goes back to the counts, where the next one sells. @param {KeyboardEvent} press */
-  const onKeyDown = ({ key }) =>
-    key === 'Enter' && /** @type {HTMLElement | null} */ (document.querySelector('.quoted input'))?.focus();
+  const onKeyDown = ({ key }) => key === 'Enter' && focusCount();
   return html`
     <${TextField} label=${t.code} name="promoCode" aria-keyshortcuts="D" maxlength="40" hint=${discounts.length > 0 && t.discount(exactMoney(sum(discounts)))}
       value=${choice.typedCode} onChange=${choice.typeCode} onBlur=${choice.applyCode} onKeyDown=${onKeyDown} />`;
 }
 
-/** @param {Props & { kind: TicketKindJson }} props with places of the clerk's choice, the full price is what is left */
+/** @param {Props & { kind: TicketKindJson }} props */
 function KindLine({ sale, choice, kind: { kindId = '', displayName, needsProof } }) {
-  const { quote, kindIds, isBest, wish } = choice;
+  const { quote, kindIds, counts } = choice;
   /** @type {(item: unknown, position: number) => boolean} */
   const isOwn = (_, position) => kindIds[position] === kindId;
   const prices = (quote?.ticketPrices ?? []).filter(isOwn).map(({ price }) => price ?? {});
@@ -70,7 +107,7 @@ function KindLine({ sale, choice, kind: { kindId = '', displayName, needsProof }
   return html`
     <li>
       <${NumberField} label=${needsProof ? `${displayName} (${t.proof})` : displayName} name=${isFull ? 'count' : `count-${kindId}`} placeholder="0"
-        aria-keyshortcuts=${isFull && sale.plan.numbered > 0 ? 'N' : undefined} readonly=${isFull && !choice.canCountFull} value=${isBest ? wish.counts[kindId] : kindIds.filter(isOwn).length || undefined}
+        aria-keyshortcuts=${isFull && sale.plan.numbered > 0 ? 'N' : undefined} value=${counts[kindId]}
         onChange=${(/** @type {number} */ count) => choice.setCount(kindId, count)} />
       <span>${prices.length > 0 && exactMoney(sum(prices))}</span>
       ${seats && html`<small>${seats}</small>`}
@@ -81,7 +118,7 @@ function KindLine({ sale, choice, kind: { kindId = '', displayName, needsProof }
 function BlockField({ sale, choice }) {
   const { blocks } =
     useLoaded(() => api('booking.BookingService', 'ListBlocks', { parent: sale.name }), []).value ?? {};
-  if (!blocks || !Object.values(choice.wish.standing).some(Boolean)) return null;
+  if (!blocks || Object.keys(choice.standing).length === 0) return null;
   return html`<${SelectField} label=${t.fromBlock} name="block" value=${choice.wish.block} onChange=${choice.setBlock}
     options=${[['', t.noBlock], ...blocks.map(({ label }) => [label, label])]} />`;
 }
@@ -92,7 +129,7 @@ function AreaLine({ sale, choice, area }) {
   useEffect(() => sale.subscribe(() => setLeft(sale.freeCount(area.seats))), [sale]);
   return html`
     <li>
-      <${NumberField} label="${area.displayName}, ${t.standing}" name="count-in-${area.areaId}" placeholder="0" value=${choice.wish.standing[area.areaId] || undefined}
+      <${NumberField} label="${area.displayName}, ${t.standing}" name="count-in-${area.areaId}" placeholder="0" value=${choice.standing[area.areaId]}
         aria-keyshortcuts=${sale.plan.numbered === 0 && area === sale.plan.areas[0] ? 'N' : undefined} onChange=${(/** @type {number} */ count) => choice.setStanding(area, count)} />
       <span class="hint">${mapWords.placesLeft(left)}</span>
     </li>`;

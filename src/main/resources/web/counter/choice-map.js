@@ -63,7 +63,7 @@ function useReservedAndBlocked(sale) {
 /** @param {{ sale: Sale, choice: Choice }} props */
 export function ChoiceMap({ sale, choice }) {
   const [party] = useState(() => new Map(choice.near.map((seat) => [seat, 'booked'])));
-  const { seats, wish } = choice;
+  const { seats, wish, standing } = choice;
   const special = useReservedAndBlocked(sale);
   const [offersBlocked, setOffersBlocked] = useState(false);
   useEffect(
@@ -105,9 +105,9 @@ export function ChoiceMap({ sale, choice }) {
         ${Object.entries(SIGNS).map(([state, path]) => html`<li><svg viewBox="0 0 24 24" aria-hidden="true"><path d=${path} /></svg><span>${Reflect.get(t.seatStates, state)}</span></li>`)}
       <//>
       <div class="blocked-seats"><${CheckField} label=${t.blocked} name="blocked" value=${offersBlocked} onChange=${setOffersBlocked} /></div>
-      <${HallView} sale=${sale} chosen=${seats} standing=${wish.standing} own=${party} focus=${focus} format=${exactMoney} forStaff=${forStaff}
+      <${HallView} sale=${sale} chosen=${seats} standing=${standing} own=${party} focus=${focus} format=${exactMoney} forStaff=${forStaff}
         onToggle=${(/** @type {number} */ seat) => (sale.isFree(seat) || [...seats, ...choice.own].includes(seat) ? choice.toggle(seat) : setAsked(seat))}
-        onAddPlace=${(/** @type {Area} */ area) => choice.setStanding(area, (wish.standing[area.areaId] ?? 0) + 1)} />
+        onAddPlace=${(/** @type {Area} */ area) => choice.setStanding(area, (standing[area.areaId] ?? 0) + 1)} />
       <div class="seat-answer" role="status">
         ${asked < 0 || sale.isFree(asked) ? html`<span class="hint">${t.mapHint}</span>` : html`<${TakenSeat} sale=${sale} seat=${asked} state=${forStaff.describe(asked)} />`}
       </div>

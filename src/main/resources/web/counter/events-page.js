@@ -11,12 +11,13 @@ import { number } from '../shared/words.js';
 import { EventBadge } from '../staff/event-frame.js';
 import { TextField } from '../staff/fields.js';
 import { useFirstControl } from '../staff/first-control.js';
+import { useEscape } from '../staff/keyboard.js';
 import { TimingBadge } from '../staff/performance.js';
 import { Table } from '../staff/table.js';
 import { nextFirst, timingOf } from '../staff/timing.js';
 import { when } from '../staff/words.js';
 import { CounterFrame } from './frame.js';
-import { caller, counterPath } from './till.js';
+import { caller, clearSale, counterPath, useSaleKey } from './till.js';
 import { t } from './words.js';
 
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
@@ -35,10 +36,15 @@ export function useOffered() {
   return { rows: useMemo(() => rows && nextFirst(rows.filter(isSold), serverNow()), [rows]), isPartial, error, reload };
 }
 
-export const CounterEventsPage = () => html`<${CounterFrame} title=${t.sell}>${() => html`<${Events} />`}<//>`;
+export const CounterEventsPage = () => html`<${CounterFrame} title=${t.sell}>${() => html`<${LiveEvents} />`}<//>`;
 
-function Events() {
-  const events = useOffered();
+function LiveEvents() {
+  useEscape(clearSale);
+  return html`<${Events} key=${useSaleKey()} events=${useOffered()} />`;
+}
+
+/** @param {{ events: ReturnType<typeof useOffered> }} props */
+function Events({ events }) {
   const [text, setText] = useState('');
   const customer = useStore(caller);
   const { ref } = useFirstControl();

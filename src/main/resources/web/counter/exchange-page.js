@@ -4,6 +4,7 @@ import { exactMoney } from '../office/amounts.js';
 import { BalanceBar } from '../office/balance-parts.js';
 import { BuyersReasonField } from '../office/booking-dialogs.js';
 import { loadHall } from '../office/hall-places.js';
+import { newsOfNight } from '../office/news.js';
 import { lineOf, nightOf } from '../office/night.js';
 import { PurchaseMembers } from '../office/purchase-members.js';
 import { t as subscriptionWords } from '../office/subscription-words.js';
@@ -11,7 +12,8 @@ import { offers } from '../shared/booking-status.js';
 import { bookingName, lastPart, newRequestId } from '../shared/ids.js';
 import { ownWords } from '../shared/own-words.js';
 import { Note, Title } from '../shared/parts.js';
-import { html, useLayoutEffect, useMemo, useState } from '../shared/preact.js';
+import { html, useLayoutEffect, useMemo, useRef, useState } from '../shared/preact.js';
+import { navigate } from '../shared/router.js';
 import { seatRanges } from '../shared/seat-ranges.js';
 import { useLoaded } from '../shared/store.js';
 import { dateAndTime, isFree, nanos } from '../shared/words.js';
@@ -21,11 +23,12 @@ import { Confirm } from '../staff/dialog.js';
 import { CheckField } from '../staff/fields.js';
 import { Card, Facts, Loaded } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
+import { useOvertaken } from '../staff/overtaken.js';
 import { Performance } from '../staff/performance.js';
-import { ChoiceFields, ChoiceTotal } from './choice-fields.js';
+import { ChoiceFields, ChoiceTotal, focusCount, useCountKeys } from './choice-fields.js';
 import { ChoiceMap } from './choice-map.js';
 import { useOffered } from './events-page.js';
-import { UnlessUnanswered } from './frame.js';
+import { UnlessUnanswered, useChangeKey } from './frame.js';
 import { refundRows, useSurcharge, useWayFocus } from './money-form.js';
 import { loadNight, NightList, nightWords } from './night-list.js';
 import { nameOfSeat } from './parts.js';
@@ -33,7 +36,7 @@ import { oneMore } from './party.js';
 import { payoutOutcome, usePayout } from './payout-form.js';
 import { PrintButton } from './print.js';
 import { useCounterSale, useSeatChoice } from './seat-choice.js';
-import { COUNTER, counterPath, EXCHANGE, hasUnanswered, send } from './till.js';
+import { COUNTER, counterPath, EXCHANGE, hasUnanswered, release, send } from './till.js';
 import { t } from './words.js';
 
 /** @import { BookingJson, TicketJson } from '@api/booking/v1/booking_service_pb.js' */
@@ -47,7 +50,7 @@ import { t } from './words.js';
 
 /**
  * @typedef {{ name?: string, seats: string[], newEvent: string, keepTerms?: boolean, freeChange?: boolean, makeUp?: boolean, payLater?: boolean, wholeNight?: boolean, add?: boolean }} Order
- * @typedef {{ sold: BookingJson, sums: ExchangeSumsJson, waives: boolean, change?: Money, paid?: string }} Result
+ * @typedef {{ sold: BookingJson, sums: ExchangeSumsJson, waives: boolean, add?: boolean, change?: Money, paid?: string }} Result
  */
 
 const x = ownWords({
@@ -156,10 +159,12 @@ export function ExchangePage({ id, booking }) {
       event,
     };
   }, [id, booking]);
+  const [result, setResult] = useState(/** @type {Result | undefined} */ (undefined));
+  const key = useChangeKey();
   return html`
     <div class="unseen"><${Title}>${t.bookings}<//></div>
     <${UnlessUnanswered}>
-      <${Loaded} state=${loaded}>${(/** @type {object} */ found) => html`<${Exchange} key=${booking} ...${found} parent="events/${id}" />`}<//>
+      ${result ? html`<${Exchanged} ...${result} />` : html`<${Loaded} state=${loaded}>${(/** @type {object} */ found) => html`<${Exchange} key=${key} ...${found} parent="events/${id}" onDone=${setResult} />`}<//>`}
     <//>`;
 }
 
@@ -173,8 +178,8 @@ async function ticketsToMakeUp({ name, lines = [] }, event) {
 /** @param {TicketJson[]} tickets */
 const rangesOf = (tickets) => seatRanges(tickets.map(({ seat = {} }) => seat)).join('; ');
 
-/** @param {{ old: Night, event?: EventJson, parent: string }} props */
-function Exchange({ old, event, parent }) {
+/** @param {{ old: Night, event?: EventJson, parent: string, onDone: (result: Result) => void }} props */
+function Exchange({ old, event, parent, onDone }) {
   const seatOf = (/** @type {TicketJson} */ ticket) => `${parent}/seats/${lastPart(ticket.name)}`;
   const kindOf = (/** @type {TicketJson} */ ticket) => lineOf(old, seatOf(ticket))?.sold?.kindDisplayName;
   const tickets = (old.tickets ?? []).filter((ticket) => !ticket.redeemTime && !ticket.transferred);
@@ -183,8 +188,8 @@ function Exchange({ old, event, parent }) {
   const [chosenEvent, setNewEvent] = useState('');
   const newEvent = add ? parent : chosenEvent;
   const [keepTerms, setKeepTerms] = useState(true);
-  const [result, setResult] = useState(/** @type {Result | undefined} */ (undefined));
-  if (result) return html`<${Exchanged} ...${result} add=${add} />`;
+  // The booking's own page shows what has become of it.
+  useOvertaken(newEvent || old, newsOfNight(old), () => navigate(counterPath(old), { replace: true }));
   const offered = useOffered();
   const makeUp = offers(old, 'ACTION_MAKE_UP');
   const rows = offered.rows?.filter(({ run }) => !makeUp || run === event?.run);
@@ -211,7 +216,7 @@ function Exchange({ old, event, parent }) {
     <div class="selling exchanging" data-step=${newEvent ? 'seats' : 'night'}>
       ${oldTickets}
       ${!newEvent && tickets.length > 0 && html`<${NightList} offered=${{ ...offered, rows }} own=${event} onChoose=${setNewEvent} />`}
-      ${newEvent && html`<${NewEvent} key=${add || newEvent} ...${{ order, old, beside }} code=${(add && keepTerms && promoCode) || ''} isExchangeOnly=${old.returnTerms?.rule === 'RULE_EXCHANGE_ONLY'} isOpen=${Boolean(old.balance?.toSettle)} onDone=${setResult} onBack=${() => setNewEvent('')} />`}
+      ${newEvent && html`<${NewEvent} key=${add || newEvent} ...${{ order, old, beside }} code=${(add && keepTerms && promoCode) || ''} isExchangeOnly=${old.returnTerms?.rule === 'RULE_EXCHANGE_ONLY'} isOpen=${Boolean(old.balance?.toSettle)} onDone=${onDone} onBack=${() => setNewEvent('')} />`}
     </div>`;
 }
 
@@ -247,8 +252,21 @@ function NewSeats({ sale, ...props }) {
   );
   const sums = preview.value?.key === key ? preview.value.sums : undefined;
   const [confirming, setConfirming] = useState(/** @type {object | undefined} */ (undefined));
+  const confirm = () =>
+    setConfirming({
+      sums,
+      payable: preview.value?.payable,
+      choice: choice.request,
+      seats: seatRanges(sale.seatsOf(choice.quote?.seats ?? [])),
+    });
+  const isRefused = preview.error || (choice.quote && !request);
+  const keys = useCountKeys(choice, sums ? 'current' : isRefused ? 'refused' : 'loading', confirm);
+  useLayoutEffect(() => {
+    // After the dialog has given the keyboard back to its opener.
+    return confirming && (() => queueMicrotask(focusCount));
+  }, [confirming]);
   return html`
-    <div class="till-panel">
+    <div class="till-panel" ...${keys}>
       <div class="stack">
         ${!add && html`<div><${Performance} event=${sale.event} /><div class="other-choices"><button class="link" onClick=${props.onBack}>${nightWords.other}</button></div></div>`}
         <${ChoiceFields} sale=${sale} choice=${choice} />
@@ -258,7 +276,7 @@ function NewSeats({ sale, ...props }) {
         ${(add || !sums) && html`<${ChoiceTotal} choice=${choice} />`}
         <${Problem} error=${preview.error} retry=${preview.reload} texts=${problems()} />
         <div role="status">${sums && !add && html`<${Facts} kind="sums" rows=${outcomeOf(sums, Boolean(sums.freeChange))} />`}</div>
-        <button class="primary" name="exchange" disabled=${!sums} onClick=${() => setConfirming({ sums, payable: preview.value?.payable, choice: choice.request, seats: seatRanges(sale.seatsOf(choice.quote?.seats ?? [])) })}>${add ? `${x.add}…` : x.begin}</button>
+        <button class="primary" name="exchange" disabled=${!sums} onClick=${confirm}>${add ? `${x.add}…` : x.begin}</button>
       </div>
     </div>
     ${sale.plan.numbered > 0 && html`<div class="stack new-seats"><${ChoiceMap} sale=${sale} choice=${choice} /></div>`}
@@ -315,7 +333,7 @@ function ExchangeDialog({ order, old, event, isExchangeOnly, isOpen, sums, payab
   });
   const payingOut = usePayout(
     sums.freeChange ? undefined : payable,
-    old.counter?.payments?.map(({ method }) => method) ?? [],
+    old.bookings.map((each) => each.order ?? each.name),
     sums.refund,
   );
   const box = useWayFocus(paying.entry);
@@ -330,25 +348,30 @@ function ExchangeDialog({ order, old, event, isExchangeOnly, isOpen, sums, payab
       expectedDifference: sums.difference,
       payout: payingOut.payout,
     });
+    isSold.current = true;
     onDone({
       sold,
       sums,
       waives,
+      add: order.add,
       change: paying.change,
       paid: payingOut.payout && payoutOutcome(sold.paidOut),
     });
   };
-  const close = () => {
-    // A hold that is not released ends by itself.
-    if (!hasUnanswered()) holding.then(({ name }) => api(COUNTER, 'ReleaseSeats', { name })).catch(() => {});
-    onClose();
-  };
+  const isSold = useRef(false);
+  useLayoutEffect(
+    () => () => {
+      if (!isSold.current && !hasUnanswered()) holding.then(({ name }) => release([name])).catch(() => {});
+    },
+    [],
+  );
   const [verb, text] = order.add ? [x.add] : [x.confirm, x.held];
   return html`
-    <${Confirm} title=${verb} label=${payingOut.label(verb)} text=${text} sums=${rowsOf(sums, waives, order.add)} action=${exchange} onClose=${close}
+    <${Confirm} title=${verb} label=${payingOut.label(verb)} text=${text} sums=${rowsOf(sums, waives, order.add)} action=${exchange} onClose=${onClose}
       head=${html`<${Performance} event=${event} isSale /><p>${seats.join('; ')}</p>`} texts=${problems()} disabled=${!held.value || paying.isWrong || payingOut.isWrong}>
       ${isExchangeOnly && html`<${RefundWarning} sums=${sums} />`}
       <${Problem} error=${held.error} texts=${problems()} />
+      <span hidden aria-busy=${!paying.entry.isReady || !payingOut.isReady || !(held.value ?? held.error)}></span>
       <div class="stack way-fields" ref=${box}>
         ${paying.fields}
         ${payingOut.choice}
@@ -363,7 +386,7 @@ function ExchangeDialog({ order, old, event, isExchangeOnly, isOpen, sums, payab
 /** Returns the names of all bookings that an exchange has made. @param {BookingJson} sold */
 const madeBy = (sold) => [sold, ...(sold.night ?? [])].map(({ name }) => name);
 
-/** @param {Result & { add: boolean }} props */
+/** @param {Result} props */
 const Exchanged = ({ sold, sums, waives, change, paid, add }) => html`
   <div class="stack counter-booking exchanged" role="status">
     <${Card} title=${(add ? x.added : x.done)(sold.number)} text=${add ? x.addedText : x.doneText}>

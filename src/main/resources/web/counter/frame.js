@@ -8,11 +8,12 @@ import { navigate } from '../shared/router.js';
 import { useStore } from '../shared/store.js';
 import { w } from '../shared/words.js';
 import { inArea } from '../staff/area.js';
+import { useEscape } from '../staff/keyboard.js';
 import { Loaded } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
 import { isSending } from '../staff/unsaved.js';
 import { CloseShift, OpenShift } from './shift.js';
-import { hasUnanswered, isUnansweredPayment, repeatUnanswered, useShifts } from './till.js';
+import { finishSale, hasUnanswered, isUnansweredPayment, repeatUnanswered, useShifts } from './till.js';
 import { t } from './words.js';
 
 /** @import { ShiftJson } from '@api/counter/v1/counter_service_pb.js' */
@@ -50,6 +51,19 @@ export function UnlessUnanswered({ children }) {
   return html`
     ${refusal && html`<p><b>${words.notRecorded}</b></p><${Problem} error=${refusal} texts=${{ ...o.problems, ...t.problems }} />`}
     ${isRepeating ? html`<${Unanswered} words=${words} onRefused=${refused} onRecorded=${() => setRepeating(false)} />` : children}`;
+}
+
+/**
+ * Returns the key of a page that changes tickets or a reservation. Esc gives it a new one, so that the page begins again.
+ * An order that waits is no part of that change, and stays.
+ */
+export function useChangeKey() {
+  const [key, setKey] = useState(0);
+  useEscape(() => {
+    finishSale();
+    setKey(key + 1);
+  });
+  return key;
 }
 
 /** @param {{ words: typeof t.withoutMoney, onRecorded: () => void, onRefused: (error: Error) => void }} props */

@@ -32,6 +32,14 @@ export const waysOfRoles = () =>
     ...(hasRole('FINANCE') ? ['transfer'] : []),
   ]);
 
+/** Returns the way by which a till took the most of these payments, if it took any. @param {{ method?: string, amount?: Money }[]} payments */
+export function mostTakenBy(payments) {
+  const [cash, terminal] = ['cash', 'terminal'].map((way) =>
+    payments.reduce((all, { method, amount }) => all + (method === way ? nanos(amount) : 0), 0),
+  );
+  return cash + terminal > 0 && (cash > terminal ? 'cash' : 'terminal');
+}
+
 /**
  * Keeps what staff have chosen and typed. `typed` is unset while the amount is the preset one.
  *

@@ -1,6 +1,6 @@
 /** Parts that several pages of the counter use. */
 import { exactMoney } from '../office/amounts.js';
-import { html } from '../shared/preact.js';
+import { html, useLayoutEffect, useRef } from '../shared/preact.js';
 import { describeSeats, difference, nanos } from '../shared/words.js';
 import { AmountField, Switch, TextField, useValues } from '../staff/fields.js';
 import { Folded } from '../staff/folded.js';
@@ -13,6 +13,18 @@ import { t } from './words.js';
 
 /** @param {{ section?: string, row?: string, number?: string, standingArea?: string }} seat */
 export const nameOfSeat = (seat) => (seat.standingArea ? `${seat.section}, ${t.standing}` : describeSeats([seat])[0]);
+
+/** Tells an answer that comes late whether its dialog is still there. */
+export function useIsShown() {
+  const isShown = useRef(true);
+  useLayoutEffect(
+    () => () => {
+      isShown.current = false;
+    },
+    [],
+  );
+  return isShown;
+}
 
 /** @typedef {{ method: string, slip: string, given?: Money, cashPart?: Money }} Paying */
 

@@ -3,10 +3,12 @@
 import { exactMoney } from '../office/amounts.js';
 import { ownWords } from '../shared/own-words.js';
 import { html } from '../shared/preact.js';
+import { useLoaded } from '../shared/store.js';
 import { nanos } from '../shared/words.js';
+import { api } from '../staff/api.js';
 import { Switch } from '../staff/fields.js';
 import { Folded } from '../staff/folded.js';
-import { useEntry, useMoney, waysOfRoles } from './money-form.js';
+import { mostTakenBy, useEntry, useMoney, waysOfRoles } from './money-form.js';
 import { t } from './words.js';
 
 /** @import { PayoutJson } from '@api/booking/v1/booking_service_pb.js' */
@@ -35,12 +37,19 @@ const p = ownWords({
  * Returns the choice of a way, its fields, and the `payout` of the request. Put `opening` beside the dialog.
  *
  * @param {Money | undefined} payable as the preview has it
- * @param {(string | undefined)[]} paidBy the methods of the payments; an open till begins with the one that it took
+ * @param {(string | undefined)[]} payers the bookings or orders that were paid. An open till begins with the way that took the most.
  * @param {Money} [shown] a sum that the dialog has said already
  */
-export function usePayout(payable, paidBy, shown) {
+export function usePayout(payable, payers, shown) {
+  const names = payable ? [...new Set(payers.filter(Boolean))] : [];
+  const paid = useLoaded(
+    () => Promise.all(names.map((name) => api('report.ReportService', 'GetBookingHistory', { name }))),
+    [names.join()],
+  );
+  const payments = (paid.value ?? []).flatMap(({ booking }) => booking?.counter?.payments ?? []);
   const entry = useEntry([...waysOfRoles(), 'later'], 'later');
-  const atTill = entry.ways.find((way) => (way === 'cash' || way === 'terminal') && paidBy.includes(way));
+  const isReady = entry.isReady && Boolean(paid.value ?? paid.error);
+  const atTill = entry.ways.find((way) => way === mostTakenBy(payments));
   const way = (payable && (entry.values.way ?? (entry.shift && atTill))) || 'later';
   const money = useMoney({ ...entry, way }, payable, { isPayout: true });
   const { tender, bankTransfer } = money.request;
@@ -58,13 +67,14 @@ export function usePayout(payable, paidBy, shown) {
   const title = shown && nanos(shown) === nanos(payable) ? t.payOut : p.title(exactMoney(payable));
   const hint = way === 'later' ? p.laterText : way === 'transfer' && t.sentBack;
   const options = entry.ways.map((each) => [each, each === 'later' ? p.later : t.ways[each]]);
-  const isShown = payable && entry.isReady;
+  const isShown = payable && isReady;
   const usual = isShown && html`${money.usual}${hint && html`<p class="hint">${hint}</p>`}`;
   const rare = isShown ? money.rare : [];
   return {
     payout,
     opening: money.opening,
-    isWrong: Boolean(payable) && (!entry.isReady || money.isWrong),
+    isReady,
+    isWrong: Boolean(payable) && (!isReady || money.isWrong),
     /** @param {string} verb */
     label: (verb) => (payout ? p.andPay(verb, exactMoney(payable)) : verb),
     choice:

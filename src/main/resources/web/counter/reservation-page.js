@@ -1,12 +1,13 @@
 /** Changes the seats and kinds of a reservation, or moves it to another date. */
 
 import { exactMoney } from '../office/amounts.js';
+import { newsOfReservation } from '../office/news.js';
 import { t as r } from '../office/reservation-words.js';
 import { subscriptionPath } from '../office/subscription-rows.js';
 import { t as subscriptionWords } from '../office/subscription-words.js';
 import { bookingName } from '../shared/ids.js';
 import { Note, Title } from '../shared/parts.js';
-import { html, useState } from '../shared/preact.js';
+import { html, useRef, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { useLoaded } from '../shared/store.js';
 import { api } from '../staff/api.js';
@@ -14,12 +15,13 @@ import { Form, TimeField, useValues } from '../staff/fields.js';
 import { Folded } from '../staff/folded.js';
 import { Card, Loaded } from '../staff/layout.js';
 import { notify } from '../staff/notice.js';
+import { useOvertaken } from '../staff/overtaken.js';
 import { Performance } from '../staff/performance.js';
 import { houseZone } from '../staff/words.js';
-import { ChoiceFields, ChoiceTotal } from './choice-fields.js';
+import { ChoiceFields, ChoiceTotal, useCountKeys } from './choice-fields.js';
 import { ChoiceMap } from './choice-map.js';
 import { useOffered } from './events-page.js';
-import { UnlessUnanswered } from './frame.js';
+import { UnlessUnanswered, useChangeKey } from './frame.js';
 import { loadNight, NightList, nightWords } from './night-list.js';
 import { useCounterSale, useSeatChoice } from './seat-choice.js';
 import { counterPath, send } from './till.js';
@@ -38,9 +40,14 @@ export function ReservationPage({ id, booking }) {
     ]);
     return { old, own };
   }, [id, booking]);
+  const key = useChangeKey();
+  const { old } = loaded.value ?? {};
+  // The reservation's own page shows what has become of it.
+  const onOvertaken = () => navigate(counterPath(old ?? {}), { replace: true });
+  useOvertaken(old, old && newsOfReservation(old), onOvertaken);
   return html`
     <${UnlessUnanswered}>
-      <${Loaded} state=${loaded}>${(/** @type {object} */ found) => html`<${Change} ...${found} parent="events/${id}" />`}<//>
+      <${Loaded} state=${loaded}>${(/** @type {object} */ found) => html`<${Change} key=${key} ...${found} parent="events/${id}" />`}<//>
     <//>`;
 }
 
@@ -78,8 +85,13 @@ function Seats({ old, sale, moves, onBack }) {
     notify(r.saved);
   };
   const deadline = html`<${TimeField} label=${t.payBy} hint=${old.subscription ? subscriptionWords.deadlineHint : t.payByHint} zone=${sale.event.timeZone ?? houseZone()} ...${field('payByTime')} />`;
+  const end = useRef(/** @type {HTMLElement | null} */ (null));
+  // The first Enter only leads to the button, so that the new sum is in sight before it is saved and mailed.
+  const keys = useCountKeys(choice, choice.quote ? 'current' : 'loading', () =>
+    /** @type {HTMLElement | null | undefined} */ (end.current?.querySelector('.primary'))?.focus(),
+  );
   return html`
-    <div class="till-panel">
+    <div class="till-panel" ...${keys}>
       <div class="stack">
         <div>
           <${Performance} event=${sale.event} />
@@ -91,13 +103,13 @@ function Seats({ old, sale, moves, onBack }) {
         <${ChoiceFields} sale=${sale} choice=${choice} />
         ${moves && html`<p class="hint">${old.subscription ? subscriptionWords.moveHint : r.moveHint}</p>`}
       </div>
-      <div class="sale-end">
+      <div class="sale-end" ref=${end}>
         ${
           needsAllDates
             ? html`<${Note} title=${subscriptionWords.oneDate}><a href="${subscriptionPath(old.name)}/change">${subscriptionWords.changeAll}</a><//>`
             : html`<${ChoiceTotal} choice=${choice} />`
         }
-        <${Form} action=${save} label=${moves ? r.move : r.save} disabled=${!choice.quote} texts=${{ ...t.problems, ETAG_MISMATCH: r.stale }}><${Folded} parts=${[moves && [t.folded.deadline, deadline]]} /><//>
+        <${Form} action=${save} label=${moves ? r.move : r.save} disabled=${!choice.quote} texts=${t.problems}><${Folded} parts=${[moves && [t.folded.deadline, deadline]]} /><//>
       </div>
     </div>
     ${sale.plan.numbered > 0 && html`<div class="stack new-seats"><${ChoiceMap} sale=${sale} choice=${choice} /></div>`}`;

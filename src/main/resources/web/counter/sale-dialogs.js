@@ -15,8 +15,8 @@ import { Loaded } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
 import { Performance } from '../staff/performance.js';
 import { houseZone } from '../staff/words.js';
-import { ReasonField, useTender } from './parts.js';
-import { COUNTER, caller, hasUnanswered, send, terminalHold } from './till.js';
+import { ReasonField, useIsShown, useTender } from './parts.js';
+import { COUNTER, caller, hasUnanswered, release, send, terminalHold } from './till.js';
 import { t } from './words.js';
 
 /** @import { BookingJson, HoldJson } from '@api/booking/v1/booking_service_pb.js' */
@@ -66,7 +66,6 @@ function SaleDialog({ sale, quote, onClose, onDone, total, needsName, method, re
     const booking = await attempt((instead) =>
       send(method ?? 'SellTickets', { parent: sale.name, customer, ...request, ...instead }),
     );
-    caller.set(null);
     onDone(booking, change);
   };
   return html`
@@ -99,26 +98,23 @@ export function CashDialog(props) {
 export function TerminalDialog(props) {
   const once = useRequestId();
   const { texts, attempt } = useNextBest(props.nextBest);
+  const isShown = useIsShown();
   const held = useLoaded(async () => {
-    const kept = terminalHold.get();
-    const isOfThisEvent = kept?.name?.startsWith(`${props.sale.name}/`);
-    const hold =
-      kept && isOfThisEvent
-        ? kept
-        : await attempt((instead) =>
-            once({ parent: props.sale.name, choice: props.choice, ...instead }, (request) =>
-              api(COUNTER, 'HoldSeats', request),
-            ),
-          );
-    terminalHold.set(hold);
+    const kept = terminalHold.value;
+    if (kept?.name?.startsWith(`${props.sale.name}/`)) return kept;
+    const hold = await attempt((instead) =>
+      once({ parent: props.sale.name, choice: props.choice, ...instead }, (request) =>
+        api(COUNTER, 'HoldSeats', request),
+      ),
+    );
+    if (isShown.current) terminalHold.set(hold);
+    else release([hold.name]);
     return hold;
   }, []);
   const hold = held.value;
   const { tender, usual, split, isWrong } = useTender(hold?.total, { shift: props.shift, method: 'terminal' });
   const close = () => {
-    if (terminalHold.get() && !hasUnanswered()) {
-      api(COUNTER, 'ReleaseSeats', { name: terminalHold.get()?.name }).catch(() => {}); // It also ends by itself.
-    }
+    if (!hasUnanswered()) release([terminalHold.value?.name]);
     terminalHold.set(null);
     props.onClose();
   };
@@ -164,6 +160,6 @@ export function InvoiceDialog(props) {
   return html`
     <${SaleDialog} ...${props} isWide asksFirst title=${invoiceWords.sell} text=${invoiceWords.sellText} total=${total} payer=${invoice.buyerDisplayName}
       request=${{ choice: props.choice, invoice, expectedTotal: total }}>
-      <div class="invoice-terms">${fields}</div>
+      ${fields}
     <//>`;
 }

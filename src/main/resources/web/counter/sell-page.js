@@ -3,17 +3,18 @@ import { exactMoney } from '../office/amounts.js';
 import { html, useEffect, useLayoutEffect, useState } from '../shared/preact.js';
 import { useStore } from '../shared/store.js';
 import { useFirstControl } from '../staff/first-control.js';
+import { useEscape } from '../staff/keyboard.js';
 import { Card, Facts, Loaded } from '../staff/layout.js';
 import { Performance } from '../staff/performance.js';
 import { when } from '../staff/words.js';
 import { AddToBasket } from './basket-page.js';
-import { ChoiceFields, ChoiceTotal } from './choice-fields.js';
+import { ChoiceFields, ChoiceTotal, focusCount } from './choice-fields.js';
 import { ChoiceMap } from './choice-map.js';
 import { CounterFrame } from './frame.js';
 import { PrintButton } from './print.js';
 import { CashDialog, FreeDialog, InvoiceDialog, ReserveDialog, TerminalDialog } from './sale-dialogs.js';
 import { useCounterSale, useSeatChoice } from './seat-choice.js';
-import { basket, counterPath, terminalHold } from './till.js';
+import { basket, caller, clearSale, counterPath, terminalHold, useSaleKey } from './till.js';
 import { t } from './words.js';
 
 /** @import { BookingJson } from '@api/booking/v1/booking_service_pb.js' */
@@ -38,28 +39,33 @@ const [CASH, TERMINAL] = WAYS;
 export const SellPage = ({ id }) => html`
   <${CounterFrame} title=${t.sell}>${(/** @type {ShiftJson} */ shift) => html`<${LiveEvent} id=${id} shift=${shift} />`}<//>`;
 
+/** @typedef {{ booking: BookingJson, change?: Money }} Sold */
+
 /** @param {{ id: string, shift: ShiftJson }} props */
 function LiveEvent({ id, shift }) {
-  return html`<${Loaded} state=${useCounterSale(`events/${id}`)}>${(/** @type {Sale} */ sale) => html`<${Selling} sale=${sale} shift=${shift} />`}<//>`;
+  const [last, setLast] = useState(/** @type {Sold | undefined} */ (undefined));
+  const key = useSaleKey();
+  useEscape(clearSale);
+  return html`<${Loaded} state=${useCounterSale(`events/${id}`)}>${(/** @type {Sale} */ sale) => html`<${Selling} key=${key} ...${{ sale, shift, last }} onSold=${setLast} />`}<//>`;
 }
 
-/** @param {{ sale: Sale, shift: ShiftJson }} props */
-function Selling({ sale, shift }) {
+/** Lasts for one sale. @param {{ sale: Sale, shift: ShiftJson, last?: Sold, onSold: (sold: Sold) => void }} props */
+function Selling({ sale, shift, last, onSold }) {
   const { event, plan } = sale;
   const choice = useSeatChoice(sale);
   const [way, setWay] = useState(
-    /** @type {Way | undefined} */ (terminalHold.get()?.name?.startsWith(`${sale.name}/`) ? TERMINAL : undefined),
+    /** @type {Way | undefined} */ (terminalHold.value?.name?.startsWith(`${sale.name}/`) ? TERMINAL : undefined),
   );
-  const [last, setLast] = useState(/** @type {{ booking: BookingJson, change?: Money } | undefined} */ (undefined));
   const panel = useFirstControl();
   useLayoutEffect(() => {
     // After the dialog has given the keyboard back to its opener.
-    if (!way) queueMicrotask(panel.focus);
+    if (!way) queueMicrotask(focusCount);
   }, [way]);
   useEffect(() => {
     if (choice.error) setWay(undefined);
   }, [choice.error]);
   const hasOrder = Boolean(useStore(basket));
+  const isBegun = Boolean(useStore(caller)) || hasOrder || choice.isTouched;
   /** While an order waits, these seats join it, and are settled with it. @param {Way} next */
   const begin = (next) =>
     choice.canSell &&
@@ -67,20 +73,12 @@ function Selling({ sale, shift }) {
 
   /** @param {KeyboardEvent & { target: HTMLElement }} press */
   const onKeyDown = (press) => {
-    if (press.key === 'Escape' && !press.target.closest('dialog, select')) {
-      setWay(undefined);
-      choice.clear();
-    } else if (press.key === 'Enter' && press.target.matches('.quoted input')) {
-      press.preventDefault();
-      begin(CASH);
-    }
+    if (press.key !== 'Enter' || !press.target.matches('.quoted input')) return;
+    press.preventDefault();
+    begin(CASH);
   };
   /** @type {(booking: BookingJson, change?: Money) => void} */
-  const onDone = (booking, change) => {
-    setLast({ booking, change });
-    setWay(undefined);
-    choice.clear();
-  };
+  const onDone = (booking, change) => onSold({ booking, change });
   const onClose = () => {
     setWay(undefined);
     choice.reload();
@@ -93,7 +91,8 @@ function Selling({ sale, shift }) {
         <div class="stack">
           <div><${Performance} event=${event} /><a href="/counter">${t.otherEvent}</a></div>
           <${ChoiceFields} sale=${sale} choice=${choice} />
-          ${choice.places > 0 ? html`<button class="link" onClick=${choice.clear}>${t.clear}</button>` : !last && html`<p class="hint">${t.keys}</p>`}
+          ${isBegun && html`<button class="link" onClick=${clearSale}>${t.clear}</button>`}
+          ${choice.places === 0 && !last && html`<p class="hint">${t.keys}</p>`}
         </div>
         <div class="sale-end">
           <div role="status">${showsLast && html`<${LastSale} ...${last} zone=${event.timeZone} />`}</div>
@@ -114,7 +113,7 @@ function Selling({ sale, shift }) {
     </div>`;
 }
 
-/** @param {{ booking: BookingJson, change?: Money, zone?: string }} props */
+/** @param {Sold & { zone?: string }} props */
 function LastSale({ booking, change, zone }) {
   const payBy = booking.counter?.payByTime;
   const rows = [

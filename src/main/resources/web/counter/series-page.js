@@ -15,11 +15,13 @@ import { w } from '../shared/words.js';
 import { SeriesChoice } from '../shop/series-choice.js';
 import { api } from '../staff/api.js';
 import { SelectField, TextField, useValues } from '../staff/fields.js';
+import { useEscape } from '../staff/keyboard.js';
 import { Loaded } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
 import { s } from '../staff/words.js';
 import { CounterFrame } from './frame.js';
-import { basket, caller, counterPath, eventsOf } from './till.js';
+import { useIsShown } from './parts.js';
+import { basket, caller, clearSale, counterPath, eventsOf, release, toRequest, useSaleKey } from './till.js';
 
 /** @import { HoldSeriesRequestJson } from '@api/order/v1/series_service_pb.js' */
 /** @import { Shown } from '../office/series-pages.js' */
@@ -27,7 +29,9 @@ import { basket, caller, counterPath, eventsOf } from './till.js';
 /** @param {{ id: string }} props */
 export function SellSeriesPage({ id }) {
   const state = useLoaded(() => loadSeries(id), [id]);
-  return html`<${CounterFrame} title=${w.subscription}>${() => html`<${Loaded} state=${state}>${(/** @type {Shown} */ shown) => html`<${Selling} ...${shown} />`}<//>`}<//>`;
+  const key = useSaleKey();
+  useEscape(clearSale);
+  return html`<${CounterFrame} title=${w.subscription}>${() => html`<${Loaded} state=${state}>${(/** @type {Shown} */ shown) => html`<${Selling} key=${key} ...${shown} />`}<//>`}<//>`;
 }
 
 /** @param {{ sale: object }} props */
@@ -52,6 +56,7 @@ function Selling({ all, series, dates: allDates }) {
   const options = subscribers
     .filter((each) => each === subscriber || ((list.value || !values.query) && matching(values.query)(each)))
     .map((each) => [each.user, `${nameOf(each)} · ${seatNames(each.seatIds)}`]);
+  const isShown = useIsShown();
   /** @type {(request: HoldSeriesRequestJson, seats: string[]) => Promise<void>} */
   const onHold = async (request, seats) => {
     const items = basket.value ?? [];
@@ -62,7 +67,9 @@ function Selling({ all, series, dates: allDates }) {
       setRefusal(error);
       throw error;
     });
-    basket.set([...items, { subscription: { quote, dates: dates.filter(isWanted), seats } }]);
+    const item = { subscription: { quote, dates: dates.filter(isWanted), seats } };
+    if (!isShown.current) return release(toRequest([item]).holds ?? []);
+    basket.set([...items, item]);
     const { user: name, displayName, email } = subscriber ?? {};
     if (displayName || email) caller.set({ name, displayName, email, hasProfile: true });
     navigate('/counter/order');

@@ -160,7 +160,6 @@ function Settling({ bill: name, about, way: firstWay, loaded: bill, state, onDon
   /** @type {(names: string[], text: string) => void} */
   const finish = (names, text) => {
     if (name) return onDone(text);
-    if (!basket.value) caller.set(null);
     notify(text);
     navigate(inArea(names[0]));
   };
@@ -183,9 +182,12 @@ function Settling({ bill: name, about, way: firstWay, loaded: bill, state, onDon
     lastOrder.set({ ...lastOrder.value, change: money.change });
     navigate(inArea(order.name), { replace: !name });
   };
+  const [refused, setRefused] = useState(/** @type {typeof quote} */ (undefined));
   const action = () =>
     (way === 'later' ? later : sell)().catch((error) => {
+      setRefused(quote);
       state.reload();
+      quoted.reload();
       throw error;
     });
 
@@ -202,7 +204,7 @@ function Settling({ bill: name, about, way: firstWay, loaded: bill, state, onDon
     later: html`
       <${TimeField} label=${t.payBy} hint=${items.length > 0 ? o.payByHint : t.deadlinesStay} required=${items.length > 0} zone=${houseZone()} ...${field('payByTime')} />
       <p class="hint">${payer?.email ? t.getsLink(payer.email) : t.getsNoMail}</p>`,
-    invoice: html`<div class="invoice-terms">${terms.fields}</div>`,
+    invoice: terms.fields,
   };
   const sums = quote && [
     [t.total, isNow && (setOff || quote.spentVouchers?.length) ? exactMoney(quote.total) : ''],
@@ -224,7 +226,9 @@ function Settling({ bill: name, about, way: firstWay, loaded: bill, state, onDon
     isNow && hasSeats && [t.folded.voucher, voucherFields],
     !name && !asksFirst && !hadCustomer && [t.folded.customer, customerField],
   ];
-  const texts = { ...t.problems, ...o.problems, PRICE_CHANGED: t.stale };
+  const isSameTotal = nanos(refused?.total) === nanos((quote ?? refused)?.total);
+  const changed = refused?.spentVouchers?.length && isSameTotal ? t.lessOnVoucher : t.stale;
+  const texts = { ...t.problems, ...o.problems, PRICE_CHANGED: changed };
   return html`
     <${Confirm} title=${title} isWide=${way === 'invoice'} label=${Reflect.get(label, way) ?? t.takePayment} ...${{ action, onClose, texts }} labels=${{ items: o.items, reservations: t.reservations }}
       head=${name && bill.displayName && html`<p><b><bdi>${bill.displayName}</bdi></b></p>`} disabled=${isEmpty || !quote || money.isWrong || collected.isWrong}>

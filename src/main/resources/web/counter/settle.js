@@ -17,7 +17,7 @@ import { Confirm, Dialog, useDialogs } from '../staff/dialog.js';
 import { CheckField, useValues } from '../staff/fields.js';
 import { Loaded } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
-import { OwedElsewhere, useEntry, useMoney, useWayFocus, waysOfRoles, withChange } from './money-form.js';
+import { mostTakenBy, OwedElsewhere, useEntry, useMoney, useWayFocus, waysOfRoles, withChange } from './money-form.js';
 import { ReasonField } from './parts.js';
 import { usePayer } from './payer.js';
 import { Settle } from './settle-dialog.js';
@@ -117,7 +117,7 @@ function SettleBalance(props) {
           isPayout && 'voucher',
           isPayout && counter.imported && hasRole('BOX_OFFICE') && 'elsewhere',
         ],
-    isPayout ? Boolean(counter.payments?.some(({ method }) => method === 'terminal')) && 'terminal' : props.way,
+    isPayout ? mostTakenBy(counter.payments ?? []) === 'terminal' && 'terminal' : props.way,
   );
   const { way } = entry;
   const money = useMoney(entry, total, {

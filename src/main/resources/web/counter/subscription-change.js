@@ -25,7 +25,7 @@ import { Confirm, Dialog } from '../staff/dialog.js';
 import { Empty, Facts, Loaded, PageHeader } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
 import { when } from '../staff/words.js';
-import { UnlessUnanswered } from './frame.js';
+import { UnlessUnanswered, useChangeKey } from './frame.js';
 import { refundRows, useSurcharge, useWayFocus, withChange } from './money-form.js';
 import { Hall } from './series-page.js';
 import { send } from './till.js';
@@ -58,7 +58,8 @@ function LiveChange({ name }) {
     const dates = own.length > 0 ? own : toCome;
     return { ...held, dates, series: all.find((each) => each.name === series) };
   }, []);
-  return html`<${Loaded} state=${state}>${(/** @type {Held} */ held) => html`<${Change} ...${held} reload=${state.reload} />`}<//>`;
+  const key = useChangeKey();
+  return html`<${Loaded} state=${state}>${(/** @type {Held} */ held) => html`<${Change} key=${key} ...${held} reload=${state.reload} />`}<//>`;
 }
 
 /** Says what a change does to the tickets. @param {Pick<Held, 'subscription' | 'events'>} held */

@@ -3,10 +3,12 @@
 import { lastPart, newRequestId } from '../shared/ids.js';
 import { navigate } from '../shared/router.js';
 import { deviceStorage, tabStorage } from '../shared/storage.js';
-import { Store, useLoaded } from '../shared/store.js';
+import { Store, useLoaded, useStore } from '../shared/store.js';
 import { sum } from '../shared/words.js';
-import { api, staff } from '../staff/api.js';
+import { api, isRefusal, staff } from '../staff/api.js';
+import { notify } from '../staff/notice.js';
 import { isSending } from '../staff/unsaved.js';
+import { t } from './words.js';
 
 /** @import { BookingJson, HoldJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { EventJson } from '@api/catalog/v1/catalog_service_pb.js' */
@@ -14,10 +16,9 @@ import { isSending } from '../staff/unsaved.js';
 /** @import { CustomerRecordJson } from '@api/customer/v1/customer_service_pb.js' */
 /** @import { OrderItemsJson, OrderJson, VoucherJson } from '@api/order/v1/order_service_pb.js' */
 /** @import { LostPaymentJson } from '@api/restore/v1/restore_service_pb.js' */
-/** @import { CallError } from '../shared/rpc.js' */
 /** @import { Money } from '../shared/words.js' */
 
-/** @typedef {{ method: 'SellTickets' | 'ReserveTickets' | 'UpdateReservation' | 'PayBooking' | 'Settle' | 'CorrectKind' | 'ExchangeTickets' | 'ReturnTickets' | 'SellOrder' | 'PayOrder' | 'ReserveOrder' | 'UpdateBill' | 'ChangeSubscription' | 'DeclineSubscription', request: { requestId: string, name?: string, items?: OrderItemsJson, customer?: object } }} MoneyCall */
+/** @typedef {{ method: 'SellTickets' | 'ReserveTickets' | 'UpdateReservation' | 'PayBooking' | 'Settle' | 'CorrectKind' | 'ExchangeTickets' | 'ReturnTickets' | 'SellOrder' | 'PayOrder' | 'ReserveOrder' | 'UpdateBill' | 'ChangeSubscription' | 'DeclineSubscription', request: { requestId: string, name?: string, items?: OrderItemsJson, withoutMail?: boolean } }} MoneyCall */
 /** @typedef {BookingJson & { names?: string[], paidOut?: Money, creditNote?: string }} Sent of an order only the name, of a subscription that of its page; `names` are those of new reservations */
 /** @typedef {{ quote: OrderJson, dates: EventJson[], seats: string[]}} Subscription */
 /** @typedef {{ hold?: HoldJson, event?: EventJson, subscription?: Subscription, gift?: Money, donation?: Money, voucher?: VoucherJson, lost?: LostPaymentJson }} Item a hold with its event, or one of the others */
@@ -26,9 +27,6 @@ export const COUNTER = 'counter.CounterService';
 export const COUNTER_ORDERS = 'order.CounterOrderService';
 export const EXCHANGE = 'exchange.ExchangeService';
 const TILL_KEY = 'usher-till';
-/** Only these say that the request has changed nothing, also in an earlier attempt. */
-const REFUSALS = ['invalid_argument', 'failed_precondition', 'aborted', 'not_found', 'already_exists'];
-const REFUSED_AS_FULL = ['GROUP_FULL', 'DIRECTORY_FULL'];
 
 /** @param {ShiftJson} shift */
 export const tillOf = ({ name = '' }) => name.split('/')[1];
@@ -81,34 +79,68 @@ function keptInTab(name) {
 const unanswered = keptInTab('call');
 
 /**
- * The card may be charged already, so a reload must find the seats again.
+ * All of a sale that outlasts a page. A page keeps its own part in components whose key is `useSaleKey`.
  *
- * @type {ReturnType<typeof keptInTab<HoldJson>>}
+ * @typedef {object} Pending
+ * @property {CustomerRecordJson} [customer]
+ * @property {Item[]} [items] the order
+ * @property {HoldJson} [terminalHold] the card may be charged already, so a reload must find the seats again
  */
-export const terminalHold = keptInTab('hold');
+
+/** @type {ReturnType<typeof keptInTab<Pending>>} */
+const keptSale = keptInTab('sale');
+const pending = new Store(keptSale.get());
+pending.subscribe(keptSale.set);
+staff.subscribe(() => pending.set(keptSale.get()));
 
 /**
- * The same as a store, for what several parts of a page show.
- *
- * @template Value
- * @param {ReturnType<typeof keptInTab<Value>>} kept
+ * @template {keyof Pending} Key
+ * @param {Key} key
+ * @returns {Store<Pending[Key] | null>}
  */
-function storeOf(kept) {
-  const store = new Store(kept.get());
-  store.set = store.set.bind(store);
-  store.subscribe(() => kept.set(store.value));
-  staff.subscribe(() => store.set(kept.get()));
-  return store;
+function partOfSale(key) {
+  const read = () => pending.value?.[key] ?? null;
+  return {
+    get value() {
+      return read();
+    },
+    set: (value) => pending.set({ ...pending.value, [key]: value ?? undefined }),
+    subscribe: (listener) => pending.subscribe(() => listener(read())),
+  };
 }
 
-/** @type {Store<Item[] | null>} the next order */
-export const basket = storeOf(keptInTab('basket'));
+export const basket = partOfSale('items');
+export const caller = partOfSale('customer');
+export const terminalHold = partOfSale('terminalHold');
 
-/** @type {Store<CustomerRecordJson | null | undefined>} for whom the next sale is */
-export const caller = storeOf(keptInTab('customer'));
+/** Counts the sales that have ended in this tab. */
+const endedSales = new Store(0);
+
+export const useSaleKey = () => useStore(endedSales);
+
+/** Ends the sale that has just been recorded. An order or a card payment that still waits keeps its customer. */
+export function finishSale() {
+  if (!basket.value && !terminalHold.value) pending.set(null);
+  endedSales.set(endedSales.value + 1);
+}
+
+/** @param {(string | undefined)[]} holds one that cannot be released ends by itself */
+export function release(holds) {
+  for (const name of holds) if (name) api(COUNTER, 'ReleaseSeats', { name }).catch(() => {});
+}
+
+/** Gives the sale up, with its customer and its order. */
+export function clearSale() {
+  if (hasUnanswered()) return;
+  if (basket.value) notify(t.cleared);
+  release([...(toRequest(basket.value ?? []).holds ?? []), terminalHold.value?.name]);
+  pending.set(null);
+  finishSale();
+}
 
 /** @param {CustomerRecordJson} customer */
 export function beginSale(customer) {
+  if (caller.value && caller.value.name !== customer.name) clearSale();
   caller.set(customer);
   navigate('/counter');
 }
@@ -194,7 +226,6 @@ async function make({ method, request }) {
   if (method !== 'SellOrder' && method !== 'PayOrder') return api(COUNTER, method, request);
   const { name, gifts } = await api(COUNTER_ORDERS, method, request);
   takeFromBasket(request.items);
-  if (request.customer && !basket.value) caller.set(null);
   lastOrder.set({ gifts });
   return { name };
 }
@@ -203,13 +234,15 @@ async function make({ method, request }) {
 export async function repeatUnanswered() {
   isSending.set(true);
   try {
-    const booking = await make(/** @type {MoneyCall} */ (unanswered.get()));
+    const call = /** @type {MoneyCall} */ (unanswered.get());
+    const booking = await make(call);
     unanswered.set(null);
-    if (booking.hold === terminalHold.get()?.name) terminalHold.set(null);
+    if (booking.hold === terminalHold.value?.name) terminalHold.set(null);
+    // Reservations without a mail are the first of two calls.
+    if (!call.request.withoutMail) finishSale();
     return booking;
   } catch (caught) {
-    const { code, reason } = /** @type {CallError} */ (caught);
-    if (REFUSALS.includes(code) || REFUSED_AS_FULL.includes(reason)) unanswered.set(null);
+    if (isRefusal(caught)) unanswered.set(null);
     throw caught;
   } finally {
     isSending.set(false);

@@ -33,6 +33,7 @@ import { c } from './customer-words.js';
 import { FailedRefund } from './failed-refunds.js';
 import { loadHall } from './hall-places.js';
 import { t as invoiceWords } from './invoice-words.js';
+import { newsOfNight } from './news.js';
 import { loadNight } from './night.js';
 import { SeriesOfPart, VoucherRefunds } from './order-parts.js';
 import { o } from './order-words.js';
@@ -92,9 +93,12 @@ function Booking({ shown, reload }) {
   const isKept = booking.state === 'STATE_RESERVED';
   const giveBack = offers(booking, 'ACTION_TAKE_BACK') && (isKept ? CancelReservationDialog : ReturnDialog);
   const { open, onDone, dialog } = useDialogs(shown, reload, {
-    '#settle': offers(booking, 'ACTION_SETTLE') && SettleDialog,
-    '#return': giveBack,
-    '#take-back': offers(booking, 'ACTION_REISSUE') && TakeBackDialog,
+    news: newsOfNight(booking),
+    linked: {
+      '#settle': offers(booking, 'ACTION_SETTLE') && SettleDialog,
+      '#return': giveBack,
+      '#take-back': offers(booking, 'ACTION_REISSUE') && TakeBackDialog,
+    },
   });
   const isReserved = offers(booking, 'ACTION_CHANGE_RESERVATION');
   const changeable = bookings.filter(

@@ -162,7 +162,7 @@ export function CustomerField({ value, onChange, required, label = c.customer, h
   }, [step]);
   const content = {
     chosen: () => html`
-      <div class="chosen-customer" role="group" aria-label=${label} tabindex="-1">
+      <div class="chosen-customer" role="group" aria-label=${label} tabindex="-1" data-chosen>
         <${CustomerSummary} customer=${value} />
         <button type="button" class="link" onClick=${() => onChange(undefined)}>${c.change}</button>
         ${value?.note && html`<small class="customer-lines"><bdi>${value.note}</bdi></small>`}
@@ -177,7 +177,7 @@ export function CustomerField({ value, onChange, required, label = c.customer, h
       <div><button type="button" class="quiet" onClick=${() => setAdding(true)}>${c.add}</button></div>`,
   };
   return html`
-    <div class="customer-field" ref=${box}>
+    <div class="customer-field" data-step=${step} ref=${box}>
       ${content[step]()}
       <${Problem} error=${save.error} texts=${c.problems}
         labels=${{ displayName: c.name, telephone: c.telephone, postalAddress: c.address }} />

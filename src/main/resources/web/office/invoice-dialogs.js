@@ -19,12 +19,15 @@ export function useInvoiceTerms(customer) {
   const values = { ...known, ...typed.values };
   /** @param {keyof typeof known} key */
   const field = (key) => ({ ...typed.field(key), value: values[key] });
+  const isTyped = 'buyerDisplayName' in typed.values || 'buyerPostalAddress' in typed.values;
   const fields = html`
-    <${TextField} label=${t.buyerDisplayName} required maxlength="100" ...${field('buyerDisplayName')} />
-    <${TextField} label=${t.buyerPostalAddress} required maxlength="300" rows=${2} ...${field('buyerPostalAddress')} />
-    <div class="field-row">
-      <${NumberField} label=${t.days} required min="1" max="365" ...${field('days')} />
-      <${OrderNumberField} ...${field('buyerOrderNumber')} />
+    <div class="invoice-terms" data-as-customer=${!isTyped || undefined}>
+      <${TextField} label=${t.buyerDisplayName} required maxlength="100" ...${field('buyerDisplayName')} />
+      <${TextField} label=${t.buyerPostalAddress} required maxlength="300" rows=${2} ...${field('buyerPostalAddress')} />
+      <div class="field-row">
+        <${NumberField} label=${t.days} required min="1" max="365" ...${field('days')} />
+        <${OrderNumberField} ...${field('buyerOrderNumber')} />
+      </div>
     </div>`;
   return { invoice: values, fields };
 }

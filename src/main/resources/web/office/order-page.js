@@ -23,6 +23,7 @@ import { b } from './booking-words.js';
 import { BuyerCard } from './buyer-card.js';
 import { FailedRefund } from './failed-refunds.js';
 import { t as invoiceWords } from './invoice-words.js';
+import { newsOfOrder } from './news.js';
 import { LowerDialog, leftOf, RefundQuestion } from './order-credits.js';
 import { ORDERS, OrderBadge, VoucherRefunds } from './order-parts.js';
 import { o } from './order-words.js';
@@ -72,7 +73,9 @@ function LiveOrder({ name }) {
 /** @param {{ shown: ShownOrder, reload: () => void }} props */
 function Order({ shown, reload }) {
   const { order, booking, buyer, entries } = shown;
-  const { open, onDone, dialog } = useDialogs({ ...shown, booking: { ...booking, name: order.name } }, reload);
+  const { open, onDone, dialog } = useDialogs({ ...shown, booking: { ...booking, name: order.name } }, reload, {
+    news: newsOfOrder(order),
+  });
   const canSend = offers(order, 'ACTION_RESEND') && (buyer?.guest || buyer?.email);
   const more = [
     canSend && [b.resend, open(ResendDialog, { booking: { name: order.name, scope: { wholeNight: true } } })],

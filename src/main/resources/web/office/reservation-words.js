@@ -53,7 +53,6 @@ export const t = ownWords({
     wholeBill: (amount = '') => `All open reservations together come to ${amount}.`,
     move: 'Move to this date',
     moveHint: 'The reservation gets a new number, and the prices of this date.',
-    stale: ['Somebody else has changed the reservation', 'Nothing was changed. Reload the page.'],
     chooseAnew: 'Choose all seats anew',
   },
   de: {
@@ -111,7 +110,6 @@ export const t = ownWords({
     wholeBill: (amount = '') => `Alle offenen Reservierungen zusammen kosten ${amount}.`,
     move: 'Auf diesen Termin verlegen',
     moveHint: 'Die Reservierung erhält eine neue Nummer und die Preise dieses Termins.',
-    stale: ['Jemand hat die Reservierung inzwischen geändert', 'Nichts wurde geändert. Laden Sie die Seite neu.'],
     chooseAnew: 'Alle Plätze neu wählen',
   },
 });

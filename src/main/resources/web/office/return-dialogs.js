@@ -101,7 +101,7 @@ function MoneyDialog({ title, text, request, send, children, amountField, rare, 
   const offersVoucher = useRef(false);
   if (credit) offersVoucher.current = Boolean(credit.creditPossible);
   // Only the preview of a return has something payable.
-  const paying = usePayout(payable, credit?.shares?.map(({ method }) => method) ?? []);
+  const paying = usePayout(payable, credit?.shares?.map(({ payer }) => payer) ?? []);
   const action = async () => {
     const { payout } = paying;
     if (!payout) return onDone(b.done((await run({ ...request, reason }, send)).credit?.creditNote ?? ''));

@@ -22,6 +22,7 @@ import { BalanceBar, StandingBadge } from './balance-parts.js';
 import { isOrder, nameOf } from './booking-parts.js';
 import { customerPath } from './customer-field.js';
 import { c } from './customer-words.js';
+import { newsOfSubscription } from './news.js';
 import { o } from './order-words.js';
 import { PurchaseMembers } from './purchase-members.js';
 import { REPORTS } from './report-parts.js';
@@ -111,8 +112,8 @@ function Subscription({ reload, ...shown }) {
   const booking = late ||
     first || { name, state: balance?.standing === 'STANDING_RESERVED' ? 'STATE_RESERVED' : undefined };
   const { arrival, open, dialog } = useDialogs({ ...shown, booking, purchases, isSubscription: !late }, reload, {
-    '#change': mayChange && ChangeDialog,
-    '#decline': mayDecline && DeclineDialog,
+    news: newsOfSubscription(name, subscription),
+    linked: { '#change': mayChange && ChangeDialog, '#decline': mayDecline && DeclineDialog },
   });
   const print = reserved ? { booking: first } : { all: subscription.bookingsToPrint };
   const isReplaced = arrival === '#changed' && first && mayChange && !reserved;
@@ -177,38 +178,30 @@ function ChangeDialog({ onClose, ...held }) {
   return html`<${WhichDialog} title=${t.whatChanges} ...${{ links, onClose }} />`;
 }
 
-/** @param {Held & { reload: () => void, onDone: (text: string) => void, onClose: () => void }} props */
-function DeclineDialog({ name, subscription, events, buyer, reload, onDone, onClose }) {
+/** @param {Held & { onDone: (text: string) => void, onClose: () => void }} props */
+function DeclineDialog({ name, subscription, events, buyer, onDone, onClose }) {
   const { displayName, etag, reserved, tickets, total, renewalOpen } = subscription;
-  const [isRefused, setRefused] = useState(false);
   const action = async () => {
-    await send('DeclineSubscription', { name, etag, allowEnded: true }).catch((error) => {
-      setRefused(true);
-      namingDate(events)(error);
-    });
+    await send('DeclineSubscription', { name, etag, allowEnded: true }).catch(namingDate(events));
     onDone(t.declined);
   };
   const ends = reserved ? t.endsReserved : t.endsSold;
   const head = html`<div><p><b><bdi>${nameOf(buyer)}</bdi></b> · <bdi>${displayName}</bdi>${total && ` · ${t.dates(countToCome(subscription))}`}</p><${Tickets} tickets=${tickets} /></div>`;
   return html`
     <${Confirm} isDanger title=${t.declineTitle} label=${t.decline} text="${total ? ends : t.endsOver} ${renewalOpen ? t.endsInvitation : t.undo}"
-      sums=${total && [[reserved ? t.dropped : t.refund, exactMoney(total)]]} ...${{ head, action }} onClose=${isRefused ? reload : onClose} texts=${problems()} />`;
+      sums=${total && [[reserved ? t.dropped : t.refund, exactMoney(total)]]} ...${{ head, action, onClose }} texts=${problems()} />`;
 }
 
-/** @param {Held & { reload: () => void, onDone: (text: string) => void, onClose: () => void }} props */
-function NoticeDialog({ name, subscription, buyer, reload, onDone, onClose }) {
+/** @param {Held & { onDone: (text: string) => void, onClose: () => void }} props */
+function NoticeDialog({ name, subscription, buyer, onDone, onClose }) {
   const { displayName, etag, notice: withdraw, renewalOpen } = subscription;
   const [requestId] = useState(newRequestId);
-  const [isRefused, setRefused] = useState(false);
   const action = async () => {
-    await api(SERIES, 'GiveNotice', { name, etag, withdraw, requestId }).catch((error) => {
-      setRefused(true);
-      throw error;
-    });
+    await api(SERIES, 'GiveNotice', { name, etag, withdraw, requestId });
     onDone(withdraw ? t.noticeWithdrawn : t.noticeGiven);
   };
   const title = withdraw ? t.withdrawNotice : t.giveNotice;
   const text = withdraw ? t.withdrawText : `${t.noticeText} ${renewalOpen ? t.endsInvitation : ''}`;
   const head = html`<p><b><bdi>${nameOf(buyer)}</bdi></b> · <bdi>${displayName}</bdi></p>`;
-  return html`<${Confirm} label=${title} ...${{ title, text, head, action }} onClose=${isRefused ? reload : onClose} texts=${{ ...problems(), NOT_RESERVED: t.problems.ETAG_MISMATCH }} />`;
+  return html`<${Confirm} label=${title} ...${{ title, text, head, action, onClose }} texts=${{ ...problems(), NOT_RESERVED: t.problems.ETAG_MISMATCH }} />`;
 }

@@ -13,12 +13,14 @@ import { AmountField, TextField, useValues } from '../staff/fields.js';
 import { useScans } from '../staff/keyboard.js';
 import { Badge, Card, Facts, Loaded, PageHeader } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
+import { useOvertaken } from '../staff/overtaken.js';
 import { Table, usePaged } from '../staff/table.js';
 import { instantsOf } from '../staff/typed.js';
 import { houseZone, when } from '../staff/words.js';
 import { exactMoney } from './amounts.js';
 import { isOrder } from './booking-parts.js';
 import { b } from './booking-words.js';
+import { newsOfVoucher } from './news.js';
 import { o } from './order-words.js';
 import { PastImports } from './past-imports.js';
 import { VoucherImport } from './voucher-import.js';
@@ -117,6 +119,10 @@ export function VouchersPage() {
 export function VoucherPage({ id }) {
   const state = useLoaded(() => api(VOUCHERS, 'GetVoucherHistory', { name: `vouchers/${id}` }), [id]);
   const dialog = useDialog(state.reload);
+  useOvertaken(dialog.name, newsOfVoucher(state.value?.voucher ?? {}), () => {
+    dialog.open('');
+    state.reload();
+  });
   /** @param {VoucherHistoryJson} history */
   const show = ({ voucher = {}, entries = [] }) => html`
     <${PageHeader} title=${v.title(voucher.number)} badge=${badgeOf(voucher)} back=${{ href: inArea('vouchers'), text: v.vouchers }}>

@@ -28,6 +28,13 @@ export const maySee = ({ roles }) => !roles || hasRole(...roles);
 /** @param {unknown} error of a call that may have been carried out all the same */
 export const isUndecided = (error) => ['unavailable', 'deadline_exceeded', 'unknown'].includes(Object(error).code);
 
+const REFUSALS = ['invalid_argument', 'failed_precondition', 'aborted', 'not_found', 'already_exists'];
+const REFUSED_AS_FULL = ['GROUP_FULL', 'DIRECTORY_FULL'];
+
+/** Whether the error says that the request has changed nothing, also in an earlier attempt. @param {unknown} error */
+export const isRefusal = (error) =>
+  REFUSALS.includes(Object(error).code) || REFUSED_AS_FULL.includes(Object(error).reason);
+
 /**
  * Adds a request ID that stays the same while the request does, so that a second try after a lost answer changes
  * nothing twice. After an answer, the next request gets a new one.

@@ -3,14 +3,17 @@ import { Waiting } from '../shared/parts.js';
 import { html, useLayoutEffect, useRef, useState } from '../shared/preact.js';
 import { useLoaded } from '../shared/store.js';
 import { w } from '../shared/words.js';
+import { confirmChosen, focusStart } from './dialog-keys.js';
 import { useElementId } from './element-id.js';
 import { Form } from './fields.js';
 import { Icon } from './icons.js';
 import { Facts } from './layout.js';
 import { notify, Problem } from './notice.js';
+import { forgetOvertaken, useOvertaken } from './overtaken.js';
 import { isSending, useUnsaved } from './unsaved.js';
 
 /** @import { Content, FactRows } from './layout.js' */
+/** @import { News } from './overtaken.js' */
 
 /** @param {{ title: string, onClose: () => void, isWide?: boolean, children?: Content }} props */
 export function Dialog({ title, onClose, isWide, children }) {
@@ -23,13 +26,25 @@ export function Dialog({ title, onClose, isWide, children }) {
     const opener = /** @type {HTMLElement | null} */ (document.activeElement);
     const shown = dialog.current;
     shown?.showModal();
-    // When the browser closes a dialog, it gives the focus back itself, and the user may have moved on since.
-    return () => shown?.hasAttribute('open') && queueMicrotask(() => opener?.focus());
+    forgetOvertaken();
+    const stop = shown && focusStart(shown);
+    return () => {
+      stop?.();
+      // When the browser closes a dialog, it gives the focus back itself, and the user may have moved on since.
+      if (shown?.hasAttribute('open')) queueMicrotask(() => opener?.focus());
+    };
   }, []);
-  // The browser reports that a frame later, when another dialog may have taken this one's place.
+  /** Closes at once, so that the key after Esc already finds the page ready. @param {Event} event */
+  const onCancel = (event) => {
+    if (event.target !== dialog.current || !event.cancelable) return;
+    event.preventDefault();
+    if (!isSending.value) onClose();
+  };
+  // The browser reports its own closing a frame later, when another dialog may have taken this one's place.
   const onClosed = () => dialog.current && (isSending.value ? dialog.current.showModal() : onClose());
   return html`
-    <dialog ref=${dialog} class="sheet" data-wide=${isWide || undefined} aria-labelledby=${id} onClose=${onClosed} onInput=${() => setTouched(true)}>
+    <dialog ref=${dialog} class="sheet" tabindex="-1" data-wide=${isWide || undefined} aria-labelledby=${id} onClose=${onClosed} onInput=${() => setTouched(true)}
+      onKeyDown=${confirmChosen} onCancel=${onCancel}>
       <h2 id=${id}>${title}</h2>
       <div class="stack">${children}</div>
       <button type="button" class="icon-button close" aria-label=${w.close} onClick=${() => isSending.value || onClose()}><${Icon} name="close" /></button>
@@ -69,9 +84,10 @@ export function Confirm({ title, head, text, sums, action, onClose, isWide, chil
  *
  * @param {object} props
  * @param {() => void} reload
- * @param {Record<string, Function | false>} [linked] the dialogs that a link opens by its `#fragment`, which counts only once
+ * @param {{ news?: News, linked?: Record<string, Function | false> }} [options] `news` closes a dialog that somebody else has
+ *   overtaken. `linked` are the dialogs that a link opens by its `#fragment`, which counts only once.
  */
-export function useDialogs(props, reload, linked = {}) {
+export function useDialogs(props, reload, { news, linked = {} } = {}) {
   const [arrival] = useState(location.hash);
   useLayoutEffect(() => history.replaceState(history.state, '', location.pathname + location.search), []);
   const [{ Component, more }, setDialog] = useState(
@@ -80,6 +96,10 @@ export function useDialogs(props, reload, linked = {}) {
   /** @type {Open} */
   const open = (Component, more) => () => setDialog({ Component, more });
   const onClose = () => setDialog({});
+  useOvertaken(Component, news, () => {
+    onClose();
+    reload();
+  });
   /** @param {string} text */
   const onDone = (text) => {
     onClose();

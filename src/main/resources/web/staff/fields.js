@@ -14,6 +14,7 @@ import { language, number } from '../shared/words.js';
 import { useElementId } from './element-id.js';
 import { checkFields, showRefusal, useFieldFault } from './field-faults.js';
 import { Problem } from './notice.js';
+import { isOvertaken } from './overtaken.js';
 import { Progress } from './progress.js';
 import { formatAmount, instantsOf, parseAmount, parseClock, toLocal } from './typed.js';
 import { isSending } from './unsaved.js';
@@ -59,6 +60,7 @@ export function Form({ action, label, isDanger, disabled, onCancel, cancelLabel,
     try {
       await action();
     } catch (refusal) {
+      if (await isOvertaken(refusal)) return;
       if (!showRefusal(form, Object(refusal), texts) || Object(refusal).dates) throw refusal;
     }
   });
@@ -139,7 +141,7 @@ export const Switch = ({ label, value, onChange, options }) => html`
   <div class="switch" role="group" aria-label=${label}>
     ${options.map(
       ([option, text]) =>
-        html`<button type="button" aria-pressed=${option === value} onClick=${() => onChange(option)}>${text}</button>`,
+        html`<button type="button" aria-pressed=${option === value} data-chosen=${option === value || undefined} onClick=${() => onChange(option)}>${text}</button>`,
     )}
   </div>`;
 

@@ -7,7 +7,7 @@
  */
 import { useLayoutEffect, useRef } from '../shared/preact.js';
 import { KeyRun, PAUSE_MS } from './key-run.js';
-import { hasUnsaved } from './unsaved.js';
+import { hasUnsaved, isSending } from './unsaved.js';
 
 /** @typedef {{ readings: string[], hadUnsaved: boolean }} Scan `hadUnsaved`: a form had changes before the scan began */
 
@@ -40,6 +40,25 @@ export function useScans(onScan) {
   useLayoutEffect(() => {
     listeners.add(listener);
     return () => listeners.delete(listener);
+  }, []);
+}
+
+/**
+ * Calls `onEscape` wherever the keyboard is, unless Esc closes a dialog or empties a search there.
+ *
+ * @param {() => void} onEscape
+ */
+export function useEscape(onEscape) {
+  const listener = useRef(onEscape);
+  listener.current = onEscape;
+  useLayoutEffect(() => {
+    /** @param {KeyboardEvent} press */
+    const listen = ({ key, repeat }) => {
+      const isSearching = focused().type === 'search' && (focused().value || focused().closest('[role=search]'));
+      if (key === 'Escape' && !repeat && !isSearching && !isSending.value && !find('dialog[open]')) listener.current();
+    };
+    addEventListener('keydown', listen);
+    return () => removeEventListener('keydown', listen);
   }, []);
 }
 

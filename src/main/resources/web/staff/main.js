@@ -23,6 +23,7 @@ import { useScans } from './keyboard.js';
 import { Empty, PageHeader } from './layout.js';
 import { LanguageSwitch, Navigation } from './navigation.js';
 import { Notices } from './notice.js';
+import { OvertakenNote } from './overtaken.js';
 import { mayLeave } from './unsaved.js';
 import { s } from './words.js';
 
@@ -45,6 +46,7 @@ function App() {
       ${layout !== 'bare' && html`<${layout === 'till' ? TillBar : Navigation} />`}
       <main id="main" tabindex="-1">
         ${layout === 'office' && hasRole('OPERATOR', 'ORGANIZER') && html`<${FaultBanner} address=${address} />`}
+        <${OvertakenNote} />
         ${isIn ? html`<${Page} address=${address} page=${page} isAllowed=${isOffline || (page && maySee(page.row))} />` : html`<${LoggedOut} />`}
       </main>
     </div>

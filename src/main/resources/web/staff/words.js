@@ -73,6 +73,8 @@ export const s = ownWords({
       noWebAddress: 'Please type a web address such as https://example.org.',
     },
     leave: 'Your changes are not saved. Leave this page and lose them?',
+    overtaken: 'Somebody else has changed this meanwhile',
+    overtakenText: 'You have changed nothing. The page now shows how it stands.',
     failed: 'That did not work',
     problems: {
       unavailable: [
@@ -177,6 +179,8 @@ export const s = ownWords({
       noWebAddress: 'Bitte geben Sie eine Webadresse wie https://example.org ein.',
     },
     leave: 'Ihre Änderungen sind nicht gespeichert. Seite verlassen und Änderungen verwerfen?',
+    overtaken: 'Jemand anderes hat das inzwischen geändert',
+    overtakenText: 'Sie haben nichts geändert. Die Seite zeigt jetzt den neuen Stand.',
     failed: 'Das hat nicht geklappt',
     problems: {
       unavailable: [

@@ -28,6 +28,8 @@ final class BrowserCounter {
    *   <li>if a pinned part covers the field that has the focus, or one that cannot be scrolled
    *       clear;
    *   <li>if the common case needs scrolling: nothing is unfolded, and no note is shown;
+   *   <li>if a form's dialog begins without a ring, or on a button other than its main one or a
+   *       selected choice;
    *   <li>if an id repeats.
    * </ul>
    */
@@ -64,6 +66,15 @@ final class BrowserCounter {
         if (target.matches('dialog.sheet :is(input, select, textarea):focus-visible') && !isInSight(target))
           report('The field with the focus is covered', target);
       }));
+      const begun = new WeakSet();
+      for (const type of ['keydown', 'pointerdown', 'input']) addEventListener(type, () => {
+        const start = document.activeElement;
+        const dialog = start.closest('dialog.sheet:has(form)');
+        if (!dialog || start === dialog || begun.has(dialog)) return;
+        begun.add(dialog);
+        if (start.matches('a, button:not(.primary, [aria-pressed=true])')) report('A dialog begins on', start);
+        if (document.hasFocus() && getComputedStyle(start).outlineStyle === 'none') report('No ring', start);
+      }, true);
       addEventListener('submit', ({ target }) => {
         const dialog = target.closest('dialog.sheet');
         if (dialog) {

@@ -858,7 +858,7 @@ class CounterIT {
   }
 
   /** At 9.00. */
-  private static void addKindForChildren(EndToEndFixture fixture, String name) {
+  static void addKindForChildren(EndToEndFixture fixture, String name) {
     var operator = fixture.sale().operator();
     var event =
         operator.call(

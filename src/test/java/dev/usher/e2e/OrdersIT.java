@@ -568,6 +568,7 @@ class OrdersIT {
       assertThat(Chromium.barriers(page)).isEmpty();
       page.locator(".page-header a[href$='/change']:not([href*=subscription])").click();
       page.locator("[name=count-senior]").fill("0");
+      page.locator("[name=count]").fill("1");
       page.getByText("Change the whole subscription").waitFor();
       assertThat(page.evaluate("scrollY")).isEqualTo(0);
       click(page, "Other night");

@@ -92,8 +92,43 @@ class CounterModulesTest {
         """
         assignKinds([...'AAB'], kinds, { child: 1, reduced: 1 }) -> full,reduced,child
         assignKinds([...'BAA'], kinds, { child: 2 }) -> child,full,full
-        assignKinds([...'BBB'], kinds, { child: 1 }, ['child', 'child']) -> child,full,full
         assignKinds([undefined, undefined], kinds, { child: 1 }) -> full,child
+        """);
+  }
+
+  @Test
+  void aTypedNumberChangesTheTicketsOfItsKindAndNoOthers() throws Exception {
+    assertResults(
+        "counter/kind-counts.js",
+        """
+        // Seats count from 0. Children do not sit in A, W is a wheelchair space, and further seats count from 10.
+        const typed = (hall, kinds, counts) => {
+          const seats = [...hall].map((sign) => ({
+            category: sign === 'A' ? 'A' : 'B', access: sign === 'W' ? 'ACCESS_WHEELCHAIR' : undefined,
+          }));
+          const party = [...kinds].map((sign, seat) => ({ seat, kindId: sign === 'c' ? 'child' : 'full' }));
+          let next = 10;
+          return recount(party, counts, {
+            seats,
+            isSold: (kindId, seat) => kindId === 'full' || seats[seat].category === 'B',
+            findMore: (_, count) => Array.from({ length: count }, () => next++),
+          }).map(({ seat, kindId }) => seat + kindId[0]);
+        };
+        const standing = (kinds, count) =>
+          resize(kinds.map((kindId) => ({ seat: 0, kindId })), 0, count).map(({ kindId }) => kindId);
+        """,
+        """
+        typed('BBBB', 'ffcc', { full: 2, child: 1 }) -> 0f,1f,2c
+        typed('BBBB', 'ffcc', { full: 2, child: 3 }) -> 0f,1f,2c,3c,10c
+        typed('BBBB', 'ffcc', { full: 2 }) -> 0f,1f
+        typed('BBBB', 'ffcc', { full: 1, child: 2 }) -> 0f,1c,2c
+        typed('BBBB', 'ffcc', { full: 3, child: 1 }) -> 0f,1f,2c,3f
+        typed('BBBB', 'ffcc', { full: 1, child: 3 }) -> 0f,1c,2c,3c
+        typed('AABB', 'ffcc', { full: 1, child: 3 }) -> 0f,2c,3c,10c
+        typed('BBW', 'fff', { full: 2 }) -> 0f,2f
+        typed('BW', 'ff', { full: 1, child: 1 }) -> 0c,1f
+        standing(['full', 'child', 'full'], 2) -> child,full
+        standing(['child'], 3) -> child,full,full
         """);
   }
 
