@@ -69,7 +69,8 @@ loadConfig().then(
     setNodes(nodes);
     setTimeZone(timeZone);
   },
-  () => {}, // The page goes on with this node, and asks again when a card is entered.
+  // The page goes on with this node, and asks again when a card is entered.
+  () => {},
 );
 takeCodeFromAddress();
 loadUser();

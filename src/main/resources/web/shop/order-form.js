@@ -117,10 +117,10 @@ export function OrderForm({
   useLayoutEffect(() => onQuote?.(quote), [quote]);
   const ticketPrices = (isPlain ? holds : (quote?.parts ?? [])).flatMap((each) => each.ticketPrices ?? []);
 
-  const totalWithVouchers = useRef(/** @type {number | undefined} */ (undefined));
+  const voucherTotal = useRef(/** @type {number | undefined} */ (undefined));
   /** @type {(method: Method, paysFirst?: boolean) => void} */
   const pay = (method, paysFirst) => {
-    totalWithVouchers.current = quote?.spentVouchers && nanos(quote.total);
+    voucherTotal.current = quote?.spentVouchers && nanos(quote.total);
     if (isPlain && !paysFirst) {
       placing.forgetRefusal();
       onBook(method);
@@ -151,7 +151,7 @@ export function OrderForm({
   // If the order costs what it did, only a voucher can have changed what is left to pay.
   const refusal =
     loaded.error ??
-    (Object(placing.refusal).reason === 'PRICE_CHANGED' && totalWithVouchers.current === nanos(quote?.total)
+    (Object(placing.refusal).reason === 'PRICE_CHANGED' && voucherTotal.current === nanos(quote?.total)
       ? { reason: 'VOUCHER_SPENT' }
       : placing.refusal);
   return html`
