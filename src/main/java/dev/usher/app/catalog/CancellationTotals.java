@@ -111,6 +111,7 @@ final class CancellationTotals {
       case SETTLED ->
           switch (BookingPayments.methodOf(share.refund())) {
             case METHOD_CARD -> wayOfFailed(share);
+            case METHOD_SITE -> Destination.SITE;
             // What had gone back at the provider before is not refunded by the cancellation.
             case METHOD_OTHER -> Destination.SETTLED;
             default -> Destination.COUNTER;
