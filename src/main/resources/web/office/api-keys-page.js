@@ -29,7 +29,7 @@ const t = ownWords({
     name: 'Name',
     roles: 'Roles',
     creator: 'Created by',
-    customer: 'Customer',
+    keyRoles: { CUSTOMER: 'Customer', SITE: 'Own site', READER: 'Reader' },
     allEvents: 'All',
     eventsHint: 'Choose none for all events. A limited key reaches nothing of the others.',
     expires: 'Valid until',
@@ -53,7 +53,7 @@ const t = ownWords({
     name: 'Name',
     roles: 'Rollen',
     creator: 'Erstellt von',
-    customer: 'Kundschaft',
+    keyRoles: { CUSTOMER: 'Kundschaft', SITE: 'Eigene Website', READER: 'Nur lesen' },
     allEvents: 'Alle',
     eventsHint: 'Ohne Auswahl gilt er für alle. Ein beschränkter Schlüssel erreicht nichts von den anderen.',
     expires: 'Gültig bis',
@@ -80,10 +80,12 @@ const t = ownWords({
 
 const KEYS = 'apikey.ApiKeyService';
 const ROLES = ['ROLE_GATE', 'ROLE_BOX_OFFICE', 'ROLE_FINANCE', 'ROLE_ORGANIZER', 'ROLE_AUDITOR', 'ROLE_CUSTOMER'];
+/** A key with one of these roles has no other. */
+const SOLE_ROLES = ['ROLE_SITE', 'ROLE_READER'];
 const DAY_MS = 86_400_000;
 
 /** @param {string} role */
-const roleText = (role) => Object(s.roles)[role.slice('ROLE_'.length)] ?? t.customer;
+const roleText = (role) => Object({ ...s.roles, ...t.keyRoles })[role.slice('ROLE_'.length)];
 
 /** @param {ApiKeyJson} key */
 const mayChange = ({ roles }) => hasRole('OPERATOR') || (hasRole('BOX_OFFICE') && String(roles) === 'ROLE_GATE');
@@ -138,11 +140,16 @@ function NewKey({ onDone, onClose }) {
     expireTime: /** @type {string | undefined} */ (undefined),
   });
   const create = () => once({ apiKey: values }, (request) => api(KEYS, 'CreateApiKey', request)).then(onDone);
-  const roles = hasRole('OPERATOR') ? ROLES : ['ROLE_GATE'];
+  const roles = hasRole('OPERATOR') ? [...ROLES, ...SOLE_ROLES] : ['ROLE_GATE'];
+  /** @param {RoleJson[]} chosen */
+  const chooseRoles = (chosen) => {
+    const added = chosen.filter((role) => !values.roles.includes(role));
+    field('roles').onChange(chosen.some((role) => SOLE_ROLES.includes(role)) ? added : chosen);
+  };
   return html`
     <${Confirm} title=${t.create} label=${s.save} action=${create} onClose=${onClose} texts=${t.problems} isWide>
       <${TextField} label=${t.name} required maxlength="100" ...${field('displayName')} />
-      <${ChoicesField} label=${t.roles} options=${roles.map((role) => [role, roleText(role)])} ...${field('roles')} />
+      <${ChoicesField} label=${t.roles} options=${roles.map((role) => [role, roleText(role)])} ...${field('roles')} onChange=${chooseRoles} />
       <${Loaded} state=${events}>${(/** @type {NonNullable<typeof events.value>} */ all) => html`
         <${ChoicesField} label=${s.events} hint=${t.eventsHint} ...${field('events')}
           options=${all.map((event) => [event.name, `${event.displayName}, ${when(event.startTime, event.timeZone)}`])} />`}

@@ -32,13 +32,14 @@ const RECONCILE_MS = 3_600_000;
 const TONES = { KIND_RETURNED_BY_BANK: 'bad', KIND_AT_COUNTER: 'warn' };
 
 /** @param {OwedTotalsJson} totals */
-function figuresOf({ total, pending, returnedByBank, atCounter }) {
+function figuresOf({ total, pending, returnedByBank, atCounter, atSite }) {
   /** @type {[Kind, typeof total][]} */
   const parts = [
     ['KIND_PENDING', pending],
     ['KIND_RETURNED_BY_BANK', returnedByBank],
     ['KIND_AT_COUNTER', atCounter],
   ];
+  if (!isFree(atSite)) parts.push(['KIND_AT_SITE', atSite]);
   return [
     { label: t.total, value: exactMoney(total) },
     ...parts.map(([kind, amount]) => ({ label: t.kinds[kind], value: exactMoney(amount), hint: t.kindHints[kind] })),

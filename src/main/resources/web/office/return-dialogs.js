@@ -44,6 +44,7 @@ function destinationOf({ state, method, wayToPay, spentVoucher, offInvoice, with
   if (state === 'STATE_FAILED') return b.shares.owed;
   if (state === 'STATE_AT_COUNTER') return b.shares.atCounter;
   if (method === 'card') return wayToPay ? b.shares.through(wayName(wayToPay)) : b.shares.card;
+  if (method === 'site') return b.shares.site;
   if (method === 'voucher') return spentVoucher ? b.shares.spentVoucher : b.shares.credit;
   return b.shares.oldBooking;
 }

@@ -83,6 +83,7 @@ function sentence({ state, method, wayToPay, spentVoucher, payerElsewhere }, amo
   if (state === 'STATE_FAILED') return w.refundFailed(amount);
   if (state === 'STATE_WRITTEN_OFF') return refundWords.settled(amount);
   if (method === 'card') return wayToPay ? refundWords.through(amount, wayName(wayToPay)) : refundWords.toCard(amount);
+  if (method === 'site') return refundWords.paidBack(amount);
   if (method === 'voucher')
     return (spentVoucher ? refundWords.toSpentVoucher : payerElsewhere ? refundWords.toPayer : w.toVoucher)(amount);
   return (method === 'exchange' ? refundWords.toOldBooking : refundWords.settled)(amount);
@@ -123,6 +124,7 @@ function describeBalance(balance, { zone, sayPaid = w.paid, refunds = [], toldBa
     ),
     say(balance.owedThroughProvider, w.refundPending),
     say(balance.owedToVoucher, w.refundPending),
+    say(balance.owedBySite, w.refundPending),
     say(balance.owedAfterFailure, w.refundFailed),
     say(balance.owedAtCounter, byStaff(balance)),
   ].flat();

@@ -161,6 +161,7 @@ class GeneratedReferencesTest {
         policy.roles().stream().map(role -> words(role.name())).sorted().collect(joining(", "));
     return (policy.roles().size() == Role.values().length ? "any role" : roles)
         + (policy.declared().getAccountsOnly() ? "; no guest" : "")
+        + (policy.declared().getAlsoSiteBuyers() ? " except a site's buyer" : "")
         + (policy.declared().getBookingLink().isEmpty() ? "" : "; the booking's link");
   }
 
