@@ -66,7 +66,8 @@ export function CheckoutPage({ id, hold: holdId }) {
   };
   /** @type {(Error & { code?: string }) | undefined} */
   const problem = error ?? sale.error ?? (buyer ? undefined : session.error);
-  if (isSiteCheckout && (hold?.state === 'STATE_ENDED' || problem?.code === 'not_found')) return html`<${SiteCheckoutStep} />`;
+  if (isSiteCheckout && (hold?.state === 'STATE_ENDED' || problem?.code === 'not_found'))
+    return html`<${SiteCheckoutStep} />`;
   if (!booking && problem?.code === 'not_found') return html`<div class="narrow"><${Unknown} /></div>`;
   if (!booking && problem) return html`<div class="narrow"><${Refusal} error=${problem} retry=${retry} /></div>`;
   if (booking || !hold || hold.order || hold.series || !sale.value || !buyer)
@@ -133,7 +134,9 @@ function Payment({
 const extendHold = ({ name }) => withSession(() => call('booking.BookingService', 'ExtendHold', { name, ttl: '600s' }));
 
 /** @param {{ holds: HoldJson[] }} props they get more time if they can; every page shows what is left */
-export const AddPerformance = ({ holds }) => !isSiteCheckout && html`
+export const AddPerformance = ({ holds }) =>
+  !isSiteCheckout &&
+  html`
   <a class="add-performance" href="/" onClick=${() => Promise.allSettled(holds.map(extendHold)).then(refreshReservations)}>${t.addPerformance}</a>`;
 
 /**
