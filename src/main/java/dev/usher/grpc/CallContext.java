@@ -78,6 +78,7 @@ public final class CallContext {
   private final Set<BookingRef> sale;
   private final Violations fields = new Violations();
   private String requestId = "";
+  private Predicate<BookingRecord> otherBookings = _ -> false;
 
   private CallContext(
       @Nullable Backend backend,
@@ -197,6 +198,16 @@ public final class CallContext {
                 && each.apiKey().isEmpty()
                 && each.roles().equals(Set.of(Role.CUSTOMER)))
         .isPresent();
+  }
+
+  /** Notes which other bookings are open to an account or a site that acts as their buyer. */
+  public CallContext alsoOpening(Predicate<BookingRecord> isOpen) {
+    otherBookings = isOpen;
+    return this;
+  }
+
+  public boolean alsoOpens(BookingRecord booking) {
+    return otherBookings.test(booking);
   }
 
   /** Whether a sale link keeps the caller from this booking or order of the link's user. */

@@ -95,7 +95,7 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, 
     return call.readDirectory(view -> view.user(buyerId))
         .filter(User::isSiteBuyer)
         .filter(buyer -> buyer.account().getSiteUser().getSiteId().equals(call.siteId()))
-        .map(call::asBuyer)
+        .map(buyer -> call.asBuyer(buyer).alsoOpening(_ -> true))
         .orElseThrow(() -> ApiErrors.notFound(name));
   }
 
@@ -173,7 +173,9 @@ public record BookingAccess(SeatGroups seats, AccountDirectoryClient directory, 
         .filter(buyer ->
             buyer.lists(
                 isBill ? BookingRefs.of(booking) : PurchaseAddress.of(buyer.user(), booking)))
-        .map(buyer -> call.asBuyer(buyer.user()))
+        .map(buyer ->
+            call.asBuyer(buyer.user())
+                .alsoOpening(other -> buyer.lists(PurchaseAddress.of(buyer.user(), other))))
         .orElse(call);
   }
 
