@@ -219,6 +219,7 @@ public record SavedSnapshot(
     switch (piece.getPieceCase()) {
       case CLOCK, JOURNAL_PENDING, LINK_SECRET, CONSENT_WORDING, DOCTOR_REPORT, OLD_CODES -> {}
       case ERASED_STAND_IN -> add("erased stand-ins", 1, counts);
+      case ERASED_BUYER_ID -> add("erased buyers", 1, counts);
       case CONSENT -> add("newsletter consents", 1, counts);
       case HOUSE -> add("house settings", 1, counts);
       case SHIFT -> add("shifts", 1, counts);

@@ -150,7 +150,7 @@ public final class SettlementIndex {
 
   /** Oldest first. */
   public List<BookingRecord> owedBySite(String siteId, int limit) {
-    return oldest(owedBySite.getOrDefault(siteId, new TreeSet<>()), _ -> false, limit);
+    return oldest(owedBySite.getOrDefault(siteId, new TreeSet<>(OLDEST_FIRST)), _ -> false, limit);
   }
 
   public int owedBySitesCount() {
