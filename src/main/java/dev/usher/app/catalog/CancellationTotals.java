@@ -125,8 +125,7 @@ final class CancellationTotals {
             ? Destination.PROVIDER
             : Destination.COUNTER;
       }
-      case PROVIDER, SITE, SPENT_VOUCHER, CREDIT, COUNTER, UNPAID, WITHHELD ->
-          share.destination();
+      case PROVIDER, SITE, SPENT_VOUCHER, CREDIT, COUNTER, UNPAID, WITHHELD -> share.destination();
     };
   }
 
