@@ -57,13 +57,15 @@ export async function followOutcome(purchase) {
   const sendsMail = (await loadConfig().catch(() => ({}))).guestCheckout;
   let shown;
   for (let ms = FIRST_POLL_MS; ; ms = Math.min(1.5 * ms, MAX_POLL_MS)) {
-    const { state, code } = await call('payment.PaymentService', 'GetPaymentOutcome', { purchase }).catch(Object);
+    const outcome = await call('payment.PaymentService', 'GetPaymentOutcome', { purchase }).catch(Object);
+    const { state, code, withoutMail } = outcome;
     if (code === 'not_found' || code === 'invalid_argument') return;
     if (address && (state === 'STATE_PAID' || state === 'STATE_NOT_PAID')) return location.replace(address);
     if (state in t && state !== shown) {
       const [title, text] = Reflect.get(t, state);
       element('returned').textContent = title;
-      element('returnedText').textContent = state === 'STATE_PAID' && sendsMail ? `${text} ${t.byMail}` : text;
+      const isMailed = state === 'STATE_PAID' && sendsMail && !withoutMail;
+      element('returnedText').textContent = isMailed ? `${text} ${t.byMail}` : text;
       shown = state;
     }
     // Money can still arrive for a purchase that is not paid.

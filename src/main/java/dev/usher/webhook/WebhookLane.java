@@ -2,7 +2,6 @@ package dev.usher.webhook;
 
 import static dev.usher.webhook.WebhookDispatcher.TIMEOUT;
 
-import dev.usher.seats.purchase.PurchaseReader;
 import dev.usher.directory.AccountDirectoryClient;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.directory.proto.WebhookCommand;
@@ -18,6 +17,7 @@ import dev.usher.seats.proto.LedgerRecord;
 import dev.usher.seats.proto.SeatCommand;
 import dev.usher.seats.proto.WebhookCursor;
 import dev.usher.seats.proto.WebhookCursorCommand;
+import dev.usher.seats.purchase.PurchaseReader;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

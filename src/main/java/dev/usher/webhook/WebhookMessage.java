@@ -21,8 +21,8 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * A message in the scheme of standardwebhooks.com. It names what has changed, with the order
- * number that a buyer or a site has given it, and holds no amount and no person.
+ * A message in the scheme of standardwebhooks.com. It names what has changed, with the order number
+ * that a buyer or a site has given it, and holds no amount and no person.
  */
 public record WebhookMessage(String id, String body) {
   /** Those that an endpoint can choose from. */
@@ -87,8 +87,7 @@ public record WebhookMessage(String id, String body) {
     var body =
         envelope(typeName(record.getType()), Instant.ofEpochMilli(record.getTimeMillis()), id);
     var data = body.putObject("data");
-    data
-        .put("name", booking.isEmpty() ? subject : name)
+    data.put("name", booking.isEmpty() ? subject : name)
         .put("event", event)
         .put("group", group)
         .put("number", record.getNumber())

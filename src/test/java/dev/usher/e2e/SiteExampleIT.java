@@ -7,6 +7,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.google.common.base.Joiner;
+import dev.usher.app.testing.TextClient;
+import dev.usher.cli.local.ClusterLayoutWriter;
+import dev.usher.cli.local.FreePorts;
+import dev.usher.tools.scenario.Poll;
+import dev.usher.webhook.TestWebhookReceiver;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -22,11 +27,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import dev.usher.cli.local.ClusterLayoutWriter;
-import dev.usher.cli.local.FreePorts;
-import dev.usher.tools.scenario.Poll;
-import dev.usher.app.testing.TextClient;
-import dev.usher.webhook.TestWebhookReceiver;
 
 /** The example of a company's own site sells through the shipped proxy, in front of three nodes. */
 class SiteExampleIT {

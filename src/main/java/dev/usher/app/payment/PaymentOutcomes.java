@@ -28,18 +28,20 @@ final class PaymentOutcomes {
                     "purchase",
                     "must be the name of a booking or an order"));
     var found = call.read(name.eventId(), view -> find(view, name));
-    var state = found.orElseThrow(() -> ApiErrors.notFound(in.getPurchase()));
-    return PaymentOutcome.newBuilder().setState(state).build();
+    return found.orElseThrow(() -> ApiErrors.notFound(in.getPurchase())).build();
   }
 
-  private static Optional<State> find(SeatGroupView view, BookingName name) {
+  private static Optional<PaymentOutcome.Builder> find(SeatGroupView view, BookingName name) {
     return view.attempt(name.eventId(), name.bookingId())
         .filter(attempt -> !attempt.getOrder().getWayToPay().isEmpty())
-        .map(attempt -> State.STATE_PAYING)
+        .map(attempt -> PaymentOutcome.newBuilder().setState(State.STATE_PAYING))
         .or(() ->
             view.booking(name.eventId(), name.bookingId())
                 .filter(booking -> !booking.getWayToPay().isEmpty())
-                .map(PaymentOutcomes::stateOf));
+                .map(booking ->
+                    PaymentOutcome.newBuilder()
+                        .setState(stateOf(booking))
+                        .setWithoutMail(booking.getCounter().getPurchase().getWithoutMail())));
   }
 
   private static State stateOf(BookingRecord booking) {

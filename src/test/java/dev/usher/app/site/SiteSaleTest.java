@@ -172,9 +172,7 @@ class SiteSaleTest {
     }
 
     assertThat(cancelled.getDestinations().getSites()).isEqualTo(cents(2500));
-    assertThat(refunds("site"))
-        .extracting(SiteRefund::getAmount)
-        .containsExactly(cents(2500));
+    assertThat(refunds("site")).extracting(SiteRefund::getAmount).containsExactly(cents(2500));
   }
 
   @Test

@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.order.v1.Order;
+import dev.usher.api.payment.v1.PaymentOutcome;
 import dev.usher.app.testing.ApiScene;
 import dev.usher.app.testing.EdgeFixture;
 import dev.usher.mail.outbox.TestOutbox;
@@ -125,6 +127,21 @@ class SiteTermsTest {
             "owner", "CreateBooking next_action_uri", request + " return_uri: '" + origin + "/b'");
 
     assertThat(edge.sandbox.answerAtBank(bank, false)).startsWith(origin + "/b?purchase=events");
+  }
+
+  @Test
+  void theReturnPageLearnsThatNoMailFollows() {
+    var request = pay("Booking") + " way_to_pay: 'paypal'" + TERMS;
+    var booking = scene.call(Booking.class, "siteBuyer", "CreateBooking", request);
+    var purchase = "purchase: '" + booking.getName() + "'";
+
+    edge.answerAtBank(booking.getName(), booking.getNextActionUri(), true);
+
+    var outcome =
+        edge.awaitValue(
+            () -> scene.call(PaymentOutcome.class, "anonymous", "GetPaymentOutcome", purchase),
+            found -> found.getState() == PaymentOutcome.State.STATE_PAID);
+    assertThat(outcome.getWithoutMail()).isTrue();
   }
 
   @Test
