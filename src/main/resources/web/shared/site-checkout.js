@@ -8,14 +8,14 @@ import { Store } from './store.js';
 /** @import { CheckoutJson } from '@api/auth/v1/auth_service_pb.js' */
 
 export const LINK_PAGE = '/checkout';
-const KEY = 'usher.site-checkout';
+export const CHECKOUT_KEY = 'usher.site-checkout';
 const PAYING_PAGE = /^\/(basket$|orders\/|events\/[^/]+\/holds\/)/;
 
 function readCheckout() {
   const { pathname = '', hash = '' } = globalThis.location ?? {};
-  if (pathname !== LINK_PAGE) return PAYING_PAGE.test(pathname) ? tabStorage.getItem(KEY) : null;
+  if (pathname !== LINK_PAGE) return PAYING_PAGE.test(pathname) ? tabStorage.getItem(CHECKOUT_KEY) : null;
   // A bank's app may send the buyer back in a new tab.
-  return hash ? null : (tabStorage.getItem(KEY) ?? deviceStorage.getItem(KEY));
+  return hash ? null : (tabStorage.getItem(CHECKOUT_KEY) ?? deviceStorage.getItem(CHECKOUT_KEY));
 }
 
 /** @type {Store<(CheckoutJson & { isOver?: boolean, isLeaving?: boolean }) | null>} */
@@ -23,18 +23,6 @@ export const siteCheckout = new Store(JSON.parse(readCheckout() ?? 'null'));
 
 /** Whether this page was loaded for such a checkout. It stays so until the page is loaded again. */
 export const isSiteCheckout = Boolean(siteCheckout.value) || globalThis.location?.pathname === LINK_PAGE;
-
-/** @param {CheckoutJson} checkout */
-export function keepCheckout(checkout) {
-  for (const storage of [tabStorage, deviceStorage]) storage.setItem(KEY, JSON.stringify(checkout));
-  siteCheckout.set(checkout);
-}
-
-/** @param {boolean} [isEverywhere] whether a new tab must not find it either */
-export function forgetCheckout(isEverywhere) {
-  tabStorage.removeItem(KEY);
-  if (isEverywhere) deviceStorage.removeItem(KEY);
-}
 
 /** The session has ended, and no login can replace it. */
 export const endCheckout = () => siteCheckout.set({ ...siteCheckout.value, isOver: true });

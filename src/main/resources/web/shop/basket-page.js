@@ -17,7 +17,7 @@ import { refreshReservations, releaseHolds, reservations, UNREAD } from './holds
 import { asQuoted, OrderForm, RefusedOrder, ResumedOrder } from './order-form.js';
 import { useBeforeOrder, usePlacing } from './placing.js';
 import { useNewDate } from './shown-starts.js';
-import { SiteCheckoutStep } from './site-return.js';
+import { SiteCheckoutStep } from './pages.js';
 import { HeldCode, HeldTickets } from './ticket-kinds.js';
 
 /** @import { OrderJson } from '@api/order/v1/order_service_pb.js' */

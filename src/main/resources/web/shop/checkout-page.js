@@ -23,7 +23,7 @@ import { RefusedPayment, UnansweredOrder, UnfinishedPayment } from './payment-st
 import { useBeforeOrder, usePlacing } from './placing.js';
 import { Purchase } from './purchase.js';
 import { useNewDate } from './shown-starts.js';
-import { SiteCheckoutStep } from './site-return.js';
+import { SiteCheckoutStep } from './pages.js';
 import { HeldCode, HeldTickets } from './ticket-kinds.js';
 
 /** @import { HoldJson } from '@api/booking/v1/booking_service_pb.js' */

@@ -15,8 +15,8 @@ import { path } from '../shared/router.js';
 import { setNodes } from '../shared/rpc.js';
 import { askForLogin, isAccount, loadUser, user } from '../shared/session.js';
 import { site, siteName } from '../shared/site.js';
-import { forgetCheckout, isSiteCheckout } from '../shared/site-checkout.js';
-import { BackToSite } from './site-return.js';
+import { CHECKOUT_KEY, isSiteCheckout } from '../shared/site-checkout.js';
+import { tabStorage } from '../shared/storage.js';
 import { useStore } from '../shared/store.js';
 import { awaitTranslations, switchLanguage } from './translations.js';
 import { LANGUAGES, language, setTimeZone, w, wordsLoaded } from '../shared/words.js';
@@ -34,7 +34,9 @@ function App() {
     <${Header} onAssistant=${() => setAssistantOpen(!isAssistantOpen)} isAssistantOpen=${isAssistantOpen} />
     <${Connection} />
     ${!isSiteCheckout && html`<${ReservationsBar} />`}
-    <main id="main" tabindex="-1"><${Page} key=${address} address=${address} /></main>
+    <main id="main" tabindex="-1">
+      ${isSiteCheckout ? html`<${Lazy} module="site-checkout-page.js" component="SitePages" props=${{ address }} />` : html`<${Page} key=${address} address=${address} />`}
+    </main>
     <${Footer} />
     ${isAssistantOpen && html`<${Lazy} module=${ASSISTANT} component="Assistant" props=${{ onClose: () => setAssistantOpen(false) }} />`}
     <${LoginDialog} />
@@ -58,7 +60,7 @@ function Header({ onAssistant, isAssistantOpen }) {
     <header class="site house">
       <a class="brand" href="/"><img src=${site.logo} alt="" /><bdi>${siteName()}</bdi></a>
       <nav aria-label=${w.menu}>
-        ${isSiteCheckout ? html`<${BackToSite} look="link" />` : links}
+        ${!isSiteCheckout && links}
         <button class="link" lang=${other} aria-label=${`${other.toUpperCase()}: ${LANGUAGES[other].languageName}`} onClick=${() => switchLanguage(other)}>
           ${other.toUpperCase()}
         </button>
@@ -68,7 +70,7 @@ function Header({ onAssistant, isAssistantOpen }) {
 
 document.documentElement.style.cssText = site.colors ?? '';
 callAsShop(isSiteCheckout);
-if (!isSiteCheckout) forgetCheckout();
+if (!isSiteCheckout) tabStorage.removeItem(CHECKOUT_KEY);
 loadConfig().then(
   ({ nodes, timeZone }) => {
     setNodes(nodes);

@@ -2,13 +2,7 @@
 import { findPage, Lazy } from '../shared/page-loader.js';
 import { Title } from '../shared/parts.js';
 import { html } from '../shared/preact.js';
-import { isSiteCheckout, LINK_PAGE, siteCheckout } from '../shared/site-checkout.js';
-import { useStore } from '../shared/store.js';
 import { w } from '../shared/words.js';
-import { SiteCheckoutStep } from './site-return.js';
-
-/** A site's buyer only pays here, and reads the house's legal texts. The site shows the rest. */
-const FOR_SITE_BUYERS = /^(site-checkout-page|checkout-page|basket-page|order-page|house-pages|withdrawal-page)\.js$/;
 
 export const NotFound = () => html`
   <div class="narrow notice">
@@ -20,12 +14,8 @@ export const NotFound = () => html`
 /** @param {{ address: string }} props */
 export function Page({ address }) {
   const page = findPage(address);
-  const checkout = useStore(siteCheckout);
-  if (isSiteCheckout && address !== LINK_PAGE) {
-    // Without a checkout, the visitor gets the ordinary shop.
-    if (!checkout) location.reload();
-    if (!checkout || checkout.isOver || checkout.isLeaving || !FOR_SITE_BUYERS.test(page?.module ?? ''))
-      return html`<${SiteCheckoutStep} />`;
-  }
   return page ? html`<${Lazy} ...${page} />` : html`<${NotFound} />`;
 }
+
+/** Stands in for a page that has nothing more to offer to a site's buyer. */
+export const SiteCheckoutStep = () => html`<${Lazy} module="site-checkout-page.js" component="NextStep" />`;

@@ -1,23 +1,27 @@
 /** Opens a site's checkout link, and then leads to what is left to pay, or back to the site. */
 import { isValid, statusOf } from '../shared/booking-status.js';
 import { ownWords } from '../shared/own-words.js';
+import { findPage } from '../shared/page-loader.js';
 import { Refusal, Title, Waiting } from '../shared/parts.js';
 import { usePoll } from '../shared/poll.js';
 import { html, useEffect, useState } from '../shared/preact.js';
 import { navigate, path } from '../shared/router.js';
 import { call } from '../shared/rpc.js';
 import { awaitUser, CookiesBlocked, setUser, user } from '../shared/session.js';
-import { endCheckout, isSiteCheckout, keepCheckout, LINK_PAGE, siteCheckout } from '../shared/site-checkout.js';
-import { siteData } from '../shared/storage.js';
+import { CHECKOUT_KEY, endCheckout, isSiteCheckout, LINK_PAGE, siteCheckout } from '../shared/site-checkout.js';
+import { deviceStorage, siteData, tabStorage } from '../shared/storage.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { w } from '../shared/words.js';
 import { useLinkToken } from './link-token.js';
+import { Page } from './pages.js';
 import { BackToSite, returnToSite } from './site-return.js';
 
 /** @import { CheckoutJson } from '@api/auth/v1/auth_service_pb.js' */
 /** @import { HoldJson } from '@api/booking/v1/booking_service_pb.js' */
 
 const POLL_MS = 1_500;
+/** A site's buyer only pays here, and reads the house's legal texts. The site shows the rest. */
+const FOR_SITE_BUYERS = /^(checkout-page|basket-page|order-page|house-pages|withdrawal-page)\.js$/;
 
 const t = ownWords({
   en: {
@@ -49,6 +53,19 @@ const Notice = ({ title, text }) => html`
     <p class="actions"><${BackToSite} look="primary" /></p>
   </div>`;
 
+/** @param {{ address: string }} props takes the place of the shop's pages in the tab of a checkout link */
+export function SitePages({ address }) {
+  const checkout = useStore(siteCheckout);
+  if (address === LINK_PAGE) return html`<${CheckoutLinkPage} />`;
+  // Without a checkout, the visitor gets the ordinary shop.
+  if (!checkout) location.reload();
+  if (!checkout || checkout.isOver || checkout.isLeaving || !FOR_SITE_BUYERS.test(findPage(address)?.module ?? ''))
+    return html`<${NextStep} key=${address} />`;
+  return html`
+    <${Page} key=${address} address=${address} />
+    <p class="aside"><${BackToSite} look="link" /></p>`;
+}
+
 export function CheckoutLinkPage() {
   const token = useLinkToken();
   return token && isSiteCheckout ? html`<${Opening} token=${token} />` : html`<${NextStep} />`;
@@ -74,6 +91,12 @@ async function openLink(token) {
   setUser(session.user ?? null);
   keepCheckout(session.checkout ?? {});
   navigate(LINK_PAGE, { replace: true });
+}
+
+/** @param {CheckoutJson} checkout */
+function keepCheckout(checkout) {
+  for (const storage of [tabStorage, deviceStorage]) storage.setItem(CHECKOUT_KEY, JSON.stringify(checkout));
+  siteCheckout.set(checkout);
 }
 
 export function NextStep() {

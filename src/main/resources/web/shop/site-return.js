@@ -1,9 +1,9 @@
 /** The way from a site's checkout back to that site. */
 import { ownWords } from '../shared/own-words.js';
-import { Lazy } from '../shared/page-loader.js';
 import { html } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
-import { forgetCheckout, siteCheckout } from '../shared/site-checkout.js';
+import { CHECKOUT_KEY, siteCheckout } from '../shared/site-checkout.js';
+import { deviceStorage, tabStorage } from '../shared/storage.js';
 import { useStore } from '../shared/store.js';
 
 const LOG_OUT_MS = 2_000;
@@ -20,7 +20,7 @@ export async function returnToSite(purchase) {
   siteCheckout.set({ ...siteCheckout.value, isLeaving: true });
   const session = { name: 'users/me/sessions/current' };
   await call('auth.AuthService', 'DeleteSession', session, { timeoutMs: LOG_OUT_MS }).catch(() => {});
-  forgetCheckout(true);
+  for (const storage of [tabStorage, deviceStorage]) storage.removeItem(CHECKOUT_KEY);
   const query = purchase ? `${returnUri.includes('?') ? '&' : '?'}purchase=${encodeURIComponent(purchase)}` : '';
   location.replace(returnUri + query);
 }
@@ -31,6 +31,3 @@ export function BackToSite({ look }) {
   if (!returnUri) return null;
   return html`<button class=${look} onClick=${() => returnToSite()}>${t.back(new URL(returnUri).host)}</button>`;
 }
-
-/** Stands in for a page that has nothing more to offer to a site's buyer. */
-export const SiteCheckoutStep = () => html`<${Lazy} module="site-checkout-page.js" component="NextStep" />`;

@@ -3,12 +3,12 @@ package dev.usher.app.booking;
 import static dev.usher.environment.Waiting.await;
 
 import dev.usher.api.booking.v1.CreateBookingRequest;
-import dev.usher.app.counter.NewInvoice;
 import dev.usher.booking.BookingTerms.SiteTerms;
 import dev.usher.directory.proto.CheckoutTerms;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
+import dev.usher.seats.booking.Invoices;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,7 +36,7 @@ public record SiteRules(ReturnAddresses returnAddresses) {
     }
     if (checkout.isEmpty()) {
       return new SiteTerms(
-          NewInvoice.parseOrderNumber("buyer_order_number", in.getBuyerOrderNumber(), call),
+          call.fields().optionalName("buyer_order_number", in.getBuyerOrderNumber(), Invoices.MAX_ORDER_NUMBER_LENGTH),
           in.getWithoutMail(),
           returnAddresses.parse(in.getReturnUri(), call));
     }
