@@ -15,9 +15,9 @@ import { changeSeats } from './choice.js';
 import { EventFacts } from './event-facts.js';
 import { refreshReservations, releaseHolds, reservations, UNREAD } from './holds.js';
 import { asQuoted, OrderForm, RefusedOrder, ResumedOrder } from './order-form.js';
+import { SiteCheckoutStep } from './pages.js';
 import { useBeforeOrder, usePlacing } from './placing.js';
 import { useNewDate } from './shown-starts.js';
-import { SiteCheckoutStep } from './pages.js';
 import { HeldCode, HeldTickets } from './ticket-kinds.js';
 
 /** @import { OrderJson } from '@api/order/v1/order_service_pb.js' */

@@ -19,11 +19,11 @@ import { EventFacts, useSale } from './event-facts.js';
 import { holdSeats, refreshReservations, timeLeftMs, useTimeLeft } from './holds.js';
 import { setPromoCode } from './kept-code.js';
 import { asQuoted, OrderForm, ResumedOrder } from './order-form.js';
+import { SiteCheckoutStep } from './pages.js';
 import { RefusedPayment, UnansweredOrder, UnfinishedPayment } from './payment-status.js';
 import { useBeforeOrder, usePlacing } from './placing.js';
 import { Purchase } from './purchase.js';
 import { useNewDate } from './shown-starts.js';
-import { SiteCheckoutStep } from './pages.js';
 import { HeldCode, HeldTickets } from './ticket-kinds.js';
 
 /** @import { HoldJson } from '@api/booking/v1/booking_service_pb.js' */

@@ -19,8 +19,8 @@ import { refreshReservations, reservations } from './holds.js';
 import { useLinkToken } from './link-token.js';
 import { describeOrderMoney, numberOf, solePart, stageOf } from './order-status.js';
 import { t } from './order-words.js';
-import { refundWords } from './refund-status.js';
 import { SiteCheckoutStep } from './pages.js';
+import { refundWords } from './refund-status.js';
 import { AskFirst, Credit, Voucher } from './vouchers.js';
 
 /** @import { OrderJson, Order_GiftJson, Order_PartJson } from '@api/order/v1/order_service_pb.js' */
