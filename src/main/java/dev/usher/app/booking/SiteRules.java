@@ -36,7 +36,9 @@ public record SiteRules(ReturnAddresses returnAddresses) {
     }
     if (checkout.isEmpty()) {
       return new SiteTerms(
-          call.fields().optionalName("buyer_order_number", in.getBuyerOrderNumber(), Invoices.MAX_ORDER_NUMBER_LENGTH),
+          call.fields()
+              .optionalName(
+                  "buyer_order_number", in.getBuyerOrderNumber(), Invoices.MAX_ORDER_NUMBER_LENGTH),
           in.getWithoutMail(),
           returnAddresses.parse(in.getReturnUri(), call));
     }
