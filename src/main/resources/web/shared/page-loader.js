@@ -27,9 +27,9 @@ async function load(file) {
 /**
  * A component whose module is loaded when it is first shown.
  *
- * @param {{ module: string, component: string, props?: object }} props
+ * @param {{ module: string, component: string, props?: object, isQuiet?: boolean }} props a quiet one shows nothing while it loads
  */
-export function Lazy({ module, component, props }) {
+export function Lazy({ module, component, props, isQuiet }) {
   const [outcome, setOutcome] = useState('');
   useLayoutEffect(() => {
     if (loaded.has(module)) return;
@@ -42,6 +42,7 @@ export function Lazy({ module, component, props }) {
   const [fault] = useErrorBoundary((error) => Promise.reject(error));
   const Component = loaded.get(module)?.[component];
   if (Component && !fault) return html`<${Component} ...${props} />`;
+  if (isQuiet && !fault && !outcome) return null;
   // A browser does not ask twice for a module that failed.
   const failure = html`
     <${Note} title=${fault ? w.pageFault.title : w.notLoaded}><button class="quiet" onClick=${() => location.reload()}>${w.tryAgain}</button><//>`;

@@ -12,7 +12,7 @@ import { useLinkToken } from './link-token.js';
 import { keptBookings } from '../shared/kept-bookings.js';
 import { Refusal, Title, Waiting } from '../shared/parts.js';
 import { counterWords, UnfinishedPayment } from './payment-status.js';
-import { CancelBooking, ReturnTicket } from './returns.js';
+import { Lazy } from '../shared/page-loader.js';
 import { navigate } from '../shared/router.js';
 import { hasSession, user } from '../shared/session.js';
 import { useStore } from '../shared/store.js';
@@ -120,7 +120,7 @@ function Booking(props) {
       )}
     </ul>
     ${isLive && exchangeable && html`<${Exchange} booking=${exchangeable} hasMail=${hasMail} />`}
-    ${isLive && status !== 'STATUS_CHARGING' && html`<${CancelBooking} key=${booking.revision} booking=${booking} source=${source} />`}`;
+    ${isLive && status !== 'STATUS_CHARGING' && html`<${Lazy} key=${booking.revision} module="returns.js" component="CancelBooking" props=${{ booking, source }} isQuiet />`}`;
 }
 
 /** An exchange needs the buyer's session, or an account that has confirmed the booking's address by mail. */
@@ -139,7 +139,8 @@ function TicketActions({ copy: { event }, holder: booking, source, ticket, ticke
   return html`
     <div class="ticket-actions no-print">
       ${hasMail && offers(booking, 'ACTION_SEND_ON') && !isPast(event) && html`<${SendTicket} source=${source.of(booking.name)} seats=${partyIn(booking.tickets)} />`}
-      ${tickets.length > returned.length && html`<${ReturnTicket} booking=${booking} source=${source.of(booking.name)} seats=${returned} />`}
+      ${tickets.length > returned.length && html`<${Lazy} module="returns.js" component="ReturnTicket" isQuiet
+        props=${{ booking, source: source.of(booking.name), seats: returned, hint: returned.length > 1 && t.together }} />`}
     </div>`;
 }
 

@@ -3,18 +3,22 @@
 import { useAction } from '../shared/action.js';
 import { offers } from '../shared/booking-status.js';
 import { newRequestId } from '../shared/ids.js';
+import { ownWords } from '../shared/own-words.js';
 import { announce, Note, Refusal } from '../shared/parts.js';
 import { html, useRef, useState } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
 import { isFree, money, w } from '../shared/words.js';
-import { bookingsOf } from './booking-source.js';
 import { describeShares } from './refund-status.js';
-import { t } from './ticket-words.js';
 
 /** @import { BookingJson, CreditJson } from '@api/booking/v1/booking_service_pb.js' */
 /** @import { BookingSource } from './booking-source.js' */
 
 /** @typedef {{ requestId: string, asCredit?: true }} Decision */
+
+const t = ownWords({
+  en: { asCredit: 'Give me a voucher instead of the money' },
+  de: { asCredit: 'Ich möchte einen Gutschein statt des Geldes' },
+});
 
 /**
  * @param {BookingSource} source
@@ -27,12 +31,12 @@ async function returnTickets({ name, authorized }, request) {
   return answer.credit ?? {};
 }
 
-/** @param {{ booking: BookingJson, source: BookingSource, seats: string[] }} props */
-export function ReturnTicket({ booking, source, seats }) {
+/** @param {{ booking: BookingJson, source: BookingSource, seats: string[], hint?: string | false }} props */
+export function ReturnTicket({ booking, source, seats, hint }) {
   const quote = (/** @type {true | undefined} */ asCredit) =>
     returnTickets(source, { seats, asCredit, validateOnly: true });
   const giveBack = (/** @type {Decision} */ decision) => returnTickets(source, { seats, ...decision });
-  const words = { ...w.returnTicket, text: `${seats.length > 1 ? `${t.together} ` : ''}${w.returnTicket.text}` };
+  const words = { ...w.returnTicket, text: `${hint ? `${hint} ` : ''}${w.returnTicket.text}` };
   return html`
     <${Giving} booking=${booking} isOffered=${offers(booking, 'ACTION_RETURN')} quote=${quote} giveBack=${giveBack} refresh=${source.refresh} words=${words} />`;
 }
@@ -56,7 +60,7 @@ export function CancelBooking({ booking, source }) {
     no: w.cancelNo,
     done: w.cancelled,
   };
-  const isOffered = bookingsOf(booking).every((each) => offers(each, 'ACTION_CANCEL'));
+  const isOffered = [booking, ...(booking.night ?? [])].every((each) => offers(each, 'ACTION_CANCEL'));
   return html`
     <${Giving} booking=${booking} isOffered=${isOffered} quote=${whole} giveBack=${giveBack} refresh=${source.refresh}
       words=${words} />`;

@@ -97,7 +97,6 @@ export const t = ownWords({
     hasGift: 'Your gift voucher is on the page of the order.',
     openOrder: 'Open the order',
     openExchange: 'See the exchange',
-    asCredit: 'Give me a voucher instead of the money',
   },
   de: {
     paid: 'Bezahlt',
@@ -194,6 +193,5 @@ export const t = ownWords({
     hasGift: 'Ihr Geschenkgutschein steht auf der Seite der Bestellung.',
     openOrder: 'Bestellung öffnen',
     openExchange: 'Umtausch ansehen',
-    asCredit: 'Ich möchte einen Gutschein statt des Geldes',
   },
 });

@@ -59,7 +59,6 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
     }
     call.checkWithRequestId();
     var email = BuyerRpcHandler.email(in.getEmail());
-    BuyerRpcHandler.refuseSiteBuyer(call);
     mails.requireAvailable();
 
     var booking =
@@ -71,6 +70,7 @@ record AddressRpcHandler(LinkMailer mails, BuyerRules buyers) {
                         && each.getAttemptEndValue() == 0)
             .filter(each -> call.has(Role.BOX_OFFICE) || each.getUserId().equals(call.userId()))
             .orElseThrow(() -> notFound(in.getName(), call));
+    BuyerRpcHandler.refuseSiteBuyer(call);
     var before = buyerOf(booking, call);
     var order =
         orderToCorrect(before, booking, !in.hasCorrectOrder() || in.getCorrectOrder(), call);
