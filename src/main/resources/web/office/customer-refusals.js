@@ -61,6 +61,7 @@ const t = ownWords({
       CHARGE_REFUND_DUE: 'Paid after the purchase had ended. The refund is under way.',
       CHARGE_REFUNDED: 'Paid after the purchase had ended, and refunded',
       CHARGE_UNFINISHED: 'Not charged yet',
+      CHARGE_AT_SITE: 'Paid at the own site, which has to give it back',
     },
   },
   de: {
@@ -104,6 +105,7 @@ const t = ownWords({
       CHARGE_REFUND_DUE: 'Erst nach dem Ende des Kaufs bezahlt. Die Erstattung ist unterwegs.',
       CHARGE_REFUNDED: 'Erst nach dem Ende des Kaufs bezahlt, und erstattet',
       CHARGE_UNFINISHED: 'Noch nicht belastet',
+      CHARGE_AT_SITE: 'Bei der eigenen Website bezahlt, die den Betrag zurückgeben muss',
     },
   },
 });

@@ -293,6 +293,9 @@ final class RefusedPurchases {
   }
 
   private static Charge chargeOf(BookingRecord refused) {
+    if (refused.getPaidAtSite()) {
+      return Charge.CHARGE_AT_SITE;
+    }
     if (BookingPayments.taken(refused) > 0) {
       return Balance.shareOf(refused).refundsDue() > 0
           ? Charge.CHARGE_REFUND_DUE

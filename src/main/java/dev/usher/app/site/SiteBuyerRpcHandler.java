@@ -1,5 +1,10 @@
 package dev.usher.app.site;
 
+import static dev.usher.environment.Waiting.await;
+import dev.usher.seats.purchase.PurchaseReader;
+import dev.usher.grpc.ApiErrors;
+import dev.usher.app.account.NamedBuyer;
+import dev.usher.app.account.LinkMailer;
 import com.google.protobuf.Empty;
 import dev.usher.api.auth.v1.Session;
 import dev.usher.api.site.v1.CreateSiteSessionRequest;
@@ -17,7 +22,7 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RpcRegistry;
 
 /** Gives a site the tokens of its own users, and erases those users. */
-public record SiteBuyerRpcHandler(AuthClient auth, CustomerErasure erasure) {
+public record SiteBuyerRpcHandler(AuthClient auth, CustomerErasure erasure, LinkMailer links) {
   public void register(RpcRegistry rpcs) {
     rpcs.unary(SiteServiceGrpc.getCreateSiteSessionMethod(), this::createSession);
     rpcs.unary(SiteServiceGrpc.getEraseSiteBuyerMethod(), this::erase);
@@ -43,12 +48,30 @@ public record SiteBuyerRpcHandler(AuthClient auth, CustomerErasure erasure) {
             .setLanguage(BuyerRpcHandler.language(in.getLanguage(), call.fields()));
     call.check();
     buyer.setEmail(BuyerRpcHandler.email(in.getEmail()));
-    return UserMapper.newSession(
+    // The check of the key has brought this replica up to date.
+    var before =
+        await(call.directory().replica().readStale(view -> view.siteBuyer(buyer.getSiteUser())));
+    var session =
         auth.request(
             AuthActorMessages.LoggedIn.class,
             replyTo ->
                 new AuthActorMessages.OpenSiteSession(buyer.build(), call.timeout(), replyTo),
-            call));
+            call);
+    before
+        .filter(user -> !user.email().equals(buyer.getEmail()))
+        .ifPresent(user -> ApiErrors.followUp(() -> mailNewLinks(user.userId(), call)));
+    return UserMapper.newSession(session);
+  }
+
+  /** The new address has ended all links. The site replaces those that it has delivered itself. */
+  private void mailNewLinks(String userId, CallContext call) {
+    var bookings = NamedBuyer.newestBookings(userId, call);
+    var purchases = await(PurchaseReader.read(bookings, call.seats(), call.timeout()));
+    var mailed =
+        bookings.stream()
+            .filter(each -> !purchases.of(each).first().getCounter().getPurchase().getWithoutMail())
+            .toList();
+    links.offerNewLinks(mailed, call);
   }
 
   private Empty erase(EraseSiteBuyerRequest in, CallContext call) {

@@ -86,7 +86,7 @@ final class WishCommands {
       throw ApiErrors.of(
           ErrorReason.MAIL_UNAVAILABLE, "This shop sends no mail, so it has no waiting lists.");
     }
-    if (!call.user().orElseThrow().emailConfirmed()) {
+    if (!call.user().orElseThrow().emailConfirmed() && !call.isSiteBuyer()) {
       throw ApiErrors.of(
           ErrorReason.EMAIL_UNCONFIRMED, "Confirm your email address to join a waiting list.");
     }

@@ -173,7 +173,7 @@ final class ServiceHandlers {
     new AuthGrpcService(auth, new BuyerRpcHandler(auth, buyerLimits, limits), links, cards)
         .register(rpcs);
     new ApiKeyGrpcService(environment.random()).register(rpcs);
-    new SiteBuyerRpcHandler(auth, new CustomerErasure(cards)).register(rpcs);
+    new SiteBuyerRpcHandler(auth, new CustomerErasure(cards), links).register(rpcs);
     new CheckoutLinkRpcHandler(auth, returnAddresses()).register(rpcs);
     new SiteSaleRpcHandler(buyerRules(), ticketCodes).register(rpcs);
     new WebhookGrpcService(deps.webhooks(), environment).register(rpcs);

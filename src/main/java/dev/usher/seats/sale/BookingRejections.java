@@ -92,7 +92,8 @@ public final class BookingRejections {
         BookingTable.newRecord(index, timeMs, order)
             .addAllSeatIds(
                 attempt.<List<String>>map(PaymentAttempt::getSeatIdsList).orElse(seatIds))
-            .setState(State.STATE_REJECTED);
+            .setState(State.STATE_REJECTED)
+            .setPaidAtSite(order.hasSitePayment() && order.getTotalMinor() > 0);
     PaymentRules.reject(record, order.getPaymentId());
     boolean isCancelled = refusal.getReason().equals(ErrorReason.PAYMENT_CANCELLED.name());
     if (isCancelled || attempt.isPresent()) {

@@ -122,6 +122,25 @@ class SiteBuyerTest {
   }
 
   @Test
+  void aNewAddressGetsTheNewLinksOfThePurchasesThatUsherHasMailed() {
+    scene.get("$siteBooking");
+
+    session("site", "$siteUser email: 'new@example.org'");
+
+    var link = scene.mailedToken("new@example.org", "/tickets/");
+    assertThat(scene.reasonByLink(link, "GetBooking", "name: '$siteBooking'")).isEmpty();
+  }
+
+  @Test
+  void theBuyerJoinsAWaitingListAsItself() {
+    var request = "parent: '$event' wish { count: 3 } # $allBlocked";
+
+    var wish = scene.field("siteBuyer", "JoinWaitlist name", request);
+
+    assertThat(scene.field("siteBuyer", "ListWishes wishes.name", "")).isEqualTo(wish);
+  }
+
+  @Test
   void theBuyerDoesNotBecomeAnAccount() {
     var account =
         scene.field("siteBuyer", "SignUp user.name", "email: '$email' password: '$password'");

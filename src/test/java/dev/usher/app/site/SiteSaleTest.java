@@ -94,6 +94,9 @@ class SiteSaleTest {
     edge.groups().forEach(group -> group.setTime(laterMs));
 
     assertFinal("HOLD_EXPIRED", "$sitePayment");
+    assertThat(scene.call("clerk", "ListRefusals", "parent: '$siteBuyer'").toString())
+        .contains("CHARGE_AT_SITE")
+        .doesNotContain("CHARGE_NONE");
   }
 
   @Test

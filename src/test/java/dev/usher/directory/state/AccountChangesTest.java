@@ -140,6 +140,11 @@ class AccountChangesTest {
     directory.done(card("pm_1", "ann", "4242"));
 
     directory.done(erase("ann"));
+    // The id waits until the ledger has recorded the erasure.
+    assertThat(directory.view().erasedBuyers(2)).containsExactly("ann");
+    var recorded = DirectoryCommand.newBuilder();
+    recorded.getForgetErasedBuyersBuilder().addUserIds("ann");
+    directory.done(recorded);
 
     assertThat(directory.view().userCount()).isZero();
     assertThat(directory.view().session(token(1))).isEmpty();
