@@ -222,7 +222,7 @@ public final class ModelBooking extends ModelPayer {
 
   @Override
   long charge() {
-    return !isPart && (isOnline() || purchase.channel == ModelPurchase.Channel.LINK)
+    return !isPart && !isPaidAtSite() && (isOnline() || purchase.channel == ModelPurchase.Channel.LINK)
         ? total() - kindChange
         : 0;
   }
@@ -350,6 +350,15 @@ public final class ModelBooking extends ModelPayer {
   public void paid() {
     handOut();
     mail.expect("tickets", mail.buyer());
+  }
+
+  void paidAtSite(long amount) {
+    paidAtSite = amount;
+    paid();
+  }
+
+  public boolean isPaidAtSite() {
+    return paidAtSite > 0;
   }
 
   /** Its tickets come with the order's mail. */

@@ -71,7 +71,14 @@ public final class ModelMail {
     }
   }
 
-  private record Expected(String kind, String to, BooleanSupplier isDue) {}
+  /**
+   * @param isAskedFor whether it goes out even if a site delivers the tickets
+   */
+  private record Expected(String kind, String to, BooleanSupplier isDue, boolean isAskedFor) {
+    Expected(String kind, String to, BooleanSupplier isDue) {
+      this(kind, to, isDue, kind.equals("message"));
+    }
+  }
 
   final MailSums sums;
   private final ModelBooking booking;
@@ -173,8 +180,8 @@ public final class ModelMail {
   /** It replaces such mails that still wait. */
   public void resendTickets() {
     expected.replaceAll(each ->
-        each.kind().equals("tickets") ? new Expected(each.kind(), each.to(), () -> false) : each);
-    expect("tickets", buyer);
+        each.kind().equals("tickets") ? new Expected(each.kind(), each.to(), () -> false, each.isAskedFor()) : each);
+    expected.add(new Expected("tickets", buyer, () -> true, true));
   }
 
   void expectWhileHeld(String kind, String to, List<ModelTicket> tickets) {
@@ -247,6 +254,9 @@ public final class ModelMail {
           .toVouchers
           .keySet()
           .forEach(voucher -> all.add(new Expected("credit", reader, () -> false)));
+    }
+    if (booking.isWithoutMail()) {
+      all.removeIf(each -> buyers.contains(each.to()) && !each.isAskedFor());
     }
     var seen = new HashSet<List<String>>();
     var got =

@@ -20,6 +20,11 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
   long paidAtCounter;
   long paidBackOtherwise;
 
+  /** What a company's own site has taken for it, and has confirmed as refunded. */
+  long paidAtSite;
+
+  long refundedBySite;
+
   /** Each amount that was recorded after the sale. Usher may have them in another order. */
   final List<Long> laterPayments = new ArrayList<>();
 
@@ -98,11 +103,11 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
   public abstract long reservedValue();
 
   long given(HouseModel.AtProvider card) {
-    return card.captured() + paidAtCounter + paidByVouchers();
+    return card.captured() + paidAtCounter + paidAtSite + paidByVouchers();
   }
 
   long gotBack(HouseModel.AtProvider card) {
-    return card.back() + paidBackOtherwise + sum(toVouchers.values());
+    return card.back() + paidBackOtherwise + refundedBySite + sum(toVouchers.values());
   }
 
   static long sum(Collection<Long> amounts) {
@@ -178,6 +183,11 @@ public abstract sealed class ModelPayer permits ModelBooking, ModelOrder {
   public void settledByPayout(long amount) {
     paidBackOtherwise(amount);
     origin.settlements.add(-amount);
+  }
+
+  /** Whether a site tells the buyer what happens to the purchase, so that Usher must not. */
+  boolean isWithoutMail() {
+    return origin instanceof ModelBooking first && first.purchase.isWithoutMail;
   }
 
   /** Whether a mail about it must arrive. */

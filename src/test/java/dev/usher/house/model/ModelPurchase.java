@@ -53,6 +53,8 @@ public final class ModelPurchase {
   /** Whether old tickets pay for it. */
   boolean isExchange;
 
+  boolean isWithoutMail;
+
   /** The old tickets that pass their value on to new ones of their category and kind. */
   private List<ModelTicket> freelyChanged = List.of();
 
@@ -77,6 +79,11 @@ public final class ModelPurchase {
   public ModelPurchase inSeries(String name) {
     series = name;
     return this;
+  }
+
+  /** A site delivers its tickets. */
+  public void withoutMail() {
+    isWithoutMail = true;
   }
 
   /** It sells the places of a lapsed reservation at the prices that were agreed. */

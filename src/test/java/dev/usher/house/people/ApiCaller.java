@@ -337,6 +337,7 @@ final class ApiCaller {
       if (info.containsMetadata("total")) {
         refused.total = Long.parseLong(info.getMetadataOrThrow("total"));
       }
+      refused.isFinal = info.getMetadataOrDefault("final", "").equals("true");
       return refused;
     } catch (InvalidProtocolBufferException e) {
       house.loop.fail(e);

@@ -107,6 +107,7 @@ public final class Bookkeepers {
         .add("cash", totals.get("money_cash"))
         .add("terminal", totals.get("money_terminal"))
         .add("transfers", totals.get("money_bank_transfer"))
+        .add("site", totals.get("money_site"))
         .add("paid_outside", totals.get("money_other"))
         .add("vouchers", totals.get("vouchers_spent") - totals.get("vouchers_sold"))
         .add("vouchers", -totals.get("vouchers_refunded") - totals.get("vouchers_given"))

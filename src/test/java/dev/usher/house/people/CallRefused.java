@@ -14,6 +14,9 @@ final class CallRefused extends RuntimeException {
   /** The amount that the error says is due, in cents. */
   long total = Long.MAX_VALUE;
 
+  /** Whether the error says that no repetition will succeed. */
+  boolean isFinal;
+
   CallRefused(Code code, String reason, String message) {
     super(reason + ": " + message, null, false, false);
     this.code = code;

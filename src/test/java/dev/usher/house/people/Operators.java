@@ -195,6 +195,16 @@ final class Operators {
     }
   }
 
+  /** Returns the secret of a key for the company's own site. */
+  String admitSite() {
+    ApiKey key =
+        operator.call(
+            CreateApiKeyRequest.newBuilder()
+                .setApiKey(ApiKey.newBuilder().setDisplayName("Website").addRoles(Role.ROLE_SITE)));
+    keepSecret(key.getSecret());
+    return key.getSecret();
+  }
+
   /** A key that is limited to one show sees no other, and nothing once it is revoked. */
   void lendAKey() {
     var show = house.anyShow().name();

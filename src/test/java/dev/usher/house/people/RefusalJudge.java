@@ -212,6 +212,12 @@ final class RefusalJudge {
         ANY,
         call -> call.holds().stream().anyMatch(hold -> known.mayHaveEnded(call, hold)));
     allow(
+        "RESOURCE_NOT_FOUND",
+        "CreateCheckoutLink",
+        call ->
+            call.holds().stream().anyMatch(hold -> known.mayHaveEnded(call, hold))
+                || known.namedShows(call).anyMatch(show -> show.wasAsked(Kind.CANCEL)));
+    allow(
         "HOLD_PAYING",
         ANY,
         call ->
@@ -497,7 +503,12 @@ final class RefusalJudge {
         Excuse.LOST_DISKS,
         "HOLD_EXPIRED",
         ANY,
-        call -> !call.holds().isEmpty() && house.loop.millis() - house.holdsEndedMs < BUSY_TIME_MS);
+        this::mayHaveLostItsHold);
+    excuse(Excuse.LOST_DISKS, "RESOURCE_NOT_FOUND", "CreateCheckoutLink", this::mayHaveLostItsHold);
+  }
+
+  private boolean mayHaveLostItsHold(Call call) {
+    return !call.holds().isEmpty() && house.loop.millis() - house.holdsEndedMs < BUSY_TIME_MS;
   }
 
   private boolean lasted(Call call, long timeMs) {

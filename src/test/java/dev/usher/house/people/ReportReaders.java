@@ -233,6 +233,7 @@ final class ReportReaders {
             totals
                 .add("owed", cents(each.getTotal()))
                 .add("KIND_PENDING", cents(each.getPending()))
+                .add("KIND_AT_SITE", cents(each.getAtSite()))
                 .add("KIND_AT_COUNTER", cents(each.getAtCounter()))
                 .add("KIND_RETURNED_BY_BANK", cents(each.getReturnedByBank())));
     totals.expect(byKind, "the total of money owed");
@@ -265,6 +266,9 @@ final class ReportReaders {
         .filter(PendingSettlement::getRefundFailed)
         .forEach(
             each -> all.add("KIND_RETURNED_BY_BANK " + each.getBooking(), cents(each.getAmount())));
+    pending.getSettlementsList().stream()
+        .filter(each -> !each.getSite().isEmpty())
+        .forEach(each -> all.add("KIND_AT_SITE " + each.getBooking(), cents(each.getAmount())));
     return all;
   }
 

@@ -9,6 +9,7 @@ import dev.usher.house.world.EventLoop;
 import dev.usher.house.world.HouseNode;
 import dev.usher.house.world.SimulatedCluster;
 import dev.usher.house.world.SimulatedProcess;
+import dev.usher.replica.ClusterVersion;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -48,6 +49,7 @@ public final class Season {
   private final Shoppers shoppers;
   private final TicketOwners owners;
   private final Operators operators;
+  private final OwnSite site;
   private ApiCaller boxOffice;
   private Organizers organizers;
   private Till till;
@@ -58,6 +60,7 @@ public final class Season {
   private Auditor auditor;
   private BalanceReaders balances;
   private Settlers settlers;
+  private Bookkeepers bookkeepers;
   private Restores restores;
   private ReportReaders reports;
   private OrderBook orderBook;
@@ -78,6 +81,7 @@ public final class Season {
     this.shoppers = new Shoppers(house, patrons);
     this.owners = new TicketOwners(house, patrons);
     this.operators = new Operators(house);
+    this.site = new OwnSite(house, patrons, shoppers, owners);
   }
 
   /** A new action of the product gets its line here, and its rule in the model. */
@@ -232,6 +236,16 @@ public final class Season {
         new Errand(operators::maintain, 0, 1, 0));
   }
 
+  private List<Errand> errandsOfTheSite() {
+    return List.of(
+        new Errand(site::sell, 9, 7, 4),
+        new Errand(site::sendToCheckout, 2, 2, 1),
+        new Errand(site::recover, 4, 3, 2),
+        new Errand(site::giveBack, 2, 4, 3),
+        new Errand(site::refund, 1, 3, 3),
+        new Errand(site::erase, 1, 2, 2));
+  }
+
   /** Blocks until the season has ended. */
   public void play() {
     var gala = setUp();
@@ -317,9 +331,13 @@ public final class Season {
     auditor =
         new Auditor(house, finance, orderBook, reports, new ShowLists(house, boxOffice, organizer));
     balances = new BalanceReaders(house, finance, auditor);
+    bookkeepers = new Bookkeepers(house, finance);
     restores = new Restores(house, operators, auditor, finance);
     var gala = organizers.openSeason(BETWEEN_DAYS.minusDays(1));
     house.model.shows().forEach(show -> operators.keepSecret(gates.setUp(show)));
+    if (house.cluster.version() >= ClusterVersion.V12) {
+      site.setKey(operators.admitSite());
+    }
     till.changeShifts();
     SeriesBuyers.setUp(house, organizer);
     renewals = new RenewalClerks(house, boxOffice, finance);
@@ -360,7 +378,7 @@ public final class Season {
 
   private void day(int day, List<Runnable> atOnce) {
     var choices =
-        errands().stream()
+        Stream.concat(errands().stream(), errandsOfTheSite().stream().filter(_ -> site.isOpen()))
             .flatMap(errand -> Collections.nCopies(errand.weightOn(day), errand.action()).stream())
             .toList();
     var all = new ArrayList<>(atOnce);
@@ -428,6 +446,7 @@ public final class Season {
     if (ledger.stream().anyMatch(record -> record.getType().equals("set_off"))) {
       house.count(Reached.MONEY_IS_SET_OFF);
     }
+    site.compare(ledger, bookkeepers.untilTomorrow());
     operators.compareWebhooks(ledger);
     balances.compare(true);
     renewals.compare();
@@ -439,12 +458,16 @@ public final class Season {
     if (!orderBook.catchUp()) {
       return Optional.of("orders are undecided");
     }
+    if (!site.recover()) {
+      return Optional.of("sales of the site are undecided");
+    }
     renewals.catchUp();
     auditor.listBookings();
     restores.settleLostPayments();
     if (isFirstHour) {
       settlers.settleSome(balances.compare(false));
     }
+    site.refund();
     var refunds = house.cluster.provider().list("/v1/refunds");
     statements.recordTheRest();
     var settlements = treasurers.settle();
@@ -469,6 +492,7 @@ public final class Season {
     }
     return report.getPendingSagaCount()
                 + report.getPendingSettlementCount()
+                + report.getSiteRefundCount()
                 + report.getDifferencesList().stream()
                     .filter(
                         found -> !auditor.isMistakeOfStaff(found.getName(), found.getDescription()))

@@ -213,7 +213,7 @@ final class Shoppers {
   }
 
   /** Nobody gets seats of a show with a waiting room before their turn. */
-  private void requireTurn(Patron buyer, ModelPurchase purchase) {
+  void requireTurn(Patron buyer, ModelPurchase purchase) {
     if (purchase.show().hasLastedSince(Kind.OPEN_ROOM, Kind.END_ROOM, purchase.begunAt())) {
       var entry =
           buyer.caller.<RoomEntry>attempt(
@@ -227,7 +227,7 @@ final class Shoppers {
     }
   }
 
-  private void checkOut(Patron buyer, ModelPurchase purchase, Hold first, String code) {
+  void checkOut(Patron buyer, ModelPurchase purchase, Hold first, String code) {
     var hold = first;
     house.hesitate();
     if (house.chance(30) || !hold.getPromoCode().equals(code)) {

@@ -61,6 +61,9 @@ final class SimulatedHouse {
   /** By their user's name, as in a booking. */
   final SequencedMap<String, Patron> customers = new LinkedHashMap<>();
 
+  /** The users of the {@link OwnSite}, by the same name. They buy nowhere else. */
+  final SequencedMap<String, Patron> siteBuyers = new LinkedHashMap<>();
+
   /**
    * When an opening blocked the seats of lost payments and ended their holds; 0 once they are free.
    */

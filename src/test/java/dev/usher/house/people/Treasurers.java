@@ -50,6 +50,8 @@ import java.util.stream.Collectors;
 
 /** Finance, and the buyers' banks. */
 final class Treasurers {
+  static final String ORDER_NUMBER = "4711";
+
   private final SimulatedHouse house;
   private final ApiCaller finance;
 
@@ -123,7 +125,7 @@ final class Treasurers {
 
   void takeMoneyAtProvider() {
     house.withBooking(
-        booking -> booking.isPaid() && booking.isOnline() && !booking.isPart(),
+        booking -> booking.isPaid() && booking.isOnline() && !booking.isPart() && !booking.isPaidAtSite(),
         (booking, errand) -> {
           Booking told = finance.call(GetBookingRequest.newBuilder().setName(booking.name()));
           takeMoney(booking, idOf(told.getPayment()), booking.total());
@@ -192,7 +194,7 @@ final class Treasurers {
           UpdatePurchaseRequest.newBuilder()
               .setName(invoice.getBooking().getName())
               .setPayByTime(day)
-              .setBuyerOrderNumber("4711"));
+              .setBuyerOrderNumber(ORDER_NUMBER));
     }
   }
 

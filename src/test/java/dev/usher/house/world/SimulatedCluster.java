@@ -76,6 +76,7 @@ public final class SimulatedCluster implements AutoCloseable {
   private final List<FileChannel> scratchFiles = new ArrayList<>();
   private final Optional<SimulatedTarget> target;
   private final Optional<CaptureCheck> captures;
+  private final int version;
 
   /** Each node deletes its marker when it opens. */
   private final Map<NodeId, RestoreMarker> markers = new HashMap<>();
@@ -100,6 +101,7 @@ public final class SimulatedCluster implements AutoCloseable {
   }
 
   public SimulatedCluster(EventLoop loop, Optional<SimulatedTarget> target, int clusterVersion) {
+    this.version = clusterVersion;
     this.target = target;
     this.loop = loop;
     this.network = new SimulatedProcess(loop, "network");
@@ -390,6 +392,11 @@ public final class SimulatedCluster implements AutoCloseable {
   /** Whether all nodes serve and hear each other. */
   public boolean isWhole() {
     return nodes().stream().allMatch(node -> node.isListening() && node.isConnected());
+  }
+
+  /** Returns the cluster version, which no simulation raises. */
+  public int version() {
+    return version;
   }
 
   /** While it {@link #isWhole}. */
