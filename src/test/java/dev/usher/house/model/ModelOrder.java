@@ -457,14 +457,7 @@ public final class ModelOrder extends ModelPayer {
       if (parts.size() == 1 && mail.text().amounts(Figure.PART).isEmpty()) {
         checkAsBooking(mail, tickets);
       } else {
-        // A part is described as it is when the mail is written.
-        if (parts.stream().allMatch(part -> part.kindChange == 0)) {
-          mail.expect(Figure.PART, parts.stream().map(ModelBooking::total));
-        }
-        mail.expectOneOf(
-            Figure.PART,
-            MailSums.withAnyOf(
-                Set.of(tickets), parts.stream().map(part -> part.kindChange).toList(), 1));
+        checkParts(mail, tickets, house);
         checkPayment(mail, tickets);
       }
     } else if (mail.kind().equals("reservation")) {
@@ -481,6 +474,37 @@ public final class ModelOrder extends ModelPayer {
       var amounts = Stream.concat(choice.gifts.stream(), credits.stream()).toList();
       new MailBalance(house, this, mail).expectRefund(isPaid ? amounts : List.of(lateMoney));
     }
+  }
+
+  /**
+   * A part is described as it is when the mail is written. A mail that brings new codes may also
+   * have bookings that have joined the purchase since.
+   */
+  private void checkParts(ModelMail.Delivered mail, long tickets, HouseModel house) {
+    var further =
+        house.bookings().stream()
+            .filter(each -> corrections > 0 && each.origin.equals(origin) && !parts.contains(each))
+            .toList();
+    var shown = mail.text().amounts(Figure.PART);
+    var listed = new ArrayList<>(parts);
+    var unexplained = new ArrayList<>(shown);
+    parts.forEach(part -> unexplained.remove((Long) part.total()));
+    for (var booking : further) {
+      if (listed.size() < shown.size()
+          && (unexplained.remove((Long) booking.total())
+              || unexplained.remove((Long) (booking.total() - booking.kindChange)))) {
+        listed.add(booking);
+      }
+    }
+    if (listed.stream().allMatch(each -> each.kindChange == 0)) {
+      mail.expect(Figure.PART, listed.stream().map(ModelBooking::total));
+    }
+    long added =
+        listed.stream().skip(parts.size()).mapToLong(each -> each.total() - each.kindChange).sum();
+    mail.expectOneOf(
+        Figure.PART,
+        MailSums.withAnyOf(
+            Set.of(tickets + added), listed.stream().map(each -> each.kindChange).toList(), 1));
   }
 
   /** The mail of the only booking, and after it the sums unless money has paid just for tickets. */

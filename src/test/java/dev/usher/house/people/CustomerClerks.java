@@ -381,8 +381,9 @@ record CustomerClerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, Ap
                           : house.model.bookingsOf(each.user()).stream()));
       var all = Stream.concat(own.stream(), guests).distinct().toList();
       house.circumstances.noteAllLinksEnded(users);
-      change(
+      changeAlone(
           person,
+          own,
           () ->
               house.endLinks(users, all, List.of(), Set.of(), () -> endLinks(customer, own, all)));
     });
