@@ -182,7 +182,8 @@ public record JobMailer(
     if (OrderMailer.writes(job)) {
       var series = await(group.readStale(view -> view.ledger().lastReceipt().getSeries()));
       var writer = orders.prepare(recipient);
-      return () -> writer.get().map(letter -> letter.to(recipient.address(), id(job, series)));
+      var id = id(job, series) + renewalOf(job, recipient);
+      return () -> writer.get().map(letter -> letter.to(recipient.address(), id));
     }
     var stored =
         await(
@@ -385,6 +386,15 @@ public record JobMailer(
     var kind = job.getKind().name().substring("KIND_".length()).toLowerCase(Locale.ROOT);
     var id = String.join(".", kind, series, Long.toString(job.getRevision()), job.getBookingId());
     return job.getIssue() == 0 ? id : id + "." + job.getIssue();
+  }
+
+  /**
+   * A voucher's new code comes by the job that brought the old one. Its mail needs another id,
+   * since a mailbox may drop one that it has already.
+   */
+  private static String renewalOf(MailJob job, Addressee to) {
+    var purchase = User.bookingKey(job.getEventId(), job.getBookingId());
+    return job.getAgain() ? ".v" + to.user().linkVersionOf(purchase) : "";
   }
 
   <T> T await(CompletionStage<T> stage) {

@@ -305,4 +305,24 @@ class OneMailPerActTest {
 
     assertThat(Iterables.getOnlyElement(scene.mails()).subject()).startsWith("Your credit");
   }
+
+  @Test
+  void eachNewCodeOfAVoucherComesUnderAnotherMessageId() {
+    var scene = bought("cash");
+    scene.undergo("returned");
+    scene.undergo("voucher");
+    var mails = new ArrayList<>(scene.mails());
+
+    for (int i = 0; i < 2; i++) {
+      var request = "name: '%s' request_id: 'end%d'".formatted(scene.booking("clerk").getUser(), i);
+      scene.things.call("clerk", "EndCustomerLinks", request);
+      mails.addAll(scene.mails());
+    }
+
+    assertThat(mails)
+        .filteredOn(mail -> mail.subject().startsWith("Your credit"))
+        .extracting(Mail::id)
+        .hasSize(3)
+        .doesNotHaveDuplicates();
+  }
 }

@@ -695,6 +695,7 @@ public final class ModelBooking extends ModelPayer {
 
   /** Returns the buyer's own tickets. One that is admitted keeps its code. */
   public List<ModelTicket> gotNewCodes(boolean wasAlone) {
+    mail.renewals++;
     var own = ticketsLeft().stream().filter(ticket -> ticket.friend.isEmpty()).toList();
     for (var ticket : own) {
       if (!wasAlone

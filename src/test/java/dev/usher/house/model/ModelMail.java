@@ -4,6 +4,7 @@ import dev.usher.house.model.MailText.Figure;
 import dev.usher.house.model.ModelShow.Kind;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -86,6 +87,10 @@ public final class ModelMail {
   private final List<Expected> expected = new ArrayList<>();
   private final SortedSet<String> readers = new TreeSet<>();
   private String buyer;
+
+  /** How often the booking's codes were replaced. Each time its vouchers are mailed again. */
+  int renewals;
+
   private boolean isCertain = true;
   private boolean hasToldOldTickets;
   private boolean hasToldRefund;
@@ -250,10 +255,10 @@ public final class ModelMail {
         all.add(new Expected("reminder", reader, () -> false));
       }
       addNotices(all, "cancelled", Kind.CANCEL, reader);
-      booking
-          .toVouchers
-          .keySet()
-          .forEach(voucher -> all.add(new Expected("credit", reader, () -> false)));
+      all.addAll(
+          Collections.nCopies(
+              booking.toVouchers.size() * (1 + renewals),
+              new Expected("credit", reader, () -> false)));
     }
     if (booking.isWithoutMail()) {
       all.removeIf(each -> buyers.contains(each.to()) && !each.isAskedFor());

@@ -184,7 +184,7 @@ public final class Season {
         new Errand(settlers::takeAJointPaymentBack, 5, 3, 2),
         new Errand(settlers::payWhatIsOwed, 1, 2, 2),
         new Errand(settlers::findALateTransfer, 3, 2, 1),
-        new Errand(settlers::sellTheCollectedSeats, 2, 2, 1),
+        new Errand(onlyFrom(ClusterVersion.V12, settlers::sellTheCollectedSeats), 2, 2, 1),
         new Errand(settlers::findATransfer, 1, 1, 1),
         new Errand(clerks::reserve, 4, 3, 2),
         new Errand(orders::change, 2, 2, 1),
@@ -234,6 +234,11 @@ public final class Season {
         new Errand(operators::lendAKey, 0, 1, 1),
         new Errand(operators::tendIntegrations, 1, 1, 0),
         new Errand(operators::maintain, 0, 1, 0));
+  }
+
+  /** A cluster that has not finished its upgrade would put the errand off for ever. */
+  private Runnable onlyFrom(int clusterVersion, Runnable action) {
+    return house.cluster.version() >= clusterVersion ? action : () -> {};
   }
 
   private List<Errand> errandsOfTheSite() {
