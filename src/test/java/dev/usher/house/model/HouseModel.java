@@ -594,7 +594,11 @@ public final class HouseModel {
           chain.stream().map(ModelPayer::name).toList(),
           invoices,
           asked);
-      int payments = chain.stream().filter(each -> !each.isWithoutMail()).mapToInt(each -> each.settlements.size()).sum();
+      int payments =
+          chain.stream()
+              .filter(each -> !each.isWithoutMail())
+              .mapToInt(each -> each.settlements.size())
+              .sum();
       long mails = count.applyAsLong("payment");
       Expect.that(
           mails == payments

@@ -222,7 +222,9 @@ public final class ModelBooking extends ModelPayer {
 
   @Override
   long charge() {
-    return !isPart && !isPaidAtSite() && (isOnline() || purchase.channel == ModelPurchase.Channel.LINK)
+    return !isPart
+            && !isPaidAtSite()
+            && (isOnline() || purchase.channel == ModelPurchase.Channel.LINK)
         ? total() - kindChange
         : 0;
   }

@@ -185,7 +185,9 @@ public final class ModelMail {
   /** It replaces such mails that still wait. */
   public void resendTickets() {
     expected.replaceAll(each ->
-        each.kind().equals("tickets") ? new Expected(each.kind(), each.to(), () -> false, each.isAskedFor()) : each);
+        each.kind().equals("tickets")
+            ? new Expected(each.kind(), each.to(), () -> false, each.isAskedFor())
+            : each);
     expected.add(new Expected("tickets", buyer, () -> true, true));
   }
 

@@ -133,6 +133,7 @@ public final class ModelSite {
     }
     refunds.values().forEach(refund -> own.add(refund.reference(), -refund.amount()));
     ledger.expect(own, "the site's money in the ledger");
-    Expect.equal(account, ModelPayer.sum(own.sums().values()), "the statement's account of the site");
+    Expect.equal(
+        account, ModelPayer.sum(own.sums().values()), "the statement's account of the site");
   }
 }

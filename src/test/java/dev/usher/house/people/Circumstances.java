@@ -257,7 +257,8 @@ final class Circumstances {
   }
 
   Stream<Patron> patron(Call call) {
-    return Stream.concat(house.customers.values().stream(), house.siteBuyers.values().stream()).filter(each -> each.caller.equals(call.caller));
+    return Stream.concat(house.customers.values().stream(), house.siteBuyers.values().stream())
+        .filter(each -> each.caller.equals(call.caller));
   }
 
   boolean isOfErased(Call call) {

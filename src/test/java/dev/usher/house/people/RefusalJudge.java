@@ -499,11 +499,7 @@ final class RefusalJudge {
         "LINK_INVALID",
         "RecoverAccount OpenWaitlistLink",
         call -> house.faults.largestClockError().multipliedBy(2).compareTo(LINK_LIFE) >= 0);
-    excuse(
-        Excuse.LOST_DISKS,
-        "HOLD_EXPIRED",
-        ANY,
-        this::mayHaveLostItsHold);
+    excuse(Excuse.LOST_DISKS, "HOLD_EXPIRED", ANY, this::mayHaveLostItsHold);
     excuse(Excuse.LOST_DISKS, "RESOURCE_NOT_FOUND", "CreateCheckoutLink", this::mayHaveLostItsHold);
   }
 

@@ -51,13 +51,16 @@ final class TicketOwners {
   }
 
   /**
-   * An account or a site's buyer mostly uses its session, everybody else the link in their newest mail.
+   * An account or a site's buyer mostly uses its session, everybody else the link in their newest
+   * mail.
    *
    * @param friend empty for the buyer
    */
   private Optional<ApiCaller> callerOf(ModelBooking booking, String friend) {
     var buyer =
-        Optional.ofNullable(house.customers.get(booking.user())).or(() -> Optional.ofNullable(house.siteBuyers.get(booking.user()))).filter(any -> friend.isEmpty());
+        Optional.ofNullable(house.customers.get(booking.user()))
+            .or(() -> Optional.ofNullable(house.siteBuyers.get(booking.user())))
+            .filter(any -> friend.isEmpty());
     if (buyer.filter(found -> found.isErased || found.isOccupied).isPresent()) {
       return Optional.empty();
     }

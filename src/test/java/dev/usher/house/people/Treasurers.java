@@ -125,7 +125,8 @@ final class Treasurers {
 
   void takeMoneyAtProvider() {
     house.withBooking(
-        booking -> booking.isPaid() && booking.isOnline() && !booking.isPart() && !booking.isPaidAtSite(),
+        booking ->
+            booking.isPaid() && booking.isOnline() && !booking.isPart() && !booking.isPaidAtSite(),
         (booking, errand) -> {
           Booking told = finance.call(GetBookingRequest.newBuilder().setName(booking.name()));
           takeMoney(booking, idOf(told.getPayment()), booking.total());
