@@ -597,7 +597,9 @@ final class Circumstances {
         .anyMatch(file ->
             file.bookings().stream()
                     .anyMatch(each ->
-                        each.wasVisitedSince(0) || each.show().wasAsked(ModelShow.Kind.CANCEL))
+                        each.wasVisitedSince(0)
+                            || withNewCodes.contains(each.name())
+                            || each.show().wasAsked(ModelShow.Kind.CANCEL))
                 || others(
                         call,
                         CHANGES + "CreditTickets RedirectBooking SellOrder ReplaceVoucherCode")

@@ -403,9 +403,9 @@ record CustomerClerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, Ap
     Runnable call = () -> clerk.call(EndCustomerLinksRequest.newBuilder().setName(customer.user));
     if (house.model.withDuplicates(customer.root()).stream()
         .anyMatch(each -> !each.address.isEmpty())) {
-      var mailed = all.stream().filter(each -> !each.mail().buyer().isEmpty());
+      // A duplicate without an address gets new codes too.
       for (var at :
-          mailed
+          all.stream()
               .collect(
                   Collectors.groupingBy(
                       each -> each.mail().buyer(), TreeMap::new, Collectors.toList()))
