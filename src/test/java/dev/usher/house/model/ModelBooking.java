@@ -222,7 +222,9 @@ public final class ModelBooking extends ModelPayer {
 
   @Override
   long charge() {
-    return !isPart && (isOnline() || purchase.channel == ModelPurchase.Channel.LINK)
+    return !isPart
+            && !isPaidAtSite()
+            && (isOnline() || purchase.channel == ModelPurchase.Channel.LINK)
         ? total() - kindChange
         : 0;
   }
@@ -350,6 +352,15 @@ public final class ModelBooking extends ModelPayer {
   public void paid() {
     handOut();
     mail.expect("tickets", mail.buyer());
+  }
+
+  void paidAtSite(long amount) {
+    paidAtSite = amount;
+    paid();
+  }
+
+  public boolean isPaidAtSite() {
+    return paidAtSite > 0;
   }
 
   /** Its tickets come with the order's mail. */
@@ -686,6 +697,7 @@ public final class ModelBooking extends ModelPayer {
 
   /** Returns the buyer's own tickets. One that is admitted keeps its code. */
   public List<ModelTicket> gotNewCodes(boolean wasAlone) {
+    mail.renewals++;
     var own = ticketsLeft().stream().filter(ticket -> ticket.friend.isEmpty()).toList();
     for (var ticket : own) {
       if (!wasAlone

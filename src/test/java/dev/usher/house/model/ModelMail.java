@@ -4,6 +4,7 @@ import dev.usher.house.model.MailText.Figure;
 import dev.usher.house.model.ModelShow.Kind;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -71,7 +72,14 @@ public final class ModelMail {
     }
   }
 
-  private record Expected(String kind, String to, BooleanSupplier isDue) {}
+  /**
+   * @param isAskedFor whether it goes out even if a site delivers the tickets
+   */
+  private record Expected(String kind, String to, BooleanSupplier isDue, boolean isAskedFor) {
+    Expected(String kind, String to, BooleanSupplier isDue) {
+      this(kind, to, isDue, kind.equals("message"));
+    }
+  }
 
   final MailSums sums;
   private final ModelBooking booking;
@@ -79,6 +87,10 @@ public final class ModelMail {
   private final List<Expected> expected = new ArrayList<>();
   private final SortedSet<String> readers = new TreeSet<>();
   private String buyer;
+
+  /** How often the booking's codes were replaced. Each time its vouchers are mailed again. */
+  int renewals;
+
   private boolean isCertain = true;
   private boolean hasToldOldTickets;
   private boolean hasToldRefund;
@@ -173,8 +185,10 @@ public final class ModelMail {
   /** It replaces such mails that still wait. */
   public void resendTickets() {
     expected.replaceAll(each ->
-        each.kind().equals("tickets") ? new Expected(each.kind(), each.to(), () -> false) : each);
-    expect("tickets", buyer);
+        each.kind().equals("tickets")
+            ? new Expected(each.kind(), each.to(), () -> false, each.isAskedFor())
+            : each);
+    expected.add(new Expected("tickets", buyer, () -> true, true));
   }
 
   void expectWhileHeld(String kind, String to, List<ModelTicket> tickets) {
@@ -243,10 +257,13 @@ public final class ModelMail {
         all.add(new Expected("reminder", reader, () -> false));
       }
       addNotices(all, "cancelled", Kind.CANCEL, reader);
-      booking
-          .toVouchers
-          .keySet()
-          .forEach(voucher -> all.add(new Expected("credit", reader, () -> false)));
+      all.addAll(
+          Collections.nCopies(
+              booking.toVouchers.size() * (1 + renewals),
+              new Expected("credit", reader, () -> false)));
+    }
+    if (booking.isWithoutMail()) {
+      all.removeIf(each -> buyers.contains(each.to()) && !each.isAskedFor());
     }
     var seen = new HashSet<List<String>>();
     var got =

@@ -257,7 +257,8 @@ final class Circumstances {
   }
 
   Stream<Patron> patron(Call call) {
-    return house.customers.values().stream().filter(each -> each.caller.equals(call.caller));
+    return Stream.concat(house.customers.values().stream(), house.siteBuyers.values().stream())
+        .filter(each -> each.caller.equals(call.caller));
   }
 
   boolean isOfErased(Call call) {
@@ -596,7 +597,9 @@ final class Circumstances {
         .anyMatch(file ->
             file.bookings().stream()
                     .anyMatch(each ->
-                        each.wasVisitedSince(0) || each.show().wasAsked(ModelShow.Kind.CANCEL))
+                        each.wasVisitedSince(0)
+                            || withNewCodes.contains(each.name())
+                            || each.show().wasAsked(ModelShow.Kind.CANCEL))
                 || others(
                         call,
                         CHANGES + "CreditTickets RedirectBooking SellOrder ReplaceVoucherCode")

@@ -381,8 +381,9 @@ record CustomerClerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, Ap
                           : house.model.bookingsOf(each.user()).stream()));
       var all = Stream.concat(own.stream(), guests).distinct().toList();
       house.circumstances.noteAllLinksEnded(users);
-      change(
+      changeAlone(
           person,
+          own,
           () ->
               house.endLinks(users, all, List.of(), Set.of(), () -> endLinks(customer, own, all)));
     });
@@ -402,9 +403,9 @@ record CustomerClerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, Ap
     Runnable call = () -> clerk.call(EndCustomerLinksRequest.newBuilder().setName(customer.user));
     if (house.model.withDuplicates(customer.root()).stream()
         .anyMatch(each -> !each.address.isEmpty())) {
-      var mailed = all.stream().filter(each -> !each.mail().buyer().isEmpty());
+      // A duplicate without an address gets new codes too.
       for (var at :
-          mailed
+          all.stream()
               .collect(
                   Collectors.groupingBy(
                       each -> each.mail().buyer(), TreeMap::new, Collectors.toList()))
