@@ -60,7 +60,7 @@ export function showPlace(request, place) {
 export const placeOf = (error) => Number(error.metadata?.place ?? 0);
 
 /** @param {CallError} error */
-export const isTemporary = (error) => error.code === 'unavailable' || Boolean(error.mustWait);
+export const isTemporary = (error) => (error.code === 'unavailable' && !error.isAnswer) || Boolean(error.mustWait);
 
 /** Whether the failure means that the house has no time. Otherwise the connection is lost. @param {CallError} error */
 export const isWait = (error) => Boolean(error.mustWait) || (load.state === 'busy' && !error.isCut);
@@ -125,6 +125,7 @@ export class Failures {
  * @property {boolean} [isLong] for a method with EFFECT_LONG_WRITE: an attempt lasts while its node works, and `timeoutMs`
  *   limits only the search for a node
  * @property {boolean} [isOnce] the caller repeats a failed request itself, after the error's `retryMs`
+ * @property {string[]} [answers] reasons of "unavailable" that count as a node's answer, and are thrown at once
  * @property {AbortSignal} [signal]
  * @property {(error: CallError) => void} [onRetry]
  */

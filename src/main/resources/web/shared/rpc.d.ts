@@ -25,6 +25,8 @@ export class CallError extends Error {
   retryMs: number;
   /** The node has fallen silent, and the page has found another one that answers. */
   isSilence?: boolean;
+  /** The reason is one of the call's `answers`. */
+  isAnswer?: boolean;
   /** The network has failed. */
   isCut?: boolean;
   /** The house has no room for the request, and has named the pause in `retryMs`. */

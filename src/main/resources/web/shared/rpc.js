@@ -148,7 +148,7 @@ function endedBy(...signals) {
  * @param send gets the route and a signal, and returns the answer
  * @param options keepsRoute: the proxy chooses a node for the request, whatever the route is
  */
-async function attempt(limitMs, send, { signal, keepsRoute }) {
+async function attempt(limitMs, send, { signal, keepsRoute, answers }) {
   const route = currentRoute();
   const end = endedBy(signal, route.left);
   let isLate = false;
@@ -163,6 +163,7 @@ async function attempt(limitMs, send, { signal, keepsRoute }) {
   } catch (error) {
     if (signal?.aborted) throw error;
     if (isLate) noteTimeout();
+    if (answers?.includes(error.reason)) error.isAnswer = true;
     if (isTemporary(error)) {
       error.isCut &&= !isLate;
       error.isSilence = route.left.aborted;

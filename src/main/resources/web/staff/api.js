@@ -11,12 +11,16 @@ import { Store } from '../shared/store.js';
 /** Who works at this page. Unlike `user`, it stays set while the login is open after a session has ended. */
 export const staff = new Store(/** @type {UserJson | null} */ (null));
 
+/** A healthy node says that another service does not answer. */
+const answers = ['PROVIDER_UNAVAILABLE', 'BEACON_UNAVAILABLE'];
+
 /**
  * As `call`. If the session has ended, it opens the login over the page and then repeats the call.
  *
  * @type {typeof call}
  */
-export const api = (service, method, message, options) => withSession(() => call(service, method, message, options));
+export const api = (service, method, message, options) =>
+  withSession(() => call(service, method, message, { answers, ...options }));
 
 /** @param {string[]} roles such as 'BOX_OFFICE'; one of them is enough */
 export const hasRole = (...roles) =>

@@ -86,6 +86,7 @@ export const s = ownWords({
         'The server did not answer in time',
         'It is not known whether it was done. Try again: nothing is done twice.',
       ],
+      PROVIDER_UNAVAILABLE: ['The payment provider does not answer', 'Try again later: nothing is done twice.'],
       ROLE_REQUIRED: ['Your role may not do this', 'An operator can give you the role that it needs.'],
       ETAG_MISMATCH: ['Somebody else has changed this meanwhile', 'Nothing was changed. Check it, and try again.'],
       EMAIL_MALFORMED: ['This is not an email address', 'Check it for a missing @ or a space.'],
@@ -192,6 +193,10 @@ export const s = ownWords({
       deadline_exceeded: [
         'Der Server hat nicht rechtzeitig geantwortet',
         'Ob es ausgeführt wurde, ist nicht bekannt. Versuchen Sie es noch einmal: Nichts geschieht doppelt.',
+      ],
+      PROVIDER_UNAVAILABLE: [
+        'Der Zahlungsdienst antwortet nicht',
+        'Versuchen Sie es später noch einmal: Nichts geschieht doppelt.',
       ],
       ROLE_REQUIRED: ['Ihre Rolle darf das nicht', 'Die Administration kann Ihnen die nötige Rolle geben.'],
       ETAG_MISMATCH: [

@@ -346,6 +346,28 @@ class PageCallsTest {
   }
 
   @Test
+  void anAnswerAboutTheProviderIsNeitherRetriedNorALostConnection() throws Exception {
+    var seen =
+        run(
+            """
+            const { onConnection } = await import('./rpc.js');
+            const { currentRoute } = await import('./route.js');
+            const reason = 'PROVIDER_UNAVAILABLE';
+            const value = Buffer.from([10, reason.length, ...Buffer.from(reason)]).toString('base64');
+            const seen = [];
+            toNode = async () => {
+              seen.push('asked');
+              return Response.json({ code: 'unavailable', details: [{ type: 'google.rpc.ErrorInfo', value }] }, { status: 503 });
+            };
+            onConnection(() => seen.push('connection'));
+            await call('payment.PaymentService', 'ReconcilePayments', {}, { answers: [reason] }).catch((error) => seen.push(error.reason));
+            console.log(JSON.stringify([...seen, currentRoute().number]));
+            """);
+
+    assertThat(seen).hasToString("[\"asked\",\"PROVIDER_UNAVAILABLE\",1]");
+  }
+
+  @Test
   void aLongCallHasOneAttemptAtANodeThatWorksAndLeavesASilentOne() throws Exception {
     var seen =
         run(
