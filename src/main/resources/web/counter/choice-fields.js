@@ -3,7 +3,6 @@ import { exactMoney } from '../office/amounts.js';
 import { t as mapWords } from '../shared/map-words.js';
 import { Note, Waiting } from '../shared/parts.js';
 import { html, useEffect, useLayoutEffect, useState } from '../shared/preact.js';
-import { seatRanges } from '../shared/seat-ranges.js';
 import { useLoaded } from '../shared/store.js';
 import { sum, w } from '../shared/words.js';
 import { NotKept } from '../shop/not-kept.js';
@@ -11,6 +10,7 @@ import { api } from '../staff/api.js';
 import { NumberField, SelectField, TextField } from '../staff/fields.js';
 import { Problem } from '../staff/notice.js';
 import { FULL } from './kind-counts.js';
+import { nameOfSeats } from './parts.js';
 import { MAX_PLACES } from './seat-choice.js';
 import { t } from './words.js';
 
@@ -102,7 +102,7 @@ function KindLine({ sale, choice, kind: { kindId = '', displayName, needsProof }
   /** @type {(item: unknown, position: number) => boolean} */
   const isOwn = (_, position) => kindIds[position] === kindId;
   const prices = (quote?.ticketPrices ?? []).filter(isOwn).map(({ price }) => price ?? {});
-  const seats = seatRanges(sale.seatsOf((quote?.seats ?? []).filter(isOwn))).join('; ');
+  const seats = nameOfSeats(sale, quote?.seats?.filter(isOwn));
   const isFull = kindId === FULL;
   return html`
     <li>
@@ -135,7 +135,7 @@ function AreaLine({ sale, choice, area }) {
     </li>`;
 }
 
-/** @param {{ choice: Choice }} props */
-export const ChoiceTotal = ({ choice: { places, quote, error, awaitsProposal } }) => html`
-  <${Problem} error=${error} texts=${t.problems} />
+/** @param {{ choice: Choice, lost?: string }} props `lost` names the chosen seats that somebody else has taken */
+export const ChoiceTotal = ({ choice: { places, quote, error, awaitsProposal }, lost }) => html`
+  <${Problem} error=${error} texts=${{ ...t.problems, ...(lost && { SEAT_UNAVAILABLE: t.lostSeats(lost) }) }} />
   <p class="choice-total"><span>${t.tickets}: ${awaitsProposal || (error && !places) ? '–' : places}</span>${quote && html`<b>${exactMoney(quote.total)}</b>`}</p>`;

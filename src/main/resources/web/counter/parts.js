@@ -1,6 +1,7 @@
 /** Parts that several pages of the counter use. */
 import { exactMoney } from '../office/amounts.js';
 import { html, useLayoutEffect, useRef } from '../shared/preact.js';
+import { seatRanges } from '../shared/seat-ranges.js';
 import { describeSeats, difference, nanos } from '../shared/words.js';
 import { AmountField, Switch, TextField, useValues } from '../staff/fields.js';
 import { Folded } from '../staff/folded.js';
@@ -8,11 +9,15 @@ import { Facts } from '../staff/layout.js';
 import { t } from './words.js';
 
 /** @import { ShiftJson, TenderJson } from '@api/counter/v1/counter_service_pb.js' */
+/** @import { Sale } from '../shared/sale.js' */
 /** @import { Money } from '../shared/words.js' */
 /** @import { Part } from '../staff/folded.js' */
 
 /** @param {{ section?: string, row?: string, number?: string, standingArea?: string }} seat */
 export const nameOfSeat = (seat) => (seat.standingArea ? `${seat.section}, ${t.standing}` : describeSeats([seat])[0]);
+
+/** @type {(sale: Sale, names?: string[]) => string} */
+export const nameOfSeats = (sale, names = []) => seatRanges(sale.seatsOf(names)).join('; ');
 
 /** Tells an answer that comes late whether its dialog is still there. */
 export function useIsShown() {

@@ -4,7 +4,7 @@ import { CustomerField } from '../office/customer-field.js';
 import { useInvoiceTerms } from '../office/invoice-dialogs.js';
 import { t as invoiceWords } from '../office/invoice-words.js';
 import { t as reservationWords } from '../office/reservation-words.js';
-import { html, useRef, useState } from '../shared/preact.js';
+import { html, useState } from '../shared/preact.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { language } from '../shared/words.js';
 import { api, useRequestId } from '../staff/api.js';
@@ -15,7 +15,7 @@ import { Loaded } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
 import { Performance } from '../staff/performance.js';
 import { houseZone } from '../staff/words.js';
-import { ReasonField, useIsShown, useTender } from './parts.js';
+import { nameOfSeats, ReasonField, useIsShown, useTender } from './parts.js';
 import { COUNTER, caller, hasUnanswered, release, send, terminalHold } from './till.js';
 import { t } from './words.js';
 
@@ -32,19 +32,24 @@ import { t } from './words.js';
  */
 
 /**
- * Makes a call with the quoted seats. If those were the best ones and others were faster, the next press asks for the
- * best seats that are free by then.
+ * Makes a call with the quoted seats. If those were the best ones and others were faster, it names the best seats that
+ * are free by then, and the next press asks for exactly these.
  *
+ * @param {Sale} sale
  * @param {SeatChoiceJson | undefined} nextBest
  */
-function useNextBest(nextBest) {
-  const isTaken = useRef(false);
+function useNextBest(sale, nextBest) {
+  const [seats, setSeats] = useState(/** @type {string[] | undefined} */ (undefined));
+  const { kindIds, promoCode } = nextBest ?? {};
   return {
-    texts: { ...t.problems, ...(nextBest && { SEAT_UNAVAILABLE: t.takeNextBest }) },
+    seats,
+    texts: { ...t.problems, ...(seats && { SEAT_UNAVAILABLE: t.takeNextBest(nameOfSeats(sale, seats)) }) },
     /** @type {<Answer>(call: (instead: { choice?: SeatChoiceJson }) => Promise<Answer>) => Promise<Answer>} */
     attempt: (call) =>
-      call(isTaken.current && nextBest ? { choice: nextBest } : {}).catch((error) => {
-        isTaken.current ||= error.reason === 'SEAT_UNAVAILABLE';
+      call(seats ? { choice: { seats, kindIds, promoCode } } : {}).catch(async (error) => {
+        if (nextBest && error.reason === 'SEAT_UNAVAILABLE') {
+          setSeats((await api(COUNTER, 'QuoteSeats', { parent: sale.name, choice: nextBest })).seats);
+        }
         throw error;
       }),
   };
@@ -60,7 +65,7 @@ function SaleDialog({ sale, quote, onClose, onDone, total, needsName, method, re
   const [hadCustomer] = useState(Boolean(chosen));
   const field = html`<${CustomerField} value=${chosen ?? undefined} onChange=${caller.set} required=${needsName} />`;
   const isFirst = needsName || dialog.asksFirst;
-  const { texts, attempt } = useNextBest(dialog.nextBest);
+  const { seats = quote.seats, texts, attempt } = useNextBest(sale, dialog.nextBest);
   const action = async () => {
     const customer = chosen ? { user: chosen.name } : { displayName: dialog.payer, language: language.value };
     const booking = await attempt((instead) =>
@@ -70,7 +75,7 @@ function SaleDialog({ sale, quote, onClose, onDone, total, needsName, method, re
   };
   return html`
     <${Confirm} title=${dialog.title} text=${dialog.text} label=${dialog.label ?? t.confirm} action=${action} onClose=${onClose} disabled=${dialog.disabled} isWide=${dialog.isWide}
-      head=${html`<${Performance} event=${sale.event} isSale />`}
+      head=${html`<${Performance} event=${sale.event} isSale /><p>${nameOfSeats(sale, seats)}</p>`}
       sums=${[[t.tickets, quote.seats?.length], total && [t.total, exactMoney(total)]]} texts=${texts}>
       ${isFirst && field}
       ${children}
@@ -97,7 +102,7 @@ export function CashDialog(props) {
 /** @param {Props} props has neither quote nor choice after a reload */
 export function TerminalDialog(props) {
   const once = useRequestId();
-  const { texts, attempt } = useNextBest(props.nextBest);
+  const { texts, attempt } = useNextBest(props.sale, props.nextBest);
   const isShown = useIsShown();
   const held = useLoaded(async () => {
     const kept = terminalHold.value;

@@ -220,7 +220,7 @@ export function useSeatChoice(sale, { first = NOTHING, follows, reservation, bes
     canSell: isValid && !loaded.error,
     /** What was quoted: the best seats are named, so that no others are sold. */
     request: { ...(isBest ? { seats: quote?.seats } : asked), kindIds, promoCode: promoCode || carriedCode },
-    /** The best seats at the time of the sale, in the quoted category. It replaces `request` if others were faster. */
+    /** Asks for the best seats in the quoted category, in case others were faster. */
     nextBest: asked.bestAvailable &&
       seats.length > 0 && {
         ...asked,

@@ -11,6 +11,8 @@ import { AddToBasket } from './basket-page.js';
 import { ChoiceFields, ChoiceTotal, focusCount } from './choice-fields.js';
 import { ChoiceMap } from './choice-map.js';
 import { CounterFrame } from './frame.js';
+import { useLostSeats } from './lost-seats.js';
+import { nameOfSeats } from './parts.js';
 import { PrintButton } from './print.js';
 import { CashDialog, FreeDialog, InvoiceDialog, ReserveDialog, TerminalDialog } from './sale-dialogs.js';
 import { useCounterSale, useSeatChoice } from './seat-choice.js';
@@ -56,6 +58,7 @@ function Selling({ sale, shift, last, onSold }) {
   const [way, setWay] = useState(
     /** @type {Way | undefined} */ (terminalHold.value?.name?.startsWith(`${sale.name}/`) ? TERMINAL : undefined),
   );
+  const lost = useLostSeats(sale, choice, Boolean(way)).map((seat) => sale.seatName(seat));
   const panel = useFirstControl();
   useLayoutEffect(() => {
     // After the dialog has given the keyboard back to its opener.
@@ -95,8 +98,8 @@ function Selling({ sale, shift, last, onSold }) {
           ${choice.places === 0 && !last && html`<p class="hint">${t.keys}</p>`}
         </div>
         <div class="sale-end">
-          <div role="status">${showsLast && html`<${LastSale} ...${last} zone=${event.timeZone} />`}</div>
-          ${!showsLast && html`<${ChoiceTotal} choice=${choice} />`}
+          <div role="status">${showsLast && html`<${LastSale} ...${last} sale=${sale} />`}</div>
+          ${!showsLast && html`<${ChoiceTotal} choice=${choice} lost=${nameOfSeats(sale, lost)} />`}
           ${hasOrder && !showsLast && html`<p class="hint">${t.joinsOrder}</p>`}
           <div class="ways" hidden=${showsLast}>
             ${WAYS.map(
@@ -113,17 +116,17 @@ function Selling({ sale, shift, last, onSold }) {
     </div>`;
 }
 
-/** @param {Sold & { zone?: string }} props */
-function LastSale({ booking, change, zone }) {
+/** @param {Sold & { sale: Sale }} props */
+function LastSale({ booking, change, sale }) {
   const payBy = booking.counter?.payByTime;
   const rows = [
     [t.tickets, booking.seats?.length],
-    payBy && [t.payBy, when(payBy, zone)],
+    payBy && [t.payBy, when(payBy, sale.event.timeZone)],
     [t.total, exactMoney(booking.total)],
     change && [t.change, exactMoney(change)],
   ];
   return html`
-    <${Card} title=${(payBy ? t.reserved : t.sold)(booking.number)}>
+    <${Card} title=${(payBy ? t.reserved : t.sold)(booking.number)} text=${nameOfSeats(sale, booking.seats)}>
       <${Facts} kind="sums" rows=${rows} />
       <div class="cluster">
         <${PrintButton} booking=${booking} />

@@ -241,7 +241,11 @@ export const t = ownWords({
     correct: 'Correct',
     corrected: 'Corrected.',
     paidOut: 'Paid out.',
-    takeNextBest: ['These seats were taken a moment ago', 'Press again for the best free seats at the same price.'],
+    takeNextBest: (seats = '') => [
+      'The chosen seats were taken a moment ago',
+      `Press again for the best free seats at the same price: ${seats}.`,
+    ],
+    lostSeats: (seats = '') => [`No longer free: ${seats}`, 'Choose other seats.'],
     problems: {
       SEAT_UNAVAILABLE: ['A seat was taken a moment ago', 'Nothing was sold. Choose other seats.'],
       SOLD_OUT: ['No such seat is free', 'Choose another category, or offer blocked seats.'],
@@ -523,10 +527,11 @@ export const t = ownWords({
     correct: 'Korrigieren',
     corrected: 'Korrigiert.',
     paidOut: 'Ausgezahlt.',
-    takeNextBest: [
-      'Diese Plätze wurden gerade vergeben',
-      'Drücken Sie noch einmal für die besten freien Plätze zum selben Preis.',
+    takeNextBest: (seats = '') => [
+      'Die gewählten Plätze wurden gerade vergeben',
+      `Drücken Sie noch einmal für die besten freien Plätze zum selben Preis: ${seats}.`,
     ],
+    lostSeats: (seats = '') => [`Nicht mehr frei: ${seats}`, 'Wählen Sie andere Plätze.'],
     problems: {
       SEAT_UNAVAILABLE: ['Ein Platz wurde gerade vergeben', 'Nichts wurde verkauft. Wählen Sie andere Plätze.'],
       SOLD_OUT: [

@@ -1,6 +1,7 @@
 package dev.usher.e2e;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.microsoft.playwright.Browser;
@@ -59,15 +60,27 @@ class FasterCrowdIT {
     var counter = new BrowserCounter(fixture.browser(), fixture.site(), clerk);
     counter.openShift("Race test", "0");
     counter.chooseEvent("hippomenes");
-    var quote = counter.page.waitForResponse("**/QuoteSeats", () -> counter.choose(2));
+    var first = counter.page.waitForResponse("**/QuoteSeats", () -> counter.choose(2));
+    var shown = counter.page.locator(".quoted li > small");
+    var firstSeats = shown.innerText();
+    var firstQuote = first.text();
+    var quote =
+        counter.page.waitForResponse(
+            "**/QuoteSeats", () -> assertDoesNotThrow(() -> take(fixture, "raced-counter", firstQuote)));
+    var secondSeats = shown.innerText();
+    assertThat(secondSeats).isNotEqualTo(firstSeats);
     counter.begin("Enter", "");
     take(fixture, "raced-counter", quote.text());
 
     counter.press("Enter");
-    counter.page.getByText("Press again for the best free seats").waitFor();
+    var offer = counter.page.getByText("Press again for the best free seats").innerText();
+    var thirdSeats = offer.substring(offer.indexOf(": ") + 2, offer.length() - 1);
+    assertThat(thirdSeats).contains("seats").isNotIn(firstSeats, secondSeats);
     counter.page.locator("dialog[open] .primary").click();
 
-    assertThat(counter.lastSale()).containsPattern("Tickets\\s+2\\s+Total\\s+€36.00");
+    assertThat(counter.lastSale())
+        .contains(thirdSeats)
+        .containsPattern("Tickets\\s+2\\s+Total\\s+€36.00");
   }
 
   @Test
