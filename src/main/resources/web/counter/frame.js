@@ -7,6 +7,7 @@ import { html, useEffect, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { useStore } from '../shared/store.js';
 import { w } from '../shared/words.js';
+import { isUndecided } from '../staff/api.js';
 import { inArea } from '../staff/area.js';
 import { useEscape } from '../staff/keyboard.js';
 import { Loaded } from '../staff/layout.js';
@@ -18,6 +19,9 @@ import { t } from './words.js';
 
 /** @import { ShiftJson } from '@api/counter/v1/counter_service_pb.js' */
 /** @import { Content } from '../staff/layout.js' */
+
+/** The pause before an unanswered call is made again. */
+const AGAIN_MS = 5_000;
 
 /** @param {{ title: string, children: (shift: ShiftJson, reload: () => void) => Content }} props */
 export function CounterFrame({ title, children }) {
@@ -68,20 +72,31 @@ export function useChangeKey() {
 
 /** @param {{ words: typeof t.withoutMoney, onRecorded: () => void, onRefused: (error: Error) => void }} props */
 function Unanswered({ words, onRecorded, onRefused }) {
-  const { run, isBusy } = useAction(() =>
+  const { run, isBusy, error } = useAction(() =>
     repeatUnanswered().then(
       (booking) => {
         notify(words.recorded);
         onRecorded();
         navigate(inArea(booking.name));
       },
-      (error) => hasUnanswered() || onRefused(error),
+      (failure) => (hasUnanswered() ? Promise.reject(failure) : onRefused(failure)),
     ),
   );
+  // A busy button holds keys back, which a repetition that nobody has asked for must not do.
+  const [isAsked, setAsked] = useState(true);
+  /** @param {boolean} byPerson */
+  const ask = (byPerson) => {
+    setAsked(byPerson);
+    run();
+  };
   useEffect(() => void run(), []);
+  useEffect(() => {
+    const timer = isUndecided(error) ? setTimeout(() => ask(false), AGAIN_MS) : undefined;
+    return () => clearTimeout(timer);
+  }, [error]);
   return html`
     <${Note} title=${words.unanswered}>
       <p>${words.unansweredText}</p>
-      <button class="quiet" aria-busy=${isBusy} onClick=${() => run()}>${w.tryAgain}</button>
+      <button class="quiet" aria-busy=${isBusy && isAsked} onClick=${() => ask(true)}>${w.tryAgain}</button>
     <//>`;
 }

@@ -1,11 +1,14 @@
 /** Loads figures that age, so that a page can say how old they are. */
 import { usePoll } from './poll.js';
 import { useLayoutEffect, useRef, useState } from './preact.js';
+import { isTemporary } from './repetition.js';
 import { serverNow } from './rpc.js';
 import { SessionDeclined } from './session.js';
 
 /** A read that takes longer leaves the value before it in doubt. */
 const LATE_MS = 3_000;
+/** The pause after a read that no node has answered. */
+const AGAIN_MS = 10_000;
 
 /**
  * @typedef {object} Freshness
@@ -20,7 +23,7 @@ export const isRefusal = (error) =>
 
 /**
  * As `useLoaded`, but the value stays in sight during a `reload`, and after a failure that may pass. A refusal removes
- * the value, and ends the renewals.
+ * the value, and ends the renewals. A read that no node has answered is repeated until one does.
  *
  * @template Value
  * @param {() => Promise<Value>} load
@@ -51,7 +54,8 @@ export function useLive(load, inputs, { pauseMs, until } = {}) {
     return () => latest.turn++;
   }, inputs);
   const isFinal = isRefusal(state.error) || (state.value !== undefined && until?.(state.value));
-  usePoll(pauseMs && !isFinal, async () => latest.isReading || reload(), pauseMs ?? (() => 0));
+  const isOn = pauseMs ? !isFinal : isTemporary(Object(state.error));
+  usePoll(isOn, async () => latest.isReading || reload(), pauseMs ?? (() => AGAIN_MS));
   /** The error goes at once, which shows that the press was taken. */
   const retry = () => {
     setState((before) => ({ ...before, error: undefined }));

@@ -24,6 +24,7 @@ import { EventFrame } from './event-frame.js';
 import { useScans } from './keyboard.js';
 import { Empty, PageHeader } from './layout.js';
 import { LanguageSwitch, Navigation } from './navigation.js';
+import { NodeSearch } from './node-search.js';
 import { Notices } from './notice.js';
 import { OvertakenNote } from './overtaken.js';
 import { mayLeave } from './unsaved.js';
@@ -47,6 +48,7 @@ function App() {
   return html`
     <a class="skip" href="#main">${w.skip}</a>
     <${Connection} />
+    <${NodeSearch} />
     <div class="staff" data-layout=${layout}>
       ${layout !== 'bare' && html`<${layout === 'till' ? TillBar : Navigation} />`}
       <main id="main" tabindex="-1">
