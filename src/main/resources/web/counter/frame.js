@@ -3,7 +3,7 @@
 import { o } from '../office/order-words.js';
 import { useAction } from '../shared/action.js';
 import { Note, Title } from '../shared/parts.js';
-import { html, useEffect, useState } from '../shared/preact.js';
+import { html, useEffect, useLayoutEffect, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { useStore } from '../shared/store.js';
 import { w } from '../shared/words.js';
@@ -14,7 +14,15 @@ import { Loaded } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
 import { isSending } from '../staff/unsaved.js';
 import { CloseShift, OpenShift } from './shift.js';
-import { finishSale, hasUnanswered, isUnansweredPayment, repeatUnanswered, useShifts } from './till.js';
+import {
+  finishSale,
+  hasUnanswered,
+  isUnansweredPayment,
+  nameOfUnanswered,
+  repeatUnanswered,
+  useSaleKey,
+  useShifts,
+} from './till.js';
 import { t } from './words.js';
 
 /** @import { ShiftJson } from '@api/counter/v1/counter_service_pb.js' */
@@ -41,11 +49,15 @@ export function CounterFrame({ title, children }) {
 export function UnlessUnanswered({ children }) {
   const [isRepeating, setRepeating] = useState(false);
   const [refusal, setRefusal] = useState(/** @type {Error | undefined} */ (undefined));
-  const [isPayment, setPayment] = useState(true);
+  const [{ isPayment, about }, setCall] = useState(/** @type {{ isPayment?: boolean, about?: string }} */ ({}));
   if (!useStore(isSending) && hasUnanswered() && !isRepeating) {
     setRepeating(true);
-    setPayment(isUnansweredPayment());
+    setRefusal(undefined);
+    setCall({ isPayment: isUnansweredPayment(), about: nameOfUnanswered() });
   }
+  const forget = () => setRefusal(undefined);
+  useLayoutEffect(forget, [useSaleKey()]);
+  useEscape(forget);
   const words = isPayment ? t : t.withoutMoney;
   /** @param {Error} error */
   const refused = (error) => {
@@ -53,8 +65,8 @@ export function UnlessUnanswered({ children }) {
     setRepeating(false);
   };
   return html`
-    ${refusal && html`<p><b>${words.notRecorded}</b></p><${Problem} error=${refusal} texts=${{ ...o.problems, ...t.problems }} />`}
-    ${isRepeating ? html`<${Unanswered} words=${words} onRefused=${refused} onRecorded=${() => setRepeating(false)} />` : children}`;
+    ${refusal && html`<p><b>${words.notRecorded}</b> <bdi>${about}</bdi></p><${Problem} error=${refusal} texts=${{ ...o.problems, ...t.problems }} />`}
+    ${isRepeating ? html`<${Unanswered} words=${words} about=${about} onRefused=${refused} onRecorded=${() => setRepeating(false)} />` : children}`;
 }
 
 /**
@@ -70,8 +82,8 @@ export function useChangeKey() {
   return key;
 }
 
-/** @param {{ words: typeof t.withoutMoney, onRecorded: () => void, onRefused: (error: Error) => void }} props */
-function Unanswered({ words, onRecorded, onRefused }) {
+/** @param {{ words: typeof t.withoutMoney, about?: string, onRecorded: () => void, onRefused: (error: Error) => void }} props */
+function Unanswered({ words, about, onRecorded, onRefused }) {
   const { run, isBusy, error } = useAction(() =>
     repeatUnanswered().then(
       (booking) => {
@@ -96,6 +108,7 @@ function Unanswered({ words, onRecorded, onRefused }) {
   }, [error]);
   return html`
     <${Note} title=${words.unanswered}>
+      ${about && html`<p><bdi>${about}</bdi></p>`}
       <p>${words.unansweredText}</p>
       <button class="quiet" aria-busy=${isBusy && isAsked} onClick=${() => ask(true)}>${w.tryAgain}</button>
     <//>`;

@@ -14,7 +14,7 @@ import { Folded } from '../staff/folded.js';
 import { Loaded } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
 import { Performance } from '../staff/performance.js';
-import { houseZone } from '../staff/words.js';
+import { houseZone, when } from '../staff/words.js';
 import { nameOfSeats, ReasonField, useIsShown, useTender } from './parts.js';
 import { COUNTER, caller, hasUnanswered, release, send, terminalHold } from './till.js';
 import { t } from './words.js';
@@ -68,8 +68,10 @@ function SaleDialog({ sale, quote, onClose, onDone, total, needsName, method, re
   const { seats = quote.seats, texts, attempt } = useNextBest(sale, dialog.nextBest);
   const action = async () => {
     const customer = chosen ? { user: chosen.name } : { displayName: dialog.payer, language: language.value };
+    const { displayName, startTime, timeZone } = sale.event;
+    const about = [displayName, when(startTime, timeZone), total && exactMoney(total)].filter(Boolean).join(' · ');
     const booking = await attempt((instead) =>
-      send(method ?? 'SellTickets', { parent: sale.name, customer, ...request, ...instead }),
+      send(method ?? 'SellTickets', { parent: sale.name, customer, ...request, ...instead }, about),
     );
     onDone(booking, change);
   };

@@ -18,7 +18,7 @@ import { t } from './words.js';
 /** @import { LostPaymentJson } from '@api/restore/v1/restore_service_pb.js' */
 /** @import { Money } from '../shared/words.js' */
 
-/** @typedef {{ method: 'SellTickets' | 'ReserveTickets' | 'UpdateReservation' | 'PayBooking' | 'Settle' | 'CorrectKind' | 'ExchangeTickets' | 'ReturnTickets' | 'SellOrder' | 'PayOrder' | 'ReserveOrder' | 'UpdateBill' | 'ChangeSubscription' | 'DeclineSubscription', request: { requestId: string, name?: string, items?: OrderItemsJson, withoutMail?: boolean } }} MoneyCall */
+/** @typedef {{ method: 'SellTickets' | 'ReserveTickets' | 'UpdateReservation' | 'PayBooking' | 'Settle' | 'CorrectKind' | 'ExchangeTickets' | 'ReturnTickets' | 'SellOrder' | 'PayOrder' | 'ReserveOrder' | 'UpdateBill' | 'ChangeSubscription' | 'DeclineSubscription', request: { requestId: string, name?: string, items?: OrderItemsJson, withoutMail?: boolean }, about?: string }} MoneyCall */
 /** @typedef {BookingJson & { names?: string[], paidOut?: Money, creditNote?: string }} Sent of an order only the name, of a subscription that of its page; `names` are those of new reservations */
 /** @typedef {{ quote: OrderJson, dates: EventJson[], seats: string[]}} Subscription */
 /** @typedef {{ hold?: HoldJson, event?: EventJson, subscription?: Subscription, gift?: Money, donation?: Money, voucher?: VoucherJson, lost?: LostPaymentJson }} Item a hold with its event, or one of the others */
@@ -187,13 +187,16 @@ export const isUnansweredPayment = () =>
     Reflect.get(unanswered.get()?.request ?? {}, key),
   );
 
+/** Names the call that has no answer yet, if its page has given it a name. */
+export const nameOfUnanswered = () => unanswered.get()?.about;
+
 /**
  * Keeps the call until its outcome is known, so that it is repeated under its ID instead of being made again.
  *
- * @type {(method: MoneyCall['method'], request: object) => Promise<Sent>}
+ * @type {(method: MoneyCall['method'], request: object, about?: string) => Promise<Sent>} `about` names it for the clerk
  */
-export function send(method, request) {
-  if (!hasUnanswered()) unanswered.set({ method, request: { requestId: newRequestId(), ...request } });
+export function send(method, request, about) {
+  if (!hasUnanswered()) unanswered.set({ method, request: { requestId: newRequestId(), ...request }, about });
   return repeatUnanswered();
 }
 
