@@ -68,7 +68,7 @@ export const t = ownWords({
     to: {
       cards: 'Back to cards and other online payments',
       vouchers: 'Back to vouchers',
-      counter: 'Owed at the counter',
+      counter: 'Back through the counter',
       sites: 'Refunded by the own site',
       outside: 'Too old for the provider; finance pays it',
     },
@@ -126,7 +126,7 @@ export const t = ownWords({
     to: {
       cards: 'Zurück auf Zahlungskarten und andere Online-Zahlungen',
       vouchers: 'Zurück auf Gutscheine',
-      counter: 'An der Kasse auszuzahlen',
+      counter: 'Zurück über die Kasse',
       sites: 'Von der eigenen Website zu erstatten',
       outside: 'Zu alt für den Anbieter; die Buchhaltung zahlt',
     },
@@ -342,7 +342,7 @@ export function useCancellationSums({ name, cancellation }) {
   };
   return useLive(load, [name, cancellation?.complete], {
     pauseMs: (reads) => Math.min(FIRST_PAUSE_MS * 2 ** reads, MAX_PAUSE_MS),
-    until: ({ progress }) => isFree(progress.pending),
+    until: ({ progress }) => isFree(progress.pending) && isFree(progress.failed),
   });
 }
 

@@ -66,6 +66,7 @@ const t = ownWords({
     crediting: (n = 0) => `Bookings are being credited: ${n} so far. This goes on if you leave the page.`,
     credited: 'Every booking is credited.',
     pending: (amount = '') => `The payment provider has yet to confirm refunds of ${amount}. Usher keeps asking.`,
+    atCancellation: 'These are the sums at the cancellation. They include what has been paid back since.',
     toMoneyOwed: 'See what is still owed',
   },
   de: {
@@ -101,6 +102,7 @@ const t = ownWords({
     credited: 'Jede Buchung ist gutgeschrieben.',
     pending: (amount = '') =>
       `Erstattungen über ${amount} hat der Zahlungsdienst noch nicht bestätigt. Usher fragt weiter nach.`,
+    atCancellation: 'Das sind die Summen bei der Absage. Sie enthalten auch, was seitdem erstattet wurde.',
     toMoneyOwed: 'Offene Erstattungen ansehen',
   },
 });
@@ -249,6 +251,8 @@ function CancellationSums({ event }) {
       <//>`
     }
     ${!isFree(pending) && html`<p>${t.pending(exactMoney(pending))}</p>`}
-    <${Facts} kind="sums" rows=${rows} />`;
+    <${Facts} kind="sums" rows=${rows} />
+    <p class="hint">${t.atCancellation}</p>
+    ${isFree(failed) && html`<${ToMoneyOwed} />`}`;
   return html`<${Loaded} state=${state}>${show}<//>`;
 }
