@@ -7,7 +7,7 @@ import { t as reservationWords } from '../office/reservation-words.js';
 import { html, useState } from '../shared/preact.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { language } from '../shared/words.js';
-import { api, useRequestId } from '../staff/api.js';
+import { api, isRefusal, useRequestId } from '../staff/api.js';
 import { Confirm, Dialog } from '../staff/dialog.js';
 import { TextField, TimeField, useValues } from '../staff/fields.js';
 import { Folded } from '../staff/folded.js';
@@ -57,7 +57,8 @@ function useNextBest(sale, nextBest) {
 
 /**
  * @param {Props & { title: string, label?: string, text?: string, total?: Money, disabled?: boolean, needsName?: boolean,
- *   asksFirst?: boolean, payer?: string, method?: 'ReserveTickets', request: object, change?: Money, rare?: Part[], isWide?: boolean, children?: Content }} props
+ *   asksFirst?: boolean, payer?: string, method?: 'ReserveTickets', request: object, change?: Money, rare?: Part[], isWide?: boolean,
+ *   onFailure?: (error: Error) => void, children?: Content }} props
  */
 function SaleDialog({ sale, quote, onClose, onDone, total, needsName, method, request, change, children, ...dialog }) {
   const chosen = useStore(caller);
@@ -72,7 +73,10 @@ function SaleDialog({ sale, quote, onClose, onDone, total, needsName, method, re
     const about = [displayName, when(startTime, timeZone), total && exactMoney(total)].filter(Boolean).join(' · ');
     const booking = await attempt((instead) =>
       send(method ?? 'SellTickets', { parent: sale.name, customer, ...request, ...instead }, about),
-    );
+    ).catch((error) => {
+      dialog.onFailure?.(error);
+      throw error;
+    });
     onDone(booking, change);
   };
   return html`
@@ -101,6 +105,14 @@ export function CashDialog(props) {
     <//>`;
 }
 
+/** Says what to do at the terminal, after the sale's last failure if it had one. @param {unknown} failure */
+function terminalText(failure) {
+  const { code, reason } = Object(failure);
+  if (!isRefusal(failure) || code === 'invalid_argument') return t.terminalText;
+  // That refusal has its own advice, which keeps the charge.
+  return reason === 'HOLD_EXPIRED' ? '' : t.voidCharge;
+}
+
 /** @param {Props} props has neither quote nor choice after a reload */
 export function TerminalDialog(props) {
   const once = useRequestId();
@@ -119,6 +131,7 @@ export function TerminalDialog(props) {
     return hold;
   }, []);
   const hold = held.value;
+  const [failure, setFailure] = useState(/** @type {Error | undefined} */ (undefined));
   const { tender, usual, split, isWrong } = useTender(hold?.total, { shift: props.shift, method: 'terminal' });
   const close = () => {
     if (!hasUnanswered()) release([terminalHold.value?.name]);
@@ -132,7 +145,7 @@ export function TerminalDialog(props) {
       <//>`;
   }
   return html`
-    <${SaleDialog} ...${props} quote=${hold} nextBest=${undefined} title=${t.terminalTitle} text=${t.terminalText} total=${hold.total} onClose=${close}
+    <${SaleDialog} ...${props} quote=${hold} nextBest=${undefined} title=${t.terminalTitle} text=${terminalText(failure)} total=${hold.total} onClose=${close} onFailure=${setFailure}
       request=${{ hold: hold.name, tender }} disabled=${isWrong} rare=${[split]}>
       ${usual}
     <//>`;

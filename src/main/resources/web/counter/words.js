@@ -100,6 +100,7 @@ export const t = ownWords({
     terminalTitle: 'Sell by terminal',
     terminalText:
       'The seats are held for 15 minutes. Charge this amount at the terminal, then type the number on its slip.',
+    voidCharge: 'If the card was charged already, void that charge at the terminal.',
     slip: 'Slip number',
     code: 'Promo code',
     discount: (amount = '') => `Takes ${amount} off.`,
@@ -385,6 +386,7 @@ export const t = ownWords({
     terminalTitle: 'Über das Terminal verkaufen',
     terminalText:
       'Die Plätze sind 15 Minuten gehalten. Buchen Sie diesen Betrag am Terminal ab, und geben Sie die Belegnummer ein.',
+    voidCharge: 'Wurde die Bankkarte schon belastet, stornieren Sie diese Zahlung am Terminal.',
     slip: 'Belegnummer',
     code: 'Aktionscode',
     discount: (amount = '') => `${amount} Rabatt.`,
