@@ -112,6 +112,14 @@ function Basket({ shift }) {
     async () => (buys ? api(COUNTER_ORDERS, 'QuoteCounterOrder', { items: toRequest(items) }) : undefined),
     [basket.value],
   );
+  const amounts = useRef(/** @type {HTMLElement | null} */ (null));
+  /** An amount that is typed but not added yet joins the order first. @param {string} name */
+  const begin = (name) => {
+    const forms = [...(amounts.current?.querySelectorAll('form') ?? [])];
+    if (!forms.every((form) => form.reportValidity())) return;
+    for (const form of forms) form.requestSubmit();
+    setWay(name);
+  };
   // A voucher may have been spent, or a hold may have ended, while the dialog was open.
   const onClose = () => {
     setWay('');
@@ -124,7 +132,7 @@ function Basket({ shift }) {
         <a class="button quiet" href="/counter">${o.addEvent}</a>
         <a class="button quiet" href="/counter/series">${o.addSeries}</a>`}>
         ${items.length > 0 ? html`<ul class="order-items">${items.map((item) => html`<${Line} ...${item} quote=${quote} onRemove=${() => remove(item)} />`)}</ul>` : html`<${Empty} text=${o.empty} />`}
-        <div class="field-row">
+        <div class="field-row" ref=${amounts}>
           ${['gift', 'donation'].map((kind) => html`<${AmountForm} kind=${kind} currency=${shift.openingFloat?.currencyCode} onAdd=${add} />`)}
         </div>
       <//>
@@ -136,7 +144,7 @@ function Basket({ shift }) {
           ${lost && html`<button class="primary" disabled=${!quote || Boolean(error || code.trim())} onClick=${() => setWay('lost')}>${o.sellAgain}</button>`}
           ${(lost ? [] : WAYS).map(
             ([name, key], i) => html`
-            <button class=${name === 'cash' ? 'primary' : 'quiet'} disabled=${!buys || Boolean(error || code.trim()) || (i > 1 && eventsOf(items).length === 0)} aria-keyshortcuts=${key} onClick=${() => setWay(name)}>
+            <button class=${name === 'cash' ? 'primary' : 'quiet'} disabled=${!buys || Boolean(error || code.trim()) || (i > 1 && eventsOf(items).length === 0)} aria-keyshortcuts=${key} onClick=${() => begin(name)}>
               ${t.ways[name]}<kbd aria-hidden="true">${key}</kbd>
             </button>`,
           )}
