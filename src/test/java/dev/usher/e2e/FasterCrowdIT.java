@@ -66,7 +66,8 @@ class FasterCrowdIT {
     var firstQuote = first.text();
     var quote =
         counter.page.waitForResponse(
-            "**/QuoteSeats", () -> assertDoesNotThrow(() -> take(fixture, "raced-counter", firstQuote)));
+            "**/QuoteSeats",
+            () -> assertDoesNotThrow(() -> take(fixture, "raced-counter", firstQuote)));
     var secondSeats = shown.innerText();
     assertThat(secondSeats).isNotEqualTo(firstSeats);
     counter.begin("Enter", "");
