@@ -7,11 +7,13 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Request;
+import com.microsoft.playwright.Route;
 import dev.usher.app.testing.TextClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +41,8 @@ class CounterKeysIT {
     counter.openShift("Keys test", "0");
 
     sellAfterCallersWhoHangUp(counter);
+    readWhatIsSaidOfRefusedSales(counter);
+    payForAGiftThatWasOnlyTyped(counter);
     changeTheNumbersOfAReservation(fixture, counter, colleague);
     pressEnterInEachDialog(fixture, counter, colleague);
 
@@ -79,6 +83,50 @@ class CounterKeysIT {
     var sale = confirmByEnter(counter, "SellTickets");
     assertThat(sale.call().getAsJsonObject("customer").has("user")).isFalse();
     assertThat(counter.lastSale()).containsPattern("Tickets\\s+1\\s+Total\\s+€18.00");
+  }
+
+  /** The first two calls have no outcome, so the page must make the third by itself. */
+  private static void readWhatIsSaidOfRefusedSales(BrowserCounter counter) {
+    var page = counter.page;
+    var calls = new AtomicInteger();
+    page.route(
+        "**/SellTickets",
+        route -> {
+          var code = calls.incrementAndGet() <= 2 ? "deadline_exceeded" : "failed_precondition";
+          route.fulfill(
+              new Route.FulfillOptions()
+                  .setStatus(400)
+                  .setBody("{\"code\": \"%s\"}".formatted(code)));
+        });
+    counter.choose(2);
+    counter.begin("Enter", "");
+    counter.press("Enter");
+    var note = page.locator("p:has-text('The last payment was not recorded')");
+    note.waitFor();
+    assertThat(note.innerText()).contains("Woyzeck", "€36.00");
+    page.locator("[name=count]:focus").waitFor();
+    counter.press("Escape");
+    assertThat(note).isHidden();
+
+    counter.choose(1);
+    counter.begin("t", "4711");
+    counter.press("Enter");
+    page.getByText("void that charge at the terminal").waitFor();
+    assertThat(page.getByText("Charge this amount")).isHidden();
+    page.unroute("**/SellTickets");
+    counter.press("Escape");
+  }
+
+  /** Ends before the money is taken. */
+  private static void payForAGiftThatWasOnlyTyped(BrowserCounter counter) {
+    var page = counter.page;
+    page.locator("[name=count]:focus").waitFor();
+    counter.keys.type("v");
+    page.locator("[name=gift]").fill("25");
+    page.locator(".ways .primary").click();
+    assertThat(page.locator("dialog[open] .dialog-sums")).containsText("€43.00");
+    counter.press("Escape");
+    page.waitForRequest("**/ReleaseSeats", () -> counter.press("Escape"));
   }
 
   /** Takes 18.00. */
