@@ -3,21 +3,33 @@
 import { o } from '../office/order-words.js';
 import { useAction } from '../shared/action.js';
 import { Note, Title } from '../shared/parts.js';
-import { html, useEffect, useState } from '../shared/preact.js';
+import { html, useEffect, useLayoutEffect, useState } from '../shared/preact.js';
 import { navigate } from '../shared/router.js';
 import { useStore } from '../shared/store.js';
 import { w } from '../shared/words.js';
+import { isUndecided } from '../staff/api.js';
 import { inArea } from '../staff/area.js';
 import { useEscape } from '../staff/keyboard.js';
 import { Loaded } from '../staff/layout.js';
 import { notify, Problem } from '../staff/notice.js';
 import { isSending } from '../staff/unsaved.js';
 import { CloseShift, OpenShift } from './shift.js';
-import { finishSale, hasUnanswered, isUnansweredPayment, repeatUnanswered, useShifts } from './till.js';
+import {
+  finishSale,
+  hasUnanswered,
+  isUnansweredPayment,
+  nameOfUnanswered,
+  repeatUnanswered,
+  useSaleKey,
+  useShifts,
+} from './till.js';
 import { t } from './words.js';
 
 /** @import { ShiftJson } from '@api/counter/v1/counter_service_pb.js' */
 /** @import { Content } from '../staff/layout.js' */
+
+/** The pause before an unanswered call is made again. */
+const AGAIN_MS = 5_000;
 
 /** @param {{ title: string, children: (shift: ShiftJson, reload: () => void) => Content }} props */
 export function CounterFrame({ title, children }) {
@@ -37,11 +49,15 @@ export function CounterFrame({ title, children }) {
 export function UnlessUnanswered({ children }) {
   const [isRepeating, setRepeating] = useState(false);
   const [refusal, setRefusal] = useState(/** @type {Error | undefined} */ (undefined));
-  const [isPayment, setPayment] = useState(true);
+  const [{ isPayment, about }, setCall] = useState(/** @type {{ isPayment?: boolean, about?: string }} */ ({}));
   if (!useStore(isSending) && hasUnanswered() && !isRepeating) {
     setRepeating(true);
-    setPayment(isUnansweredPayment());
+    setRefusal(undefined);
+    setCall({ isPayment: isUnansweredPayment(), about: nameOfUnanswered() });
   }
+  const forget = () => setRefusal(undefined);
+  useLayoutEffect(forget, [useSaleKey()]);
+  useEscape(forget);
   const words = isPayment ? t : t.withoutMoney;
   /** @param {Error} error */
   const refused = (error) => {
@@ -49,8 +65,8 @@ export function UnlessUnanswered({ children }) {
     setRepeating(false);
   };
   return html`
-    ${refusal && html`<p><b>${words.notRecorded}</b></p><${Problem} error=${refusal} texts=${{ ...o.problems, ...t.problems }} />`}
-    ${isRepeating ? html`<${Unanswered} words=${words} onRefused=${refused} onRecorded=${() => setRepeating(false)} />` : children}`;
+    ${refusal && html`<p><b>${words.notRecorded}</b> <bdi>${about}</bdi></p><${Problem} error=${refusal} texts=${{ ...o.problems, ...t.problems }} />`}
+    ${isRepeating ? html`<${Unanswered} words=${words} about=${about} onRefused=${refused} onRecorded=${() => setRepeating(false)} />` : children}`;
 }
 
 /**
@@ -66,22 +82,34 @@ export function useChangeKey() {
   return key;
 }
 
-/** @param {{ words: typeof t.withoutMoney, onRecorded: () => void, onRefused: (error: Error) => void }} props */
-function Unanswered({ words, onRecorded, onRefused }) {
-  const { run, isBusy } = useAction(() =>
+/** @param {{ words: typeof t.withoutMoney, about?: string, onRecorded: () => void, onRefused: (error: Error) => void }} props */
+function Unanswered({ words, about, onRecorded, onRefused }) {
+  const { run, isBusy, error } = useAction(() =>
     repeatUnanswered().then(
       (booking) => {
         notify(words.recorded);
         onRecorded();
         navigate(inArea(booking.name));
       },
-      (error) => hasUnanswered() || onRefused(error),
+      (failure) => (hasUnanswered() ? Promise.reject(failure) : onRefused(failure)),
     ),
   );
+  // A busy button holds keys back, which a repetition that nobody has asked for must not do.
+  const [isAsked, setAsked] = useState(true);
+  /** @param {boolean} byPerson */
+  const ask = (byPerson) => {
+    setAsked(byPerson);
+    run();
+  };
   useEffect(() => void run(), []);
+  useEffect(() => {
+    const timer = isUndecided(error) ? setTimeout(() => ask(false), AGAIN_MS) : undefined;
+    return () => clearTimeout(timer);
+  }, [error]);
   return html`
     <${Note} title=${words.unanswered}>
+      ${about && html`<p><bdi>${about}</bdi></p>`}
       <p>${words.unansweredText}</p>
-      <button class="quiet" aria-busy=${isBusy} onClick=${() => run()}>${w.tryAgain}</button>
+      <button class="quiet" aria-busy=${isBusy && isAsked} onClick=${() => ask(true)}>${w.tryAgain}</button>
     <//>`;
 }

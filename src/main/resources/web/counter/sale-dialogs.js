@@ -4,18 +4,18 @@ import { CustomerField } from '../office/customer-field.js';
 import { useInvoiceTerms } from '../office/invoice-dialogs.js';
 import { t as invoiceWords } from '../office/invoice-words.js';
 import { t as reservationWords } from '../office/reservation-words.js';
-import { html, useRef, useState } from '../shared/preact.js';
+import { html, useState } from '../shared/preact.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { language } from '../shared/words.js';
-import { api, useRequestId } from '../staff/api.js';
+import { api, isRefusal, useRequestId } from '../staff/api.js';
 import { Confirm, Dialog } from '../staff/dialog.js';
 import { TextField, TimeField, useValues } from '../staff/fields.js';
 import { Folded } from '../staff/folded.js';
 import { Loaded } from '../staff/layout.js';
 import { Problem } from '../staff/notice.js';
 import { Performance } from '../staff/performance.js';
-import { houseZone } from '../staff/words.js';
-import { ReasonField, useIsShown, useTender } from './parts.js';
+import { houseZone, when } from '../staff/words.js';
+import { nameOfSeats, ReasonField, useIsShown, useTender } from './parts.js';
 import { COUNTER, caller, hasUnanswered, release, send, terminalHold } from './till.js';
 import { t } from './words.js';
 
@@ -32,19 +32,24 @@ import { t } from './words.js';
  */
 
 /**
- * Makes a call with the quoted seats. If those were the best ones and others were faster, the next press asks for the
- * best seats that are free by then.
+ * Makes a call with the quoted seats. If those were the best ones and others were faster, it names the best seats that
+ * are free by then, and the next press asks for exactly these.
  *
+ * @param {Sale} sale
  * @param {SeatChoiceJson | undefined} nextBest
  */
-function useNextBest(nextBest) {
-  const isTaken = useRef(false);
+function useNextBest(sale, nextBest) {
+  const [seats, setSeats] = useState(/** @type {string[] | undefined} */ (undefined));
+  const { kindIds, promoCode } = nextBest ?? {};
   return {
-    texts: { ...t.problems, ...(nextBest && { SEAT_UNAVAILABLE: t.takeNextBest }) },
+    seats,
+    texts: { ...t.problems, ...(seats && { SEAT_UNAVAILABLE: t.takeNextBest(nameOfSeats(sale, seats)) }) },
     /** @type {<Answer>(call: (instead: { choice?: SeatChoiceJson }) => Promise<Answer>) => Promise<Answer>} */
     attempt: (call) =>
-      call(isTaken.current && nextBest ? { choice: nextBest } : {}).catch((error) => {
-        isTaken.current ||= error.reason === 'SEAT_UNAVAILABLE';
+      call(seats ? { choice: { seats, kindIds, promoCode } } : {}).catch(async (error) => {
+        if (nextBest && error.reason === 'SEAT_UNAVAILABLE') {
+          setSeats((await api(COUNTER, 'QuoteSeats', { parent: sale.name, choice: nextBest })).seats);
+        }
         throw error;
       }),
   };
@@ -52,7 +57,8 @@ function useNextBest(nextBest) {
 
 /**
  * @param {Props & { title: string, label?: string, text?: string, total?: Money, disabled?: boolean, needsName?: boolean,
- *   asksFirst?: boolean, payer?: string, method?: 'ReserveTickets', request: object, change?: Money, rare?: Part[], isWide?: boolean, children?: Content }} props
+ *   asksFirst?: boolean, payer?: string, method?: 'ReserveTickets', request: object, change?: Money, rare?: Part[], isWide?: boolean,
+ *   onFailure?: (error: Error) => void, children?: Content }} props
  */
 function SaleDialog({ sale, quote, onClose, onDone, total, needsName, method, request, change, children, ...dialog }) {
   const chosen = useStore(caller);
@@ -60,17 +66,22 @@ function SaleDialog({ sale, quote, onClose, onDone, total, needsName, method, re
   const [hadCustomer] = useState(Boolean(chosen));
   const field = html`<${CustomerField} value=${chosen ?? undefined} onChange=${caller.set} required=${needsName} />`;
   const isFirst = needsName || dialog.asksFirst;
-  const { texts, attempt } = useNextBest(dialog.nextBest);
+  const { seats = quote.seats, texts, attempt } = useNextBest(sale, dialog.nextBest);
   const action = async () => {
     const customer = chosen ? { user: chosen.name } : { displayName: dialog.payer, language: language.value };
+    const { displayName, startTime, timeZone } = sale.event;
+    const about = [displayName, when(startTime, timeZone), total && exactMoney(total)].filter(Boolean).join(' · ');
     const booking = await attempt((instead) =>
-      send(method ?? 'SellTickets', { parent: sale.name, customer, ...request, ...instead }),
-    );
+      send(method ?? 'SellTickets', { parent: sale.name, customer, ...request, ...instead }, about),
+    ).catch((error) => {
+      dialog.onFailure?.(error);
+      throw error;
+    });
     onDone(booking, change);
   };
   return html`
     <${Confirm} title=${dialog.title} text=${dialog.text} label=${dialog.label ?? t.confirm} action=${action} onClose=${onClose} disabled=${dialog.disabled} isWide=${dialog.isWide}
-      head=${html`<${Performance} event=${sale.event} isSale />`}
+      head=${html`<${Performance} event=${sale.event} isSale /><p>${nameOfSeats(sale, seats)}</p>`}
       sums=${[[t.tickets, quote.seats?.length], total && [t.total, exactMoney(total)]]} texts=${texts}>
       ${isFirst && field}
       ${children}
@@ -94,10 +105,18 @@ export function CashDialog(props) {
     <//>`;
 }
 
+/** Says what to do at the terminal, after the sale's last failure if it had one. @param {unknown} failure */
+function terminalText(failure) {
+  const { code, reason } = Object(failure);
+  if (!isRefusal(failure) || code === 'invalid_argument') return t.terminalText;
+  // That refusal has its own advice, which keeps the charge.
+  return reason === 'HOLD_EXPIRED' ? '' : t.voidCharge;
+}
+
 /** @param {Props} props has neither quote nor choice after a reload */
 export function TerminalDialog(props) {
   const once = useRequestId();
-  const { texts, attempt } = useNextBest(props.nextBest);
+  const { texts, attempt } = useNextBest(props.sale, props.nextBest);
   const isShown = useIsShown();
   const held = useLoaded(async () => {
     const kept = terminalHold.value;
@@ -112,6 +131,7 @@ export function TerminalDialog(props) {
     return hold;
   }, []);
   const hold = held.value;
+  const [failure, setFailure] = useState(/** @type {Error | undefined} */ (undefined));
   const { tender, usual, split, isWrong } = useTender(hold?.total, { shift: props.shift, method: 'terminal' });
   const close = () => {
     if (!hasUnanswered()) release([terminalHold.value?.name]);
@@ -125,7 +145,7 @@ export function TerminalDialog(props) {
       <//>`;
   }
   return html`
-    <${SaleDialog} ...${props} quote=${hold} nextBest=${undefined} title=${t.terminalTitle} text=${t.terminalText} total=${hold.total} onClose=${close}
+    <${SaleDialog} ...${props} quote=${hold} nextBest=${undefined} title=${t.terminalTitle} text=${terminalText(failure)} total=${hold.total} onClose=${close} onFailure=${setFailure}
       request=${{ hold: hold.name, tender }} disabled=${isWrong} rare=${[split]}>
       ${usual}
     <//>`;

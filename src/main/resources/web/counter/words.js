@@ -100,6 +100,7 @@ export const t = ownWords({
     terminalTitle: 'Sell by terminal',
     terminalText:
       'The seats are held for 15 minutes. Charge this amount at the terminal, then type the number on its slip.',
+    voidCharge: 'If the card was charged already, void that charge at the terminal.',
     slip: 'Slip number',
     code: 'Promo code',
     discount: (amount = '') => `Takes ${amount} off.`,
@@ -241,7 +242,11 @@ export const t = ownWords({
     correct: 'Correct',
     corrected: 'Corrected.',
     paidOut: 'Paid out.',
-    takeNextBest: ['These seats were taken a moment ago', 'Press again for the best free seats at the same price.'],
+    takeNextBest: (seats = '') => [
+      'The chosen seats were taken a moment ago',
+      `Press again for the best free seats at the same price: ${seats}.`,
+    ],
+    lostSeats: (seats = '') => [`No longer free: ${seats}`, 'Choose other seats.'],
     problems: {
       SEAT_UNAVAILABLE: ['A seat was taken a moment ago', 'Nothing was sold. Choose other seats.'],
       SOLD_OUT: ['No such seat is free', 'Choose another category, or offer blocked seats.'],
@@ -381,6 +386,7 @@ export const t = ownWords({
     terminalTitle: 'Über das Terminal verkaufen',
     terminalText:
       'Die Plätze sind 15 Minuten gehalten. Buchen Sie diesen Betrag am Terminal ab, und geben Sie die Belegnummer ein.',
+    voidCharge: 'Wurde die Bankkarte schon belastet, stornieren Sie diese Zahlung am Terminal.',
     slip: 'Belegnummer',
     code: 'Aktionscode',
     discount: (amount = '') => `${amount} Rabatt.`,
@@ -523,10 +529,11 @@ export const t = ownWords({
     correct: 'Korrigieren',
     corrected: 'Korrigiert.',
     paidOut: 'Ausgezahlt.',
-    takeNextBest: [
-      'Diese Plätze wurden gerade vergeben',
-      'Drücken Sie noch einmal für die besten freien Plätze zum selben Preis.',
+    takeNextBest: (seats = '') => [
+      'Die gewählten Plätze wurden gerade vergeben',
+      `Drücken Sie noch einmal für die besten freien Plätze zum selben Preis: ${seats}.`,
     ],
+    lostSeats: (seats = '') => [`Nicht mehr frei: ${seats}`, 'Wählen Sie andere Plätze.'],
     problems: {
       SEAT_UNAVAILABLE: ['Ein Platz wurde gerade vergeben', 'Nichts wurde verkauft. Wählen Sie andere Plätze.'],
       SOLD_OUT: [
