@@ -64,6 +64,7 @@ export const c = ownWords({
     value: 'Value',
     balance: 'Balance',
     incomplete: 'Older purchases are left out, also of the sums and the export.',
+    furtherRecords: 'Further records have this email address. Their purchases are not on this page, nor in its sums:',
     merged: 'Merged duplicates',
     similar: 'Possibly the same person',
     similarText: 'They share an email address, a telephone number or the name. Anybody can give any address.',
@@ -109,7 +110,7 @@ export const c = ownWords({
     formerEmails: 'Earlier addresses',
     replace: 'Change the customer',
     replaceText:
-      'For a purchase that has the wrong name. What was exchanged from it and its credit follow, and its links end. A name that was typed for its receipts stays.',
+      'For a purchase that has the wrong name. What was exchanged from it and its credit follow, and its links end. Receipts with the former customer’s name or address get the new one’s; any other name stays.',
     replaced: 'The purchase has its new customer.',
     newCodes: 'Replace the codes of its tickets',
     newCodesHint: (/** @type {string} */ email) =>
@@ -191,6 +192,7 @@ export const c = ownWords({
     value: 'Wert',
     balance: 'Guthaben',
     incomplete: 'Ältere Käufe fehlen, auch in den Summen und im Export.',
+    furtherRecords: 'Weitere Einträge haben diese E-Mail-Adresse. Ihre Käufe fehlen auf dieser Seite und in den Summen:',
     merged: 'Zusammengeführte Dubletten',
     similar: 'Vielleicht dieselbe Person',
     similarText: 'E-Mail-Adresse, Telefonnummer oder Name sind gleich. Jeder kann jede Adresse angeben.',
@@ -236,7 +238,7 @@ export const c = ownWords({
     formerEmails: 'Frühere Adressen',
     replace: 'Person ändern',
     replaceText:
-      'Für einen Kauf mit dem falschen Namen. Umgetauschte Karten und Guthaben folgen, und seine Links enden. Ein Name, der für seine Belege eingegeben wurde, bleibt.',
+      'Für einen Kauf mit dem falschen Namen. Umgetauschte Karten und Guthaben folgen, und seine Links enden. Belege mit Name oder Anschrift der bisherigen Person erhalten die der neuen; jeder andere Name bleibt.',
     replaced: 'Der Kauf gehört jetzt der neuen Person.',
     newCodes: 'Die Codes seiner Karten ersetzen',
     newCodesHint: (email) => `Sie gingen vielleicht an ${email}. Schon gedruckte gelten nicht mehr.`,

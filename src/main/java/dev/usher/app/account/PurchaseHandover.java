@@ -5,8 +5,10 @@ import static dev.usher.environment.Waiting.await;
 import dev.usher.api.auth.v1.MailMove;
 import dev.usher.api.booking.v1.NotTaken;
 import dev.usher.app.MoneyCodec;
+import dev.usher.auth.link.PurchaseAddress;
 import dev.usher.booking.recovery.CodeReplacement;
 import dev.usher.booking.recovery.NightMails;
+import dev.usher.directory.Contact;
 import dev.usher.directory.proto.DirectoryCommand;
 import dev.usher.error.ErrorReason;
 import dev.usher.grpc.ApiErrors;
@@ -14,6 +16,7 @@ import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RequestIds;
 import dev.usher.raft.Bytes;
 import dev.usher.replica.ClusterFeature;
+import dev.usher.seats.CustomerBill;
 import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.booking.BookingRefs;
@@ -219,16 +222,40 @@ public final class PurchaseHandover {
     if (leavesBuyer) {
       taken.forEach(member -> giveDetailsToStandIn(member.record()));
     }
+    var leaving = members.stream().filter(each -> each.fate() != Fate.STAYS).map(Member::record);
+    var receipts = new ReceiptHandover(first, leaving.toList(), standInId, customerId, call);
+    // The receipts change before the step that gives the first member to the new customer. No mail
+    // to that customer has the former one then, and a repeated call still knows who that was.
+    if (leavesBuyer) {
+      receipts.run();
+    }
     // The first member is last, so that staff see the wrong name until all have moved.
     taken.stream()
         .sorted(Comparator.comparing(member -> member.record().equals(first)))
         .forEach(this::giveToStandIn);
+    if (Reservations.isOpen(first)) {
+      confirmWhatStays();
+    }
     if (isNew) {
       giveVouchersToStandIn();
     }
     boolean startsAnew =
         isChange && ClusterFeature.WHOLE_HANDOVERS.isOn(call.directory().replica());
-    move.propose(call.requestKey(), nameBuyer(startsAnew), standInId, customerId);
+    if (!leavesBuyer) {
+      receipts.run();
+    }
+    try {
+      move.propose(call.requestKey(), nameBuyer(startsAnew), standInId, customerId);
+    } catch (ApiErrors.CallException refused) {
+      if (!leavesBuyer && refused.reason() == ErrorReason.DIRECTORY_FULL) {
+        receipts.undo();
+      }
+      throw refused;
+    }
+    // The log ignores a call that is repeated after a later change.
+    if (!call.readDirectory(view -> view.idsOfCustomer(customerId)).contains(standInId)) {
+      receipts.undo();
+    }
     move.replaceCodes(Set.of());
     return ApiErrors.readBack(() -> {
       // The wrong person may have exchanged more during this call.
@@ -335,9 +362,7 @@ public final class PurchaseHandover {
       return;
     }
     if (Reservations.isOpen(purchase.first())) {
-      if (ClusterFeature.WHOLE_HANDOVERS.isOn(call.seats().groupOf(first.getEventId()))) {
-        queue(first, QueueTickets.newBuilder().setReservation(true));
-      }
+      confirm(first);
       return;
     }
     var coming =
@@ -351,6 +376,43 @@ public final class PurchaseHandover {
         .collect(Collectors.groupingBy(nights::firstOf, LinkedHashMap::new, Collectors.counting()))
         .forEach(
             (booking, count) -> queue(booking, QueueTickets.newBuilder().setWholeNight(count > 1)));
+  }
+
+  /**
+   * Confirms the former customer's other reservations again, since their newest confirmation asks
+   * them to pay this one. A mail lists the reservations of one user at one address.
+   */
+  private void confirmWhatStays() {
+    var formerIds = call.readDirectory(view -> view.idsOfCustomer(first.getUserId()));
+    var address = addressOf(first);
+    if (address.isEmpty() || formerIds.contains(customerId)) {
+      return;
+    }
+    var bill =
+        await(
+            CustomerBill.read(
+                call.seats(),
+                formerIds,
+                each -> !each.getUserId().equals(standInId),
+                call.timeout()));
+    var told = new HashSet<String>();
+    for (var item : bill.items()) {
+      if (addressOf(item.booking()).equals(address) && told.add(item.booking().getUserId())) {
+        confirm(item.booking());
+      }
+    }
+  }
+
+  private String addressOf(BookingRecord booking) {
+    return call.readDirectory(view -> PurchaseAddress.contactOf(view, booking.getUserId(), booking))
+        .map(Contact::email)
+        .orElse("");
+  }
+
+  private void confirm(BookingRecord reservation) {
+    if (ClusterFeature.WHOLE_HANDOVERS.isOn(call.seats().groupOf(reservation.getEventId()))) {
+      queue(reservation, QueueTickets.newBuilder().setReservation(true));
+    }
   }
 
   /** A house without mail refuses that, which is no failure of the handover. */

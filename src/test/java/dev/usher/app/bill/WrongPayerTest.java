@@ -9,6 +9,7 @@ import dev.usher.api.booking.v1.ListBookingsResponse;
 import dev.usher.api.booking.v1.NotTaken;
 import dev.usher.api.booking.v1.PurchaseBalance;
 import dev.usher.api.customer.v1.CustomerFile;
+import dev.usher.api.ledger.v1.ListReceiptsResponse;
 import dev.usher.api.order.v1.ListCreditResponse;
 import dev.usher.api.order.v1.Order;
 import dev.usher.api.order.v1.Voucher;
@@ -18,10 +19,12 @@ import dev.usher.app.testing.ApiScene;
 import dev.usher.app.testing.Interruption;
 import dev.usher.app.testing.PurchaseScene;
 import dev.usher.app.testing.StaffScene;
+import dev.usher.document.TestPdfs;
 import dev.usher.mail.TestInbox;
 import dev.usher.mail.outbox.TestOutbox;
 import dev.usher.replica.ClusterVersion;
 import java.util.List;
+import java.util.Locale;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
@@ -500,6 +503,151 @@ class WrongPayerTest {
         "Settle",
         "name: '$sale' expected_balance { $ticketPrice } $cash request_id: 'paid'");
     assertThat(buyer("$sale").getDisplayName()).isEqualTo("Bert");
+  }
+
+  @Test
+  void sheGetsANewConfirmationOfTheReservationThatIsHers() {
+    var outbox = new TestOutbox(house.edge);
+    school("$elm", "Elm");
+    school("$bert", "Ash");
+    var reserve =
+        "parent: '%s' choice { best_available { count: %d } } customer { user: '$elm' }"
+            + " request_id: 'r%2$d'";
+    scene.call("clerk", "ReserveTickets", reserve.formatted("$otherEvent", 1));
+    keep("$sale", "clerk", "ReserveTickets name", reserve.formatted("$event", 2));
+    outbox.send();
+    var before = mailsTo("Elm");
+    assertThat(before.getLast()).contains("37.50");
+
+    replace("$sale");
+    replace("$sale");
+    outbox.send();
+
+    assertThat(mailsTo("Elm")).hasSize(before.size() + 1);
+    assertThat(mailsTo("Elm").getLast()).contains("12.50").doesNotContain("37.50", "25.00");
+    assertThat(mailsTo("Ash")).singleElement().asString().contains("25.00");
+  }
+
+  private void school(String thing, String tree) {
+    keep(
+        thing,
+        "clerk",
+        "SaveCustomer name",
+        "customer { display_name: '%s School' postal_address: '1 %1$s Road' email: '%s' }"
+            .formatted(tree, addressOf(tree)));
+  }
+
+  private String addressOf(String tree) {
+    return scene.fill(tree.toLowerCase(Locale.ROOT) + "-$n@example.org");
+  }
+
+  /** Returns the text of each mail, with that of its PDF files. */
+  private List<String> mailsTo(String tree) {
+    return house.edge.inbox.to(addressOf(tree)).stream()
+        .map(mail ->
+            mail.attachments().stream()
+                .filter(file -> file.fileName().endsWith(".pdf"))
+                .map(file -> TestPdfs.text(file.content()))
+                .reduce(mail.text(), String::concat))
+        .toList();
+  }
+
+  /** Sells on invoice to Elm School, and adds a ticket. The purchase is that of Ash School. */
+  private void invoiceElm(String name, String address) {
+    scene.get("$bankAccount");
+    school("$elm", "Elm");
+    school("$bert", "Ash");
+    keep(
+        "$sale",
+        "clerk",
+        "SellTickets name",
+        "parent: '$event' choice { $seats } customer { user: '$elm' } request_id: 's$n' invoice {"
+            + " buyer_display_name: '%s' buyer_postal_address: '%s' }".formatted(name, address));
+    keep(
+        "$new",
+        "clerk",
+        "ExchangeTickets new_booking.name",
+        "name: '$sale' new_event: '$event' add: true choice { best_available { count: 1 } }"
+            + " pay_later: true request_id: 'a$n'");
+  }
+
+  private void assertReceiptsName(String name, String address) {
+    for (var member : List.of("$sale", "$new")) {
+      assertThat(
+              scene
+                  .call(
+                      ListReceiptsResponse.class,
+                      "clerk",
+                      "ListReceipts",
+                      "parent: '" + member + "'")
+                  .getReceiptsList())
+          .extracting(each -> each.getBuyerDisplayName() + "/" + each.getBuyerPostalAddress())
+          .containsOnly(name + "/" + address);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Elm School, 1 Elm Road, Ash School, 1 Ash Road",
+    "Elm School, 9 Elm Lane, Ash School, 1 Ash Road",
+    "Elm School (class 4), 1 Elm Road, Ash School, 1 Ash Road",
+    "Friends of Drama, 1 Elm Road, Friends of Drama, 1 Ash Road",
+    "Town Council, 2 Market, Town Council, 2 Market"
+  })
+  void theFormerCustomerLeavesTheReceiptsBeforeTheyAreMailed(
+      String name, String address, String newName, String newAddress) {
+    var outbox = new TestOutbox(house.edge);
+    invoiceElm(name, address);
+    outbox.send();
+
+    replace("$new");
+    outbox.send();
+    scene.call("clerk", "ReturnTickets", "name: '$new' reason: 'Ill' request_id: 'ill'");
+    outbox.send();
+
+    assertReceiptsName(newName, newAddress);
+    assertThat(mailsTo("Ash"))
+        .hasSize(2)
+        .allSatisfy(mail -> assertThat(mail).contains(newName, newAddress).doesNotContain("Elm"));
+  }
+
+  @Test
+  void theReceiptsFollowASecondChangeButNotALateRepetitionOfTheFirst() {
+    invoiceElm("Elm School", "1 Elm Road");
+    school("$oak", "Oak");
+    var toAsh = REPLACE.formatted("$sale") + " request_id: 'ash'";
+    update(toAsh);
+
+    update("name: '$sale' customer: '$oak' replace_customer: true request_id: 'oak'");
+    assertReceiptsName("Oak School", "1 Oak Road");
+    update(toAsh);
+
+    assertThat(buyer("$sale").getDisplayName()).isEqualTo("Oak School");
+    assertReceiptsName("Oak School", "1 Oak Road");
+  }
+
+  @Test
+  void anErasedCustomerLeavesTheReceiptsToo() {
+    invoiceElm("Elm School", "1 Elm Road");
+    scene.call("operator", "EraseCustomer", "name: '$elm'");
+
+    replace("$sale");
+
+    assertReceiptsName("Ash School", "1 Ash Road");
+  }
+
+  @Test
+  void theReceiptsFollowAChangeThatBreaksOffAndIsRepeated() {
+    Interruption.atEachStep(at -> {
+      scene = new ApiScene(house.edge);
+      invoiceElm("Elm School", "1 Elm Road");
+      var request = REPLACE.formatted("$sale") + " request_id: 'again$n'";
+
+      at.breakOffAndRepeat(
+          house.edge.groups(), () -> scene.reason("clerk", "UpdatePurchase", request));
+
+      assertReceiptsName("Ash School", "1 Ash Road");
+    });
   }
 
   @Test
