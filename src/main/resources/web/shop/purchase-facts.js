@@ -4,6 +4,7 @@ import { html } from '../shared/preact.js';
 import { call } from '../shared/rpc.js';
 import { useLoaded } from '../shared/store.js';
 import { longDate, money, shortDate, translated, w } from '../shared/words.js';
+import { eventOf } from './holds.js';
 import { refundWords } from './refund-status.js';
 
 /** @import { PurchaseBalance_MemberJson } from '@api/booking/v1/balance_pb.js' */
@@ -20,6 +21,7 @@ const t = ownWords({
     noAccount: 'Ask the box office for our bank details, or pay there.',
     covers: 'These sums also cover:',
     exchanged: 'Exchanged',
+    stillValid: (tickets = '', number = '') => `Still valid: ${tickets} of booking ${number}.`,
   },
   de: {
     toPay: 'Noch zu zahlen',
@@ -28,6 +30,7 @@ const t = ownWords({
     noAccount: 'Unsere Bankverbindung erfahren Sie an der Theaterkasse. Sie können auch dort zahlen.',
     covers: 'Diese Beträge umfassen auch:',
     exchanged: 'Umgetauscht',
+    stillValid: (tickets = '', number = '') => `Weiterhin gültig: ${tickets} der Buchung ${number}.`,
   },
 });
 
@@ -54,8 +57,21 @@ function OtherBooking({ number, eventDisplayName, startTime, timeZone, status, t
   return html`<li>${startTime && html`<bdi>${translated(eventDisplayName)}</bdi>, ${shortDate(startTime, timeZone)} · ${state} · `}${number}</li>`;
 }
 
+/**
+ * Names what is left of the night of a cancelled booking, which its link does not open.
+ *
+ * @param {{ member: Pick<BookingJson, 'name' | 'status' | 'night'>, others: PurchaseBalance_MemberJson[] }} props
+ */
+function StillValid({ member, others }) {
+  if (member.night || (member.status !== 'STATUS_CANCELLED' && member.status !== 'STATUS_REFUNDED')) return null;
+  return others
+    .filter((each) => each.ticketCount && each.status !== 'STATUS_RESERVED' && eventOf(each) === eventOf(member))
+    .map(({ ticketCount, number }) => html`<p><b>${t.stillValid(w.tickets(ticketCount), number)}</b></p>`);
+}
+
 /** Follows the sentences about a balance. @param {{ member: Member, others?: PurchaseBalance_MemberJson[] }} props */
 export const PurchaseFacts = ({ member, others = [] }) => html`
+  <${StillValid} member=${member} others=${others} />
   ${awaitsTransfer(member) && html`<div><p>${referenceOf(member)}</p><${BankAccount} /></div>`}
   ${others.length > 0 && html`<div class="hint">${t.covers}<ul>${others.map((each) => html`<${OtherBooking} ...${each} />`)}</ul></div>`}`;
 

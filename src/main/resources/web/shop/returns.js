@@ -16,8 +16,14 @@ import { describeShares } from './refund-status.js';
 /** @typedef {{ requestId: string, asCredit?: true }} Decision */
 
 const t = ownWords({
-  en: { asCredit: 'Give me a voucher instead of the money' },
-  de: { asCredit: 'Ich möchte einen Gutschein statt des Geldes' },
+  en: {
+    asCredit: 'Give me a voucher instead of the money',
+    stays: (tickets = '', number = '') => `You keep ${tickets} of booking ${number}.`,
+  },
+  de: {
+    asCredit: 'Ich möchte einen Gutschein statt des Geldes',
+    stays: (tickets = '', number = '') => `Sie behalten ${tickets} der Buchung ${number}.`,
+  },
 });
 
 /**
@@ -52,10 +58,14 @@ export function CancelBooking({ booking, source }) {
     asCredit || all.wholeNight
       ? returnTickets(source, { ...all, requestId, asCredit })
       : source.authorized((options) => call('booking.BookingService', 'CancelBooking', { name, requestId }, options));
+  // A link cancels only its own booking.
+  const staying = (booking.nightSummary?.bookings ?? [])
+    .filter((each) => !all.wholeNight && each.name !== name)
+    .map(({ ticketCount, number }) => t.stays(w.tickets(ticketCount), number));
   const words = {
     offer: w.cancelBooking,
     question: w.cancelSure(seats.length),
-    text: w.cancelText,
+    text: [w.cancelText, ...staying].join(' '),
     yes: w.cancelYes,
     no: w.cancelNo,
     done: w.cancelled,

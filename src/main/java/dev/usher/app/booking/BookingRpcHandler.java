@@ -301,7 +301,11 @@ public final class BookingRpcHandler {
             in.getReason().strip(),
             in.getUnfinishedOnly());
     var result = await(bookings.cancel(cancellation, call.timeout()));
-    return toBooking(result, call.userId());
+    var booking = toBooking(result, call.userId());
+    return result instanceof BookingCoordinator.Booked(var record)
+        ? ApiErrors.readBack(
+            () -> withNight(booking, record, GetBookingRequest.getDefaultInstance(), call))
+        : booking;
   }
 
   private static boolean isStaff(CallContext call) {
@@ -368,16 +372,18 @@ public final class BookingRpcHandler {
     boolean hasAccount = booking.getUser().equals(caller) && !call.isGuest();
     booking = booking.toBuilder().setBuyerHasAccount(hasAccount).build();
     booking = TransferRpcHandler.withRecipients(booking, call);
-    if ((!in.hasIncludeNight() || in.getIncludeNight())
-        && found.record().isPresent()
-        && call.readStale(
-            name.eventId(), view -> Night.mayHaveOthers(found.record().get(), view))) {
-      booking = withNight(booking, Nights.read(found.record().get(), call), in, call);
+    if ((!in.hasIncludeNight() || in.getIncludeNight()) && found.record().isPresent()) {
+      booking = withNight(booking, found.record().get(), in, call);
     }
     return in.getIncludeEmail() ? AddressRpcHandler.withEmail(booking, call) : booking;
   }
 
-  private Booking withNight(Booking named, Night night, GetBookingRequest in, CallContext call) {
+  private Booking withNight(
+      Booking named, BookingRecord record, GetBookingRequest in, CallContext call) {
+    if (!call.readStale(record.getEventId(), view -> Night.mayHaveOthers(record, view))) {
+      return named;
+    }
+    var night = Nights.read(record, call);
     var others =
         night.others().stream()
             .map(other -> in.toBuilder().setName(BookingRefs.nameOf(other)).setIncludeNight(false))

@@ -59,7 +59,7 @@ record NightMailer(OrderMailer orders) {
   /** Returns the further bookings that the job's mail is about; none unless it is about a night. */
   List<NightBooking> others(BookingRecord booking, Addressee to) {
     var own = step();
-    if (own.isEmpty() && !orders.job().getWholeNight()) {
+    if (own.isEmpty() && !orders.job().getWholeNight() && !tellsWhatStays(booking)) {
       return sharing(booking, to);
     }
     var purchase = orders.purchaseOf(booking);
@@ -80,6 +80,14 @@ record NightMailer(OrderMailer orders) {
             .toList();
     requireStillOpen(records.keySet(), to);
     return found;
+  }
+
+  /** The mail about a return from one booking lists the valid tickets of its whole night. */
+  private boolean tellsWhatStays(BookingRecord booking) {
+    var job = orders.job();
+    return job.getKind() == Kind.KIND_REFUND
+        && job.getIssue() == 0
+        && orders.readOwn(view -> Night.mayHaveOthers(booking, view));
   }
 
   private List<NightBooking> sharing(BookingRecord booking, Addressee to) {

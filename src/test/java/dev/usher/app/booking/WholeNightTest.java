@@ -173,6 +173,38 @@ class WholeNightTest {
     assertThat(tickets(scene)).hasSize(2);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"CancelBooking", "ReturnTickets"})
+  void theMailAboutOneCancelledBookingNamesWhatStays(String method) {
+    var scene = night("$cash", "$cash");
+
+    scene.act("clerk", method, "name: '$it' reason: 'Ill'");
+
+    assertThat(onlyMail(scene).text())
+        .containsSubsequence(
+            "No longer valid", "Seat 1", "Seat 2", "Still valid", "Seat 3", "Seat 4");
+  }
+
+  @Test
+  void aCancellationAnswersWithTheRestOfTheNightButNotToALink()
+      throws InvalidProtocolBufferException {
+    var scene = night("$cash", "$cash");
+    var third = add(scene, "$cash", 5);
+    var link = new Metadata();
+    link.put(
+        Metadata.Key.of(CallAuthorizer.LINK_HEADER, Metadata.ASCII_STRING_MARSHALLER),
+        ApiScene.tokenOf(scene.booking("owner").getLink()));
+
+    var byLink = scene.things.call(link, "CancelBooking", "name: '$it' request_id: 'link'");
+    var byClerk =
+        scene.things.call(
+            Booking.class, "clerk", "CancelBooking", "name: '$more' reason: 'Ill' request_id: 'c'");
+
+    assertThat(Booking.parseFrom(byLink.toByteString()).getNightList()).isEmpty();
+    assertThat(byClerk.getNightList()).extracting(Booking::getName).containsExactly(third);
+    assertThat(byClerk.getWholeNight().getTicketsCount()).isEqualTo(1);
+  }
+
   @Test
   void aPlainCallTakesItsSeatsFromAnyBookingAndCanBeRepeated() {
     var scene = night("$cash", "$cash");
