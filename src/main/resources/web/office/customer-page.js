@@ -84,6 +84,7 @@ function CustomerFile({ file, onDone, onErased }) {
   const { customer = {}, bookings = [], orders, vouchers = [], unpaid = [], owed = [], donated = [] } = file;
   const [dialog, setDialog] = useState(/** @type {Content} */ (null));
   const props = { customer, onDone, onClose: () => setDialog(null) };
+  const similar = useSimilar(customer.name);
   const accounts = [customer, ...(file.merged ?? [])].filter((each) => each.account);
   const rows = foldSubscriptions(bookings);
   const open = rows.filter(({ booking }) => booking?.state === 'STATE_RESERVED' || booking?.balance?.toSettle);
@@ -119,17 +120,30 @@ function CustomerFile({ file, onDone, onErased }) {
     <div class="stack">
       <${Contact} ...${file} />
       <${Figures} figures=${figures} />
+      <${FurtherRecords} own=${[customer, ...(file.merged ?? [])]} similar=${similar.value?.customers} />
       ${file.incomplete && html`<p class="hint">${c.incomplete}</p>`}
       ${open.length > 0 && html`<${Bookings} title=${c.open} rows=${open} email=${customer.email} reload=${() => onDone(customer)} />`}
       ${(others.length > 0 || open.length === 0) && html`<${Bookings} title=${b.bookings} rows=${others} email=${customer.email} />`}
       ${orders && html`<${Card} title=${o.orders}><${FoundOrders} orders=${orders} email=${customer.email} /><//>`}
       ${vouchers.length > 0 && html`<${Vouchers} vouchers=${vouchers} />`}
       <${Refusals} name=${customer.name} />
-      <${Duplicates} ...${file} onDone=${onDone}
+      <${Duplicates} ...${file} similar=${similar} onDone=${onDone}
         onMerge=${(/** @type {Customer=} */ other) => setDialog(html`<${MergeDialog} ...${props} other=${other} />`)} />
       ${!hasRole('OPERATOR') && html`<p class="hint">${c.onlyOperator}</p>`}
     </div>
     ${dialog}`;
+}
+
+/** @param {string} [name] */
+const useSimilar = (name) => useLoaded(() => api(CUSTOMERS, 'SearchCustomers', { similarTo: name }, SCAN), [name]);
+
+/** Each purchase of a guest can be a record of its own. @param {{ own: Customer[], similar?: Customer[] }} props */
+function FurtherRecords({ own, similar = [] }) {
+  const further = similar.filter(({ email }) => email && own.some((each) => each.email === email));
+  const links = further.map(
+    (each) => html`<p><a href=${customerPath(each.name)}><${CustomerSummary} customer=${each} /></a></p>`,
+  );
+  return links.length > 0 && html`<div class="note" data-tone="question"><strong>${c.furtherRecords}</strong>${links}</div>`;
 }
 
 /** @param {CustomerFileJson} props */
@@ -224,11 +238,9 @@ function Vouchers({ vouchers }) {
     <//>`;
 }
 
-/** @param {CustomerFileJson & { onDone: (customer: Customer) => void, onMerge: (other?: Customer) => void }} props */
-function Duplicates({ customer = {}, merged, onDone, onMerge }) {
-  const { name } = customer;
+/** @param {CustomerFileJson & { similar: ReturnType<typeof useSimilar>, onDone: (customer: Customer) => void, onMerge: (other?: Customer) => void }} props */
+function Duplicates({ customer = {}, merged, similar, onDone, onMerge }) {
   const [leaving, setLeaving] = useState(/** @type {Customer | undefined} */ (undefined));
-  const similar = useLoaded(() => api(CUSTOMERS, 'SearchCustomers', { similarTo: name }, SCAN), [name]);
   const mayMerge = hasRole('BOX_OFFICE');
   /** @type {(label: string, action: (other: Customer) => unknown) => (Column<Customer> | false)[]} */
   const columns = (label, action) => [
