@@ -143,7 +143,9 @@ function FurtherRecords({ own, similar = [] }) {
   const links = further.map(
     (each) => html`<p><a href=${customerPath(each.name)}><${CustomerSummary} customer=${each} /></a></p>`,
   );
-  return links.length > 0 && html`<div class="note" data-tone="question"><strong>${c.furtherRecords}</strong>${links}</div>`;
+  return (
+    links.length > 0 && html`<div class="note" data-tone="question"><strong>${c.furtherRecords}</strong>${links}</div>`
+  );
 }
 
 /** @param {CustomerFileJson} props */

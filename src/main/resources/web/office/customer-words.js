@@ -192,7 +192,8 @@ export const c = ownWords({
     value: 'Wert',
     balance: 'Guthaben',
     incomplete: 'Ältere Käufe fehlen, auch in den Summen und im Export.',
-    furtherRecords: 'Weitere Einträge haben diese E-Mail-Adresse. Ihre Käufe fehlen auf dieser Seite und in den Summen:',
+    furtherRecords:
+      'Weitere Einträge haben diese E-Mail-Adresse. Ihre Käufe fehlen auf dieser Seite und in den Summen:',
     merged: 'Zusammengeführte Dubletten',
     similar: 'Vielleicht dieselbe Person',
     similarText: 'E-Mail-Adresse, Telefonnummer oder Name sind gleich. Jeder kann jede Adresse angeben.',
