@@ -42,7 +42,6 @@ function useNextBest(sale, nextBest) {
   const [seats, setSeats] = useState(/** @type {string[] | undefined} */ (undefined));
   const { kindIds, promoCode } = nextBest ?? {};
   return {
-    seats,
     texts: { ...t.problems, ...(seats && { SEAT_UNAVAILABLE: t.takeNextBest(nameOfSeats(sale, seats)) }) },
     /** @type {<Answer>(call: (instead: { choice?: SeatChoiceJson }) => Promise<Answer>) => Promise<Answer>} */
     attempt: (call) =>
@@ -66,7 +65,7 @@ function SaleDialog({ sale, quote, onClose, onDone, total, needsName, method, re
   const [hadCustomer] = useState(Boolean(chosen));
   const field = html`<${CustomerField} value=${chosen ?? undefined} onChange=${caller.set} required=${needsName} />`;
   const isFirst = needsName || dialog.asksFirst;
-  const { seats = quote.seats, texts, attempt } = useNextBest(sale, dialog.nextBest);
+  const { texts, attempt } = useNextBest(sale, dialog.nextBest);
   const action = async () => {
     const customer = chosen ? { user: chosen.name } : { displayName: dialog.payer, language: language.value };
     const { displayName, startTime, timeZone } = sale.event;
@@ -81,7 +80,7 @@ function SaleDialog({ sale, quote, onClose, onDone, total, needsName, method, re
   };
   return html`
     <${Confirm} title=${dialog.title} text=${dialog.text} label=${dialog.label ?? t.confirm} action=${action} onClose=${onClose} disabled=${dialog.disabled} isWide=${dialog.isWide}
-      head=${html`<${Performance} event=${sale.event} isSale /><p>${nameOfSeats(sale, seats)}</p>`}
+      head=${html`<${Performance} event=${sale.event} isSale />`}
       sums=${[[t.tickets, quote.seats?.length], total && [t.total, exactMoney(total)]]} texts=${texts}>
       ${isFirst && field}
       ${children}
