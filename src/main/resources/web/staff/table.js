@@ -59,6 +59,7 @@ export function usePaged(load, inputs, readsOn = false) {
   const read = async (before, token) => {
     const turn = ++latest.current;
     setState((shown) => ({ ...shown, error: undefined, isLoading: true }));
+    let isFirstPage = !token;
     try {
       let [rows, next] = [before, token];
       const readMs = token ? state.readMs : serverNow();
@@ -66,12 +67,13 @@ export function usePaged(load, inputs, readsOn = false) {
         const page = await load(next);
         if (turn !== latest.current) return;
         [rows, next] = [[...rows, ...(page.rows ?? [])], page.nextPageToken ?? ''];
+        isFirstPage = false;
         if (page.rows?.length || !next) setState({ rows, next, readMs, isLoading: readsOn && next !== '' });
       } while (next && (readsOn || rows.length === before.length));
     } catch (error) {
       if (turn === latest.current)
         setState((shown) => ({
-          ...((token || !isRefusal(error)) && shown),
+          ...(!(isFirstPage && isRefusal(error)) && shown),
           error: /** @type {Error} */ (error),
           isLoading: false,
         }));

@@ -134,7 +134,7 @@ final class TicketCommands {
       var night = Stream.concat(Stream.of(found), found.getNightList().stream()).toList();
       if (prices) {
         return print(
-            found.toBuilder().clearTickets().clearNight().build(),
+            found.toBuilder().clearTickets().build(),
             () -> night.stream().map(BookingText::account).collect(Collectors.joining("\n\n")));
       }
       var clock = new EventClock(client);
