@@ -121,6 +121,16 @@ final class ProxyMachines implements AutoCloseable {
     configure(host, "");
   }
 
+  /** Lets the proxy show a certificate for localhost, and returns its file. */
+  Path giveLocalCertificate(String host) throws IOException, InterruptedException {
+    var given = host + "/etc/usher/proxy/given";
+    giveCertificate(host, 1);
+    var request = "openssl req -x509 -subj /CN=localhost -addext subjectAltName=DNS:localhost";
+    run(request + " -key %1$s/privkey.pem -out %1$s/fullchain.pem".formatted(given));
+    configure(host, "");
+    return dir.resolve(given).resolve("fullchain.pem");
+  }
+
   /** Runs keepalived's check on a machine. */
   boolean mayHoldAddress(String host, String others) throws IOException, InterruptedException {
     write(

@@ -58,13 +58,14 @@ class SiteExampleIT {
         Joiner.on(',').join(fixture.cluster().layout().clientAddresses()),
         fixture.node("node-1").clientAuthority().orElseThrow());
     machines.configure(PROXY, "");
+    var certificate = machines.giveLocalCertificate(PROXY);
     var operator = new TextClient(fixture.sale().operator());
     var key = operator.call("CreateApiKey", "api_key { display_name: 'Site' roles: ROLE_SITE }");
     operator.call(
         "CreateWebhookEndpoint",
         "webhook_endpoint { uri: '%s/webhook' types: 'site_refund_due' }",
         site);
-    startSite(key.get("secret").asText());
+    startSite(key.get("secret").asText(), certificate);
     var seats = Stream.generate(fixture::freshSeat).limit(ORDERS).toList();
     var first = order(0, seats.getFirst()).join();
     var leaders = new LeaderKills(fixture);
@@ -93,7 +94,7 @@ class SiteExampleIT {
     assertThat(fixture.reconcile().getDifferencesList()).isEmpty();
   }
 
-  private void startSite(String key) throws IOException {
+  private void startSite(String key, Path certificate) throws IOException {
     var command =
         new ProcessBuilder("docs/examples/run", "site")
             .redirectError(ProcessBuilder.Redirect.appendTo(dir.resolve("site.log").toFile()));
@@ -101,7 +102,7 @@ class SiteExampleIT {
     variables.keySet().removeIf(name -> name.startsWith("USHER_"));
     variables.put("USHER_TOKEN", key);
     variables.put("USHER_TARGET", "ipv4:" + PROXY + ":" + machines.httpsPort);
-    variables.put("USHER_CA", dir + "/" + PROXY + "/etc/usher/proxy/self-signed/fullchain.pem");
+    variables.put("USHER_CA", certificate.toString());
     variables.put("SITE_PORT", Integer.toString(URI.create(site).getPort()));
     variables.put("XDG_CACHE_HOME", Path.of("target/cache").toAbsolutePath().toString());
     process = command.start();

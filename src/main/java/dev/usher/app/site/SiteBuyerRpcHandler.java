@@ -1,10 +1,7 @@
 package dev.usher.app.site;
 
 import static dev.usher.environment.Waiting.await;
-import dev.usher.seats.purchase.PurchaseReader;
-import dev.usher.grpc.ApiErrors;
-import dev.usher.app.account.NamedBuyer;
-import dev.usher.app.account.LinkMailer;
+
 import com.google.protobuf.Empty;
 import dev.usher.api.auth.v1.Session;
 import dev.usher.api.site.v1.CreateSiteSessionRequest;
@@ -12,14 +9,18 @@ import dev.usher.api.site.v1.EraseSiteBuyerRequest;
 import dev.usher.api.site.v1.SiteServiceGrpc;
 import dev.usher.app.account.AuthClient;
 import dev.usher.app.account.BuyerRpcHandler;
+import dev.usher.app.account.LinkMailer;
+import dev.usher.app.account.NamedBuyer;
 import dev.usher.app.account.UserMapper;
 import dev.usher.app.customer.CustomerErasure;
 import dev.usher.auth.AuthActorMessages;
 import dev.usher.directory.AccountDirectoryLimits;
 import dev.usher.directory.proto.CreateSiteSession;
 import dev.usher.directory.proto.SiteUser;
+import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
 import dev.usher.grpc.RpcRegistry;
+import dev.usher.seats.purchase.PurchaseReader;
 
 /** Gives a site the tokens of its own users, and erases those users. */
 public record SiteBuyerRpcHandler(AuthClient auth, CustomerErasure erasure, LinkMailer links) {

@@ -441,8 +441,8 @@ public final class BookingArchive {
     private static final Set<String> NOT_COPIED =
         Set.of(
             ("event_id booking_id user_id hold_id state seat_ids lines redemptions currency order"
-                 + " captured_minor capture_pending void_pending refund_pending attempt_end lock"
-                 + " paid_at_site")
+                    + " captured_minor capture_pending void_pending refund_pending attempt_end lock"
+                    + " paid_at_site")
                 .split(" "));
 
     private record SameField(FieldDescriptor ofBooking, FieldDescriptor archived) {}
