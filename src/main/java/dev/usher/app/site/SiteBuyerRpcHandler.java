@@ -15,6 +15,7 @@ import dev.usher.app.account.UserMapper;
 import dev.usher.app.customer.CustomerErasure;
 import dev.usher.auth.AuthActorMessages;
 import dev.usher.directory.AccountDirectoryLimits;
+import dev.usher.directory.AccountDirectoryView.User;
 import dev.usher.directory.proto.CreateSiteSession;
 import dev.usher.directory.proto.SiteUser;
 import dev.usher.grpc.ApiErrors;
@@ -59,12 +60,16 @@ public record SiteBuyerRpcHandler(AuthClient auth, CustomerErasure erasure, Link
                 new AuthActorMessages.OpenSiteSession(buyer.build(), call.timeout(), replyTo),
             call);
     before
-        .filter(user -> !user.email().equals(buyer.getEmail()))
+        .filter(user -> linkVersion(user) != linkVersion(session.user()))
         .ifPresent(user -> ApiErrors.followUp(() -> mailNewLinks(user.userId(), call)));
     return UserMapper.newSession(session);
   }
 
-  /** The new address has ended all links. The site replaces those that it has delivered itself. */
+  private static long linkVersion(User user) {
+    return user.account().getLinkVersion();
+  }
+
+  /** A new address has ended all links. The site replaces those that it has delivered itself. */
   private void mailNewLinks(String userId, CallContext call) {
     var bookings = NamedBuyer.newestBookings(userId, call);
     var purchases = await(PurchaseReader.read(bookings, call.seats(), call.timeout()));

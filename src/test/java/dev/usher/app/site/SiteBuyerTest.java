@@ -137,7 +137,8 @@ class SiteBuyerTest {
 
     var wish = scene.field("siteBuyer", "JoinWaitlist name", request);
 
-    assertThat(scene.field("siteBuyer", "ListWishes wishes.name", "")).isEqualTo(wish);
+    assertThat(scene.field("siteBuyer", "ListWishes wishes.name", "parent: '$event'"))
+        .isEqualTo(wish);
   }
 
   @Test
