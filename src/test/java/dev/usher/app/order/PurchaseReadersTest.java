@@ -460,8 +460,9 @@ class PurchaseReadersTest {
           Stream.of("value", "paid", "paid back", "to pay", "owed")
               .map(line -> row.sums().containsKey(line) ? row.get(line) + ".00" : "")
               .collect(Collectors.joining(","));
+      var number = booking.getBalance().getBuyerOrderNumber();
       assertThat(csv.toString().strip())
-          .endsWith(things.fill("$first,") + row.standing() + "," + amounts);
+          .endsWith(things.fill("$first,") + row.standing() + "," + amounts + "," + number);
     }
 
     /** The pay link is only for reservations. */
