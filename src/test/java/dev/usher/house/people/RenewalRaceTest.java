@@ -35,7 +35,7 @@ class RenewalRaceTest {
   @ValueSource(booleans = {false, true})
   @Tag("slow")
   void theRenewalListsItAsTakenAndKeepsTheOthersAtAllDates(boolean breaksOff) {
-    var loop = new EventLoop(1);
+    var loop = new EventLoop(2);
     var people = new SimulatedProcess(loop, "people");
     loop.run(
         people,
