@@ -32,7 +32,7 @@ class CounterKeysIT {
 
   @Test
   void theKeyboardDoesWhatThePageShows(EndToEndFixture fixture) throws IOException {
-    var token = CounterIT.prepare(fixture, "keys", "Woyzeck");
+    var token = CounterIT.prepare(fixture, "keys", "Wozzeck");
     CounterIT.addKindForChildren(fixture, EVENT);
     new TextClient(fixture.sale().operator())
         .call("UpdateHouse", "house { bank_account: 'IBAN 1' }");
@@ -54,7 +54,7 @@ class CounterKeysIT {
   /** Takes 36.00. */
   private static void sellAfterCallersWhoHangUp(BrowserCounter counter) {
     var page = counter.page;
-    counter.chooseEvent("woyzeck");
+    counter.chooseEvent("wozzeck");
     page.locator("[name=category]")
         .selectOption(page.locator("[name=category] option").last().innerText());
     counter.keys.type("4r");
@@ -73,7 +73,7 @@ class CounterKeysIT {
     page.locator("[name=count]:focus").waitFor();
     counter.keys.type("o");
     page.getByText("Show the order (1)").waitFor();
-    counter.chooseEvent("woyzeck");
+    counter.chooseEvent("wozzeck");
     page.waitForRequest("**/ReleaseSeats", () -> counter.press("Escape"));
     sellToAWalkUp(counter);
   }
@@ -103,7 +103,7 @@ class CounterKeysIT {
     counter.press("Enter");
     var note = page.locator("p:has-text('The last payment was not recorded')");
     note.waitFor();
-    assertThat(note.innerText()).contains("Woyzeck", "€36.00");
+    assertThat(note.innerText()).contains("Wozzeck", "€36.00");
     page.locator("[name=count]:focus").waitFor();
     counter.press("Escape");
     assertThat(note).isHidden();
@@ -204,7 +204,7 @@ class CounterKeysIT {
     assertThat(confirmByEnter(counter, "ReturnTickets").call().getAsJsonArray("seats")).hasSize(2);
 
     // The chosen customer has the keyboard, and not the link that would remove them.
-    counter.chooseEvent("woyzeck");
+    counter.chooseEvent("wozzeck");
     counter.keys.type("1r");
     counter.addCustomer("Margret", "");
     counter.press("Escape");
