@@ -17,6 +17,7 @@ import dev.usher.house.world.EventLoop;
 import dev.usher.house.world.SeatHistory;
 import dev.usher.house.world.SimulatedCluster;
 import dev.usher.house.world.SimulatedProcess;
+import dev.usher.replica.Replica;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -35,7 +36,7 @@ class RenewalRaceTest {
   @ValueSource(booleans = {false, true})
   @Tag("slow")
   void theRenewalListsItAsTakenAndKeepsTheOthersAtAllDates(boolean breaksOff) {
-    var loop = new EventLoop(2);
+    var loop = new EventLoop(1);
     var people = new SimulatedProcess(loop, "people");
     loop.run(
         people,
@@ -68,7 +69,15 @@ class RenewalRaceTest {
     // The clerk logs in now, since a later login might wait for the paused node.
     clerk.call(ListBlocksRequest.newBuilder().setParent(dates.getLast().name()));
     var firstDate = new SeatHistory(house.cluster, idOf(dates.getFirst().name()));
-    var node = house.cluster.nodes().getFirst().process();
+    // A paused leader is deposed, which would break the renewal off.
+    var nodes = house.cluster.nodes();
+    var follower =
+        nodes.stream()
+            .filter(each -> each.seats().stream().noneMatch(Replica::isLeader))
+            .findFirst()
+            .orElseThrow();
+    int renewing = nodes.indexOf(follower);
+    var node = follower.process();
     var isPaused = new CompletableFuture<Boolean>();
     node.crashAt(step -> {
       if (firstDate.anySince(
@@ -76,7 +85,7 @@ class RenewalRaceTest {
               places -> places.anyMatch(place -> SEATS.contains(place.id()) && !place.isFree()))
           && isPaused.complete(true)) {
         // After a long pause the call has ended, and another node gets its repetition.
-        node.pause(Duration.ofMillis(breaksOff ? 20_000 : 80));
+        node.pause(Duration.ofMillis(breaksOff ? 20_000 : 1_000));
       }
       return false;
     });
@@ -88,11 +97,11 @@ class RenewalRaceTest {
           while (!isPaused.isDone()) {
             house.sleep(Duration.ofMillis(10));
           }
-          clerk.sendNextTo(1);
+          clerk.sendNextTo((renewing + 1) % nodes.size());
           clerk.call(sale);
         });
 
-    organizer.sendNextTo(0);
+    organizer.sendNextTo(renewing);
     RenewSeriesResponse renewal =
         organizer.call(
             RenewSeriesRequest.newBuilder()
