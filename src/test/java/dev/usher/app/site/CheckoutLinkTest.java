@@ -26,13 +26,8 @@ class CheckoutLinkTest {
   private static final String VISA = " provider_payment_method: 'pm_card_visa' request_id: 'p' ";
 
   @AutoClose private final EdgeFixture edge = new EdgeFixture();
-  private final ApiScene scene = prepared(edge);
+  private final ApiScene scene = ApiScene.first(edge);
   private final TestOutbox outbox = new TestOutbox(edge);
-
-  private static ApiScene prepared(EdgeFixture edge) {
-    ApiScene.prepare(edge);
-    return new ApiScene(edge);
-  }
 
   @Test
   void aLinkGivesItsBuyersSessionOnce() {

@@ -19,12 +19,7 @@ class SiteBuyerTest {
   private static final String SAME_USER = "$siteUser email: '$siteEmail'";
 
   @AutoClose private final EdgeFixture edge = new EdgeFixture();
-  private final ApiScene scene = prepared(edge);
-
-  private static ApiScene prepared(EdgeFixture edge) {
-    ApiScene.prepare(edge);
-    return new ApiScene(edge);
-  }
+  private final ApiScene scene = ApiScene.first(edge);
 
   @Test
   void aRepeatedPurchaseWithANewTokenIsChargedOnce() {

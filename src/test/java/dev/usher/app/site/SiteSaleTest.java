@@ -30,13 +30,8 @@ import org.junit.jupiter.api.Test;
 /** A site books two seats at 12.50 that its buyer has paid at the site. */
 class SiteSaleTest {
   @AutoClose private final EdgeFixture edge = new EdgeFixture();
-  private final ApiScene scene = prepared(edge);
+  private final ApiScene scene = ApiScene.first(edge);
   private final TestOutbox outbox = new TestOutbox(edge);
-
-  private static ApiScene prepared(EdgeFixture edge) {
-    ApiScene.prepare(edge);
-    return new ApiScene(edge);
-  }
 
   @BeforeEach
   void holdSeats() {

@@ -26,13 +26,8 @@ class SiteTermsTest {
   private static final String TERMS = " buyer_order_number: '=SHOP 1' without_mail: true";
 
   @AutoClose private final EdgeFixture edge = new EdgeFixture();
-  private final ApiScene scene = prepared(edge);
+  private final ApiScene scene = ApiScene.first(edge);
   private final TestOutbox outbox = new TestOutbox(edge);
-
-  private static ApiScene prepared(EdgeFixture edge) {
-    ApiScene.prepare(edge);
-    return new ApiScene(edge);
-  }
 
   @ParameterizedTest
   @CsvSource({"Booking, true", "Booking, false", "Order, true", "Order, false"})

@@ -81,6 +81,12 @@ public final class ApiScene {
         "$later", "seconds: " + (edge.first.time() / 1000 + Duration.ofDays(14).toSeconds()));
   }
 
+  /** Prepares a new fixture, and returns its first scene. */
+  public static ApiScene first(EdgeFixture edge) {
+    prepare(edge);
+    return new ApiScene(edge);
+  }
+
   /** Call it once, before the fixture's first scene. */
   public static void prepare(EdgeFixture edge) {
     // Some methods compare a request's times with the node's clock.
