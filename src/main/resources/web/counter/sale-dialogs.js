@@ -7,7 +7,7 @@ import { t as reservationWords } from '../office/reservation-words.js';
 import { html, useState } from '../shared/preact.js';
 import { useLoaded, useStore } from '../shared/store.js';
 import { language } from '../shared/words.js';
-import { api, isRefusal, useRequestId } from '../staff/api.js';
+import { api, hasChangedNothing, useRequestId } from '../staff/api.js';
 import { Confirm, Dialog } from '../staff/dialog.js';
 import { TextField, TimeField, useValues } from '../staff/fields.js';
 import { Folded } from '../staff/folded.js';
@@ -107,7 +107,7 @@ export function CashDialog(props) {
 /** Says what to do at the terminal, after the sale's last failure if it had one. @param {unknown} failure */
 function terminalText(failure) {
   const { code, reason } = Object(failure);
-  if (!isRefusal(failure) || code === 'invalid_argument') return t.terminalText;
+  if (!hasChangedNothing(failure) || code === 'invalid_argument') return t.terminalText;
   // That refusal has its own advice, which keeps the charge.
   return reason === 'HOLD_EXPIRED' ? '' : t.voidCharge;
 }

@@ -5,7 +5,7 @@ import { navigate } from '../shared/router.js';
 import { deviceStorage, tabStorage } from '../shared/storage.js';
 import { Store, useLoaded, useStore } from '../shared/store.js';
 import { sum } from '../shared/words.js';
-import { api, isRefusal, staff } from '../staff/api.js';
+import { api, hasChangedNothing, staff } from '../staff/api.js';
 import { notify } from '../staff/notice.js';
 import { isSending } from '../staff/unsaved.js';
 import { t } from './words.js';
@@ -124,7 +124,7 @@ export function finishSale() {
   endedSales.set(endedSales.value + 1);
 }
 
-/** @param {(string | undefined)[]} holds one that cannot be released ends by itself */
+/** Releases holds. One that cannot be released ends by itself. @param {(string | undefined)[]} holds */
 export function release(holds) {
   for (const name of holds) if (name) api(COUNTER, 'ReleaseSeats', { name }).catch(() => {});
 }
@@ -241,11 +241,11 @@ export async function repeatUnanswered() {
     const booking = await make(call);
     unanswered.set(null);
     if (booking.hold === terminalHold.value?.name) terminalHold.set(null);
-    // Reservations without a mail are the first of two calls.
+    // A call that reserves without a mail is the first of two, so its sale goes on.
     if (!call.request.withoutMail) finishSale();
     return booking;
   } catch (caught) {
-    if (isRefusal(caught)) unanswered.set(null);
+    if (hasChangedNothing(caught)) unanswered.set(null);
     throw caught;
   } finally {
     isSending.set(false);

@@ -61,7 +61,7 @@ const t = ownWords({
       CHARGE_REFUND_DUE: 'Paid after the purchase had ended. The refund is under way.',
       CHARGE_REFUNDED: 'Paid after the purchase had ended, and refunded',
       CHARGE_UNFINISHED: 'Not charged yet',
-      CHARGE_AT_SITE: 'Paid at the own site, which has to give it back',
+      CHARGE_AT_SITE: 'Paid at your own site, which has to give it back',
     },
   },
   de: {

@@ -69,7 +69,7 @@ export const t = ownWords({
       cards: 'Back to cards and other online payments',
       vouchers: 'Back to vouchers',
       counter: 'Back through the counter',
-      sites: 'Refunded by the own site',
+      sites: 'Refunded by your own site',
       outside: 'Too old for the provider; finance pays it',
     },
     offInvoices: 'Never paid, and taken off invoices',

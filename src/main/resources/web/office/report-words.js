@@ -114,7 +114,7 @@ export const t = ownWords({
       KIND_PENDING: 'Refund under way',
       KIND_RETURNED_BY_BANK: 'Refund failed',
       KIND_AT_COUNTER: 'At the counter',
-      KIND_AT_SITE: 'At the own site',
+      KIND_AT_SITE: 'At your own site',
     },
     kindHints: {
       KIND_PENDING: 'not confirmed yet',

@@ -36,7 +36,7 @@ const REFUSALS = ['invalid_argument', 'failed_precondition', 'aborted', 'not_fou
 const REFUSED_AS_FULL = ['GROUP_FULL', 'DIRECTORY_FULL'];
 
 /** Whether the error says that the request has changed nothing, also in an earlier attempt. @param {unknown} error */
-export const isRefusal = (error) =>
+export const hasChangedNothing = (error) =>
   REFUSALS.includes(Object(error).code) || REFUSED_AS_FULL.includes(Object(error).reason);
 
 /**

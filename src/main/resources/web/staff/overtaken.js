@@ -3,7 +3,7 @@ import { Note } from '../shared/parts.js';
 import { html, useEffect, useLayoutEffect, useRef } from '../shared/preact.js';
 import { path } from '../shared/router.js';
 import { Store, useStore } from '../shared/store.js';
-import { isRefusal } from './api.js';
+import { hasChangedNothing } from './api.js';
 import { s } from './words.js';
 
 /**
@@ -49,7 +49,7 @@ export function useOvertaken(form, news, onOvertaken) {
 }
 
 /** Whether another person's change explains this error. The page has then said so. @param {unknown} error */
-export const isOvertaken = async (error) => Boolean(isRefusal(error) && (await check?.(true)));
+export const isOvertaken = async (error) => Boolean(hasChangedNothing(error) && (await check?.(true)));
 
 export const forgetOvertaken = () => told.set('');
 

@@ -215,8 +215,7 @@ public final class PurchaseHandover {
         AddressMove.ofStandIn(
             standInId, choice, hasExchanged || (isNew && !leavesBuyer) || wasMailed(), call);
     if (leavesBuyer && standIn.isEmpty()) {
-      // This refuses a customer without room, and a cluster that is not upgraded, before any
-      // change.
+      // A full customer, or a cluster that is not upgraded, is refused here before any change.
       call.propose("", Bytes.EMPTY, nameBuyer(true).build());
     }
     if (leavesBuyer) {

@@ -3,6 +3,7 @@ package dev.usher.app.booking;
 import static dev.usher.environment.Waiting.await;
 
 import dev.usher.api.booking.v1.CreateBookingRequest;
+import dev.usher.app.payment.ReturnAddresses;
 import dev.usher.booking.BookingTerms.SiteTerms;
 import dev.usher.directory.proto.CheckoutTerms;
 import dev.usher.error.ErrorReason;

@@ -146,7 +146,7 @@ final class RefusalsCommand extends ApiCommand {
       case CHARGE_RELEASED -> "not charged, released";
       case CHARGE_REFUND_DUE -> "paid too late, refund under way";
       case CHARGE_REFUNDED -> "paid too late, refunded";
-      case CHARGE_AT_SITE -> "paid at the own site, which has to give it back";
+      case CHARGE_AT_SITE -> "paid at your own site, which has to give it back";
       case CHARGE_UNFINISHED -> "not charged yet, open until " + Times.text(row.getExpireTime());
     };
   }

@@ -356,7 +356,7 @@ final class VoucherTable {
     return SeatResults.done();
   }
 
-  /** The version was that of the former buyer's address, and would prevent a new code. */
+  /** Clears the version of the former buyer's address, which would prevent a new code. */
   private SeatResult changeBuyer(VoucherRecord voucher, String buyerId) {
     var malformed = SeatCommandChecks.ids("buyer_id", buyerId);
     if (malformed.isPresent()) {

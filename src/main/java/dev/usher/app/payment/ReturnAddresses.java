@@ -1,4 +1,4 @@
-package dev.usher.app.booking;
+package dev.usher.app.payment;
 
 import dev.usher.directory.AccountDirectoryLimits;
 import dev.usher.grpc.CallContext;
