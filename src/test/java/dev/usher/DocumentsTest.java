@@ -147,7 +147,6 @@ class DocumentsTest {
   void theUpgradePageAndTheChangelogKnowEveryReleaseAndTheNewestClusterVersion() {
     var upgrade = operatingPage("upgrade");
     var changelog = unwrapped(Path.of("CHANGELOG.md"));
-    var old = operatingPage("old-releases");
     var commits = List.of(read(Path.of("src/build/releases.txt")).strip().split("\\s+", -1));
     var rows = RELEASE.matcher(upgrade).results().toList().reversed();
 
@@ -163,9 +162,8 @@ class DocumentsTest {
       assertThat(changelog).contains("the cluster version rises to " + ClusterVersion.NEWEST + ",");
       assertThat(upgrade).contains("Below version " + ClusterVersion.NEWEST + ",");
     }
-    for (var row : rows.subList(0, rows.size() - 1)) {
-      assertThat(old).contains("## From " + row.group(1) + " ");
-    }
+    assertThat(upgrade).contains("Upgrade a cluster of " + rows.getLast().group(1) + " one node");
+    assertThat(upgrade).contains("Nodes of " + rows.get(rows.size() - 2).group(1) + " or earlier");
   }
 
   @Test
