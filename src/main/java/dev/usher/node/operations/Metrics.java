@@ -49,7 +49,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The metrics of one process in the Prometheus text format; docs/operating/monitoring.md lists
- * them. JVM, disk and requests are recorded as they happen, the state of the replicas is read at
+ * most. JVM, disk and requests are recorded as they happen, the state of the replicas is read at
  * each scrape.
  */
 public final class Metrics implements AutoCloseable {
