@@ -16,11 +16,22 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What one customer, guest or account has at one email address.
+ * The users and purchases that one customer, guest or account has at one email address. A person
+ * with two addresses has two records, and so does an address that two people share.
  *
- * @param hasOtherName see {@code MailRecord.other_name}
- * @param users the first of them names the record
- * @param mailedIds those of the users whose purchases without an address are mailed here
+ * <p>A change of address, an export or an erasure begins with one person, and then includes or
+ * leaves out each record as a whole. {@link MailRecords} finds the records, and gives each its
+ * {@link Kind}.
+ *
+ * @param customerId the customer into which the first user is merged, or else that user's own id
+ * @param hasOtherName whether {@code name} differs from the name of the person with whom the action
+ *     began. The record may then be a partner's.
+ * @param users the record's users, at least one. The id of the first is in the record's {@link
+ *     #key}.
+ * @param mailedIds the ids of the users whose default address is {@code email}. A purchase without
+ *     an address of its own is mailed to its user's default address.
+ * @param purchases the users' purchases that are mailed to {@code email}; empty until {@link #with}
+ *     has added them
  */
 record PersonRecord(
     String customerId,
@@ -33,20 +44,27 @@ record PersonRecord(
     List<Held> purchases) {
   private static final int MAX_SHOWS = 10;
 
+  /** Whether an action on a person, such as a change of address, includes the record. */
   enum Kind {
+    /** The record is the person's own. A change of address always includes it. */
     OWN,
+    /** The record is included, unless the caller excludes it. */
     FOLLOWS,
+    /** The record counts as {@link #FOLLOWS} if it has a purchase, and else as {@link #STAYS}. */
     FOLLOWS_IF_BOUGHT,
-    /** It moves if staff name it. */
+    /** The record is included only if staff choose it. */
     STAYS,
-    /** It is another account, and only giving it back changes its address. */
+    /**
+     * The record is another account, and the address is its login. No other person's move changes
+     * that address; staff must give the account back to its owner.
+     */
     ACCOUNT
   }
 
   /**
-   * A purchase of one user.
+   * A booking or an order of one user.
    *
-   * @param show absent if it has begun, or if the booking has no seats
+   * @param show the booking's event; absent if the event has begun, or if the booking has no seats
    */
   record Held(User user, BookingRecord booking, Optional<SeatGroupView.Event> show) {
     boolean hasOwnSeats() {
@@ -58,11 +76,12 @@ record PersonRecord(
     return UserAtAddress.newBuilder().setUserId(users.getFirst().userId()).setEmail(email).build();
   }
 
+  /** Whether the record is included by default. False for the person's own record. */
   boolean follows() {
     return kind == Kind.FOLLOWS || (kind == Kind.FOLLOWS_IF_BOUGHT && !purchases.isEmpty());
   }
 
-  /** Returns this record with those of its users' purchases that are mailed to its address. */
+  /** Returns a copy that has those of the given purchases that are mailed to this address. */
   PersonRecord with(List<Held> ofUsers) {
     var here = ofUsers.stream().filter(this::isMailedHere).toList();
     return new PersonRecord(customerId, name, hasOtherName, users, mailedIds, email, kind, here);
@@ -74,7 +93,11 @@ record PersonRecord(
   }
 
   /**
-   * @param ownCustomerId the customer whose mail moves
+   * Returns the record as the API shows it, with its first coming events.
+   *
+   * @param ownCustomerId the customer with whom the action began
+   * @param forStaff whether staff read the result. A buyer sees the record's name only if it
+   *     differs from the buyer's own.
    */
   MailRecord describe(String ownCustomerId, boolean forStaff) {
     var shows =

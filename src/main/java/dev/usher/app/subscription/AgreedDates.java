@@ -33,15 +33,26 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lists the agreed dates of a subscription, each with the bookings that stand for it. */
+/**
+ * Builds the API's list of a subscription's dates. Each date has its share of the price, and the
+ * bookings that have its tickets.
+ *
+ * <p>An agreed date is an event that the subscription was sold with. Its tickets may be for another
+ * event by now: if a subscriber exchanges 3 May for 10 May, the booking for 10 May is listed under
+ * 3 May.
+ *
+ * @param purchases the purchases that contain the subscription's bookings
+ */
 record AgreedDates(HeldSubscription held, List<Purchase> purchases, CallContext call) {
-  /** The tickets that one booking has or had for one date. */
+  /** The tickets of one booking that are listed under one date. They may be returned. */
   private record Part(BookingRecord booking, List<TicketLine> lines) {
+    /** Whether at least one of the tickets has not been returned. */
     boolean isValid() {
       return lines.stream().anyMatch(line -> !line.getReturned());
     }
   }
 
+  /** Returns the agreed dates, and then any other date under which a coming ticket is listed. */
   List<Subscription.Date> toProto() {
     var others =
         held.bookings().stream()
@@ -54,7 +65,10 @@ record AgreedDates(HeldSubscription held, List<Purchase> purchases, CallContext 
     return dates;
   }
 
-  /** Returns the names of the bookings to come, each with the rest of its night. */
+  /**
+   * Returns the names of the bookings whose tickets are to be printed: the subscription's coming
+   * bookings, and the other bookings of their {@link Night}, such as added tickets.
+   */
   List<String> toPrint() {
     return held.bookings().stream()
         .flatMap(each -> nightOf(each).withNamed().stream())
@@ -63,6 +77,7 @@ record AgreedDates(HeldSubscription held, List<Purchase> purchases, CallContext 
         .toList();
   }
 
+  /** Returns the booking's night. Reads its purchase only if {@code purchases} lacks it. */
   private Night nightOf(BookingRecord booking) {
     return purchases.stream()
         .filter(purchase -> purchase.member(BookingRefs.of(booking)).isPresent())
@@ -71,7 +86,12 @@ record AgreedDates(HeldSubscription held, List<Purchase> purchases, CallContext 
         .orElseGet(() -> Nights.read(booking, call));
   }
 
-  /** A further ticket is listed with the others of its booking, or else under its own event. */
+  /**
+   * Returns the event id of the date under which a ticket is listed. That is the agreed date that
+   * the ticket stands for. A further ticket, which stands for no agreed seat, takes the date of the
+   * first ticket in its booking that does. If the booking has only further tickets, the date is the
+   * booking's own event.
+   */
   private String dateOf(BookingRecord booking, TicketLine line) {
     return Stream.concat(Stream.of(line), booking.getLinesList().stream())
         .map(each -> held.holder().standsFor(booking, each))
@@ -82,7 +102,11 @@ record AgreedDates(HeldSubscription held, List<Purchase> purchases, CallContext 
   }
 
   /**
-   * @param listed the added bookings that earlier dates have; it gets those of this date
+   * Describes one date. It shows the bookings that have valid tickets for it, and those whose event
+   * is cancelled. If no ticket is valid, it also shows the newest booking that had one.
+   *
+   * @param listed the bookings of added tickets that earlier dates show. This method adds those
+   *     that it shows, so that no such booking appears twice.
    */
   private Subscription.Date date(String eventId, Set<BookingRef> listed) {
     long share = 0;
@@ -114,7 +138,8 @@ record AgreedDates(HeldSubscription held, List<Purchase> purchases, CallContext 
         shown.put(part, described);
       }
     }
-    // Tickets that the counter has added are single tickets in bookings of their own.
+    // Tickets that the counter has added are in bookings of their own, outside the subscription.
+    // They are found through the night that they share with a booking of this date.
     held.allBookings().stream()
         .filter(each -> each.getLinesCount() > 0 && dateOf(each, each.getLines(0)).equals(eventId))
         .flatMap(each -> nightOf(each).others().stream())
@@ -129,7 +154,7 @@ record AgreedDates(HeldSubscription held, List<Purchase> purchases, CallContext 
     return date.build();
   }
 
-  /** A part without valid tickets belongs to no night, and stays alone. */
+  /** Groups the parts by {@link Night}. A part without valid tickets forms a group of its own. */
   private Collection<List<Part>> byNight(Collection<Part> parts) {
     var nights = new LinkedHashMap<Object, List<Part>>();
     for (var part : parts) {
@@ -140,7 +165,11 @@ record AgreedDates(HeldSubscription held, List<Purchase> purchases, CallContext 
     return nights.values();
   }
 
-  /** Leaves out the tickets that others have replaced, but not those of a cancelled night. */
+  /**
+   * Returns the booking's tickets that are listed under this date. Tickets that another booking has
+   * replaced are left out: those that were exchanged, and all tickets of a reservation that has a
+   * successor. Tickets for a cancelled event stay, even if another event has made up for it.
+   */
   private Part partOf(BookingRecord booking, String eventId) {
     var replaced =
         booking.getExchangesList().stream()
@@ -156,7 +185,10 @@ record AgreedDates(HeldSubscription held, List<Purchase> purchases, CallContext 
             .toList());
   }
 
-  /** Describes parts at one event as the first of them, with the tickets of all. */
+  /**
+   * Describes one or more parts for the same event as one entry. The entry has the name, number and
+   * status of the first part's booking, and the seats and value of all valid tickets.
+   */
   private Subscription.DateBooking describe(List<Part> parts) {
     var booking = parts.getFirst().booking();
     var eventId = booking.getEventId();

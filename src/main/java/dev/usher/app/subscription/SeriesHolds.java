@@ -64,25 +64,50 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Shows and holds the seats of a subscription. */
+/**
+ * Answers GetSeriesSeats and HoldSeries: shows which seats a series can sell, and holds the chosen
+ * seats at all its dates or at none.
+ *
+ * <p>Each date is an event with a hold of its own. The events may be in different seat groups, so
+ * the holds are made one after the other, and released again if one is refused. A client may send
+ * its request again while the first call still runs. Such calls are called copies of the request
+ * here, and {@link #holdAll} explains how they agree.
+ */
 record SeriesHolds(BuyerRules buyers, OrderReads reads) {
   /** The most bookings of one subscriber that are read at one event. */
   private static final int MAX_BOOKINGS = 100;
 
-  /** The refusals of a request whose holds another copy has made, and the buyer may be using. */
+  /**
+   * Errors that mean that an earlier call with the same request ID has made the holds. The buyer
+   * may be paying for those holds, so this call must not release them.
+   */
   private static final Set<ErrorReason> AFTER_ANOTHER_COPY =
       Set.of(ErrorReason.REQUEST_ID_REUSED, ErrorReason.HOLD_PAYING);
 
-  /** The refusals of a quote whose holds nobody can buy as a subscription. */
+  /**
+   * Errors of a quote that mean that the existing holds cannot be bought as a subscription. The
+   * call then starts over, and either makes the holds again or releases them.
+   */
   private static final Set<ErrorReason> USELESS_HOLDS =
       Set.of(
           ErrorReason.HOLD_EXPIRED, ErrorReason.KIND_NOT_SOLD, ErrorReason.SUBSCRIPTION_INCOMPLETE);
 
-  /** One call begins at most this many attempts, since each further copy can end one of them. */
+  /**
+   * How often one call tries to hold all dates. An attempt fails with HOLD_EXPIRED if another copy
+   * of the request releases the holds meanwhile.
+   */
   private static final int MAX_ATTEMPTS = 4;
 
-  /** The series, and the seats that it keeps for the caller. */
+  /**
+   * What a series can sell to the caller.
+   *
+   * @param kept the ids of the caller's own seats, which the series keeps in its renewal block
+   */
   record Offer(SeriesRecord series, List<String> kept) {
+    /**
+     * Whether the caller can get the seat. The series must have a price for it, and the seat must
+     * be free, in the series' block, or kept for the caller's renewal.
+     */
     boolean has(SeatGroupView.Seat seat) {
       boolean isOpen =
           seat.block().isEmpty()
@@ -93,6 +118,7 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
       return isOpen && sells(seat);
     }
 
+    /** Whether the series has a price for the seat's category. */
     boolean sells(SeatGroupView.Seat seat) {
       return series.getPricesList().stream()
           .anyMatch(price -> price.getCategory().equals(seat.category()));
@@ -100,9 +126,9 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
   }
 
   /**
-   * A subscription that the caller can renew.
+   * A subscription of the earlier series that the caller can renew.
    *
-   * @param name the booking of one of its dates
+   * @param name the name of one of its bookings, by which the API identifies a subscription
    */
   private record Renewable(String name, List<String> seatIds) {}
 
@@ -111,11 +137,14 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
     return new Offer(series, kept.distinct().sorted().toList());
   }
 
-  /** Returns the caller's subscriptions whose seats the series keeps at this time. */
+  /**
+   * Returns the caller's subscriptions in the series that this one renews. The list is empty for a
+   * visitor, and after the renewal block has ended.
+   */
   private List<Renewable> renewable(SeriesRecord series, CallContext call) {
     var oldId = series.getRenewedSeriesId();
     long endMs = Subscriptions.renewalBlockEndMs(series);
-    // The log's time releases the block, and may be ahead of this node's clock.
+    // Log time decides when the block ends, and may be ahead of this node's clock.
     if (call.user().isEmpty()
         || reads.clock().millis() >= endMs
         || call.readStale(BookingName.ORDERS, SeatGroupView::timeMs) >= endMs) {
@@ -155,6 +184,7 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
         await(own).stream(), ofGuests.stream().map(BookingAccess.UserBooking::booking));
   }
 
+  /** Returns the ids of the named events, or all events of the series if none is named. */
   private static List<String> chosen(List<String> names, SeriesRecord series, CallContext call) {
     var ids =
         names.stream()
@@ -212,12 +242,16 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
     return answer.build();
   }
 
+  /** Joins the parties of all subscriptions that the caller can renew into one. */
   private static Party partyOf(List<Renewable> own, CallContext call) {
     var all = own.stream().map(each -> SeriesRpcHandler.agreedParty(each.name(), call)).toList();
     return all.getFirst().with(all.stream().flatMap(each -> each.members().stream()).toList());
   }
 
-  /** Limits what an event has for a party to what the series has at all these dates. */
+  /**
+   * Returns a function that narrows a party's choices at an event. It leaves only the seats and
+   * kinds of ticket that the series sells at all the given dates, and allows no promo code.
+   */
   private static UnaryOperator<Destination> within(Offer offer, List<Hall> halls, boolean byStaff) {
     var open = Hall.inAll(halls, offer::has);
     BiPredicate<String, String> isSold =
@@ -263,7 +297,7 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
         .toList();
   }
 
-  /** The seats of one date. */
+  /** One date of a series: its event, and the state of all its seats. */
   record Hall(SeatGroupView.Event event, String planId, EventSeatList seats) {
     static Hall read(String eventId, CallContext call) {
       var found =
@@ -296,7 +330,7 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
           .build();
     }
 
-    /** The ids of the seats that fit at every date. */
+    /** Returns the ids of the seats that match the predicate at every date. */
     static Set<String> inAll(List<Hall> halls, Predicate<SeatGroupView.Seat> fits) {
       var counts =
           halls.stream()
@@ -334,9 +368,11 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
   }
 
   /**
-   * Quotes the holds of an earlier copy of the request, or else makes them. A copy whose quote is
-   * refused gives its holds back, and the log does not keep the reason. So a call that misses one
-   * of them begins anew, and finds that reason itself.
+   * Returns the quote for the holds, and makes them first unless an earlier copy of the request has
+   * made them all.
+   *
+   * <p>A copy whose quote is refused releases its holds, and the log does not store why. This call
+   * then sees only HOLD_EXPIRED. It tries again, so that it gets the real refusal itself.
    */
   private Order holdOrRepeat(
       Offer offer, List<CreateHold> holds, boolean atCounter, CallContext call) {
@@ -369,6 +405,10 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
         .isPresent();
   }
 
+  /**
+   * Fills in the holds for the party that the request's {@code follows} names, such as its kinds of
+   * ticket. Returns what the party had and cannot keep in this series.
+   */
   private List<LostTerm> follow(
       HoldSeriesRequest in, List<CreateHold.Builder> holds, Offer offer, CallContext call) {
     var party = buyers.parties().read(in.getFollows(), call);
@@ -388,8 +428,9 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
   }
 
   /**
-   * Returns one hold for each date, in the order of the series. Two buyers who want the same seats
-   * then meet at the first date, and one of them gets all dates.
+   * Checks the request, and returns one hold for each date, in the order of the series. Two buyers
+   * who want the same seats thus compete at their first common date, and the winner gets all dates.
+   * In different orders each could get some dates, and both would fail.
    */
   private static List<CreateHold.Builder> parse(
       HoldSeriesRequest in, Offer offer, CallContext call) {
@@ -457,7 +498,10 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
     return holds;
   }
 
-  /** Returns the dates that a subscriber who joins late does not get. */
+  /**
+   * Returns the ids of the series' events that have begun or are cancelled. A subscription that is
+   * sold with {@code dates_left} skips them.
+   */
   private static List<String> gone(HoldSeriesRequest in, SeriesRecord series, CallContext call) {
     if (!in.getAtCounter() || series.getChoiceCount() > 0) {
       call.fields().add("dates_left", "needs at_counter, and a series without choice_count");
@@ -508,13 +552,16 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
   }
 
   /**
-   * Holds all dates, or gives back what it has held.
+   * Makes one attempt to hold all dates, and returns their quote. If a date or the quote is
+   * refused, it releases the holds.
    *
-   * <p>Copies of a request may run at the same time, and must not free each other's holds. The
-   * first date needs no request key: its live hold is found by its id, and one that was given back
-   * is made anew. Its revision then names the attempt. All later steps have keys with that
-   * revision, so every copy of an attempt gets the same outcome at each date, and each hold is
-   * given back only once.
+   * <p>Copies of a request may run at the same time, and use the same hold ids. A slow copy must
+   * not release the holds that a later attempt has made. So each attempt has a number, which is the
+   * revision of the first date's hold. That hold is proposed without an idempotency key: the log
+   * returns it if it exists, and makes it with a new revision if it was released.
+   *
+   * <p>The keys of all other holds, and of all releases, contain the attempt's number. So all
+   * copies in one attempt get the same outcome at each date, and each hold is released only once.
    */
   private Order holdAll(Offer offer, List<CreateHold> holds, boolean atCounter, CallContext call) {
     if (!atCounter) {
@@ -523,7 +570,8 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
     var marked = new ArrayList<CreateHold>();
     var attempt = OptionalLong.empty();
     try {
-      // A guest's seats are counted first, since only the log gives all copies the same answer.
+      // A guest's limit is counted by each node, so it may refuse one copy and admit another. It is
+      // checked for all dates before the first hold, when a refusal has nothing to release.
       for (var hold : holds) {
         int count = SeatRequests.count(hold);
         marked.add(atCounter ? hold : buyers.hold(hold.toBuilder(), count, call, each -> each));
@@ -538,11 +586,11 @@ record SeriesHolds(BuyerRules buyers, OrderReads reads) {
       if (!atCounter && error.reason().code() != Code.UNAVAILABLE) {
         marked.forEach(hold -> buyers.seatsRefused(SeatRequests.count(hold), call));
       }
-      // A call that is to be repeated keeps its holds.
+      // After UNAVAILABLE the holds stay, because the client repeats the call.
       if (attempt.isPresent()
           && error.reason().code() != Code.UNAVAILABLE
           && !AFTER_ANOTHER_COPY.contains(error.reason())) {
-        // The first date goes last, because a new attempt can begin as soon as it is free.
+        // The first date is released last, because a new attempt can begin as soon as it is free.
         for (var hold : holds.reversed()) {
           giveBack(keyOf("ReleaseSeries", hold, attempt.getAsLong()), hold, call);
         }

@@ -393,8 +393,15 @@ public final class ClusteredSystem {
     }
 
     /**
-     * Pekko closes its port after the streams of all its connections have ended. With TLS, a stream
-     * may miss the signal to end, and live as long as the other node (decision 98).
+     * Stops the streams of Pekko's remoting, which can hang and keep the port. The cause is a race
+     * that was analysed in Pekko 1.2.1, and that no setting avoids.
+     *
+     * <p>{@code ArteryTransport} fails all streams together, and waits for them without a timeout.
+     * But an outbound stream may first be completed by the inbound control stream. A connection
+     * with TLS ignores completion, and stays open for as long as the other node lives.
+     *
+     * <p>The actors' path is internal to Pekko, and {@code ClusteredSystemTest} fails if it
+     * changes. Remove this method once Pekko's wait has a timeout.
      */
     private static CompletionStage<Done> endStreamsLater(ActorSystem<Void> system) {
       var streams = Adapter.toClassic(system).actorSelection("/system/Materializers/*");
