@@ -110,7 +110,7 @@ record AgreedDates(HeldSubscription held, List<Purchase> purchases, CallContext 
    */
   private Subscription.Date date(String eventId, Set<BookingRef> listed) {
     long share = 0;
-    for (var row : held.rows()) {
+    for (var row : held.agreed()) {
       int at = row.getEventIdsList().indexOf(eventId);
       for (var seat : at < 0 ? List.<AgreedSeat>of() : held.holder().seatsOf(row)) {
         share += seat.getSharesMinor(at);

@@ -51,7 +51,7 @@ final class AgreedShares {
   AgreedShares(HeldSubscription held, CallContext call) {
     series = held.series();
     var importedKeys = importedKeys(held.holder());
-    for (var row : held.rows()) {
+    for (var row : held.agreed()) {
       // Older tickets do not name their seats, so any seat of such a row may be an imported one.
       boolean mayAllBe = held.holder().older().isPresent() && !row.getImportId().isEmpty();
       for (var seat : SeriesHolder.withKeys(row).getSeatsList()) {

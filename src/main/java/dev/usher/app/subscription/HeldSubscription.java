@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -47,7 +48,8 @@ import java.util.stream.Stream;
  *
  * @param series has only its id if it is deleted
  * @param named the date by which the caller has named the subscription
- * @param rows none if a later subscription of the holder has replaced it
+ * @param rows none if a later subscription of the holder has replaced it, or if a change has joined
+ *     a partly paid reservation with other subscriptions and these are its unpaid dates
  * @param lastEventId the agreed date that has the newest plan of the hall
  * @param dates those that are still to come, by their start
  * @param ended the dates to come that a change would give back to a subscription without any
@@ -257,6 +259,36 @@ record HeldSubscription(
     return view.seat(eventId, line.getSeatId()).map(SeatGroupView.Seat::category).orElse("");
   }
 
+  /** Returns the holder's other rows that have the seats for which these dates' tickets stand. */
+  List<SubscriptionRow> joinedRows() {
+    if (!rows.isEmpty()) {
+      return List.of();
+    }
+    return holder.sold().stream()
+        .map(SeriesHolder::withKeys)
+        .filter(row -> row.getSeatsList().stream().anyMatch(this::hasTicketFor))
+        .toList();
+  }
+
+  private boolean hasTicketFor(AgreedSeat seat) {
+    return links().anyMatch(link -> link.getSeatKey() == seat.getKey());
+  }
+
+  private Stream<StandsFor> links() {
+    return dates.stream().flatMap(date -> date.tickets().stream()).map(Ticket::link);
+  }
+
+  /** Returns what is agreed for these dates: their own rows, or their part of the joined rows. */
+  List<SubscriptionRow> agreed() {
+    var parts = joinedRows().stream().map(row -> withSeats(row, this::hasTicketFor));
+    return Stream.concat(rows.stream(), parts).toList();
+  }
+
+  static SubscriptionRow withSeats(SubscriptionRow row, Predicate<AgreedSeat> stays) {
+    var seats = row.getSeatsList().stream().filter(stays).toList();
+    return row.toBuilder().clearSeats().addAllSeats(seats).build();
+  }
+
   /**
    * Returns the agreed seats. If the subscriber has other seats at each date, those of the first
    * date to come that has as many stand for them.
@@ -351,13 +383,9 @@ record HeldSubscription(
 
   /** Returns the agreed dates, those that are over included. */
   List<String> eventIds() {
-    var ids =
-        rows.isEmpty()
-            ? dates.stream()
-                .flatMap(date -> date.tickets().stream())
-                .map(ticket -> ticket.link().getEventId())
-            : rows.stream().flatMap(row -> row.getEventIdsList().stream());
-    return ids.distinct().toList();
+    var stored = agreed().stream().flatMap(row -> row.getEventIdsList().stream());
+    var ofTickets = rows.isEmpty() ? links().map(StandsFor::getEventId) : Stream.<String>empty();
+    return Stream.concat(stored, ofTickets).distinct().toList();
   }
 
   /** Returns the dates whose tickets a change decides. After the last date there are none. */

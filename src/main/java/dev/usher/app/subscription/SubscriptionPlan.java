@@ -29,19 +29,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A change, a decline or a notice: what is agreed afterwards, and which tickets each booking then
  * has at which prices. Working it out only reads.
  *
  * @param bookings the new tickets of each booking that changes, in the order of the dates
- * @param rows replace all rows of the subscription
+ * @param oldRows the holder's rows that go
+ * @param rows the rows that take their place
  * @param keptEventIds the changed nights that keep their seats
  * @param shortEventIds those of them at which a further seat gets no ticket
  */
 record SubscriptionPlan(
     Map<BookingRecord, List<TicketLine>> bookings,
+    List<SubscriptionRow> oldRows,
     List<SubscriptionRow> rows,
     List<String> keptEventIds,
     List<String> shortEventIds) {
@@ -82,7 +86,21 @@ record SubscriptionPlan(
     setOff(changes);
     var row = rowOf(held, call);
     terms.seats().seats().forEach(seat -> row.addSeats(agree(seat, tickets, terms)));
-    return new SubscriptionPlan(changes, List.of(row.build()), kept, lacking);
+    var oldRows = Stream.concat(held.rows().stream(), held.joinedRows().stream());
+    var rows = Stream.concat(Stream.of(row.build()), restOfJoinedRows(held, row));
+    return new SubscriptionPlan(changes, oldRows.toList(), rows.toList(), kept, lacking);
+  }
+
+  /** The seats that a change replaces or gives to its new row leave the joined rows. */
+  private static Stream<SubscriptionRow> restOfJoinedRows(
+      HeldSubscription held, SubscriptionRow.Builder next) {
+    var keys = held.allSeats().stream().map(AgreedSeat::getKey).toList();
+    var ids = RenewedSubscribers.seatIds(next.build());
+    Predicate<AgreedSeat> stays =
+        seat -> !keys.contains(seat.getKey()) && !ids.contains(seat.getSeatId());
+    return held.joinedRows().stream()
+        .map(row -> HeldSubscription.withSeats(row, stays))
+        .filter(row -> row.getSeatsCount() > 0);
   }
 
   /**
@@ -101,13 +119,13 @@ record SubscriptionPlan(
         }
       }
     }
-    return new SubscriptionPlan(ended, List.of(row.build()), List.of(), List.of());
+    return new SubscriptionPlan(ended, held.rows(), List.of(row.build()), List.of(), List.of());
   }
 
   /** Gives notice or takes it back, and changes nothing else. */
   static SubscriptionPlan notice(HeldSubscription held, boolean isGiven) {
     var rows = held.rows().stream().map(row -> row.toBuilder().setNotice(isGiven).build());
-    return new SubscriptionPlan(Map.of(), rows.toList(), List.of(), List.of());
+    return new SubscriptionPlan(Map.of(), held.rows(), rows.toList(), List.of(), List.of());
   }
 
   /** Returns the one row, as yet without seats, that replaces all rows of the subscription. */
@@ -119,7 +137,7 @@ record SubscriptionPlan(
             ? SubscriptionRow.newBuilder()
                 .setSeriesId(held.series().getSeriesId())
                 .setUserId(named.getUserId())
-                .setId(Subscriptions.keyOf(named))
+                .setId(newRowId(held))
                 .setKeepingId(keepingId)
             : held.rows().getFirst().toBuilder();
     // Otherwise the unpaid dates of one reservation could change or decline all that is joined.
@@ -127,11 +145,13 @@ record SubscriptionPlan(
       row.clearKeepingId();
     }
     var renewed =
-        held.rows().stream()
+        held.agreed().stream()
             .map(each -> RenewedSubscribers.beforeChange(held.holder(), each, call))
             .flatMap(List::stream);
+    boolean hasNotice =
+        held.hasNotice() || held.joinedRows().stream().anyMatch(SubscriptionRow::getNotice);
     // After the last date, a change is only about the renewal, and so takes a notice back.
-    row.setNotice(held.hasNotice() && !held.changingDates().isEmpty());
+    row.setNotice(hasNotice && !held.changingDates().isEmpty());
     return row.clearSeats()
         .clearDeclined()
         .clearUnsure()
@@ -139,6 +159,17 @@ record SubscriptionPlan(
         .addAllEventIds(held.eventIds())
         .clearRenewedUserIds()
         .addAllRenewedUserIds(renewed.distinct().toList());
+  }
+
+  /** A joined row may have the id that an earlier row of the same dates had. */
+  private static String newRowId(HeldSubscription held) {
+    var key = Subscriptions.keyOf(held.named());
+    var used = Lists.transform(held.holder().rows(), SubscriptionRow::getId);
+    var id = key;
+    for (int i = 1; used.contains(id); i++) {
+      id = key + "-" + i;
+    }
+    return id;
   }
 
   /** Returns the wanted seats with their categories and kinds. The best available have no ids. */

@@ -221,7 +221,7 @@ public record SubscriptionRpcHandler(BookingCoordinator bookings, Environment en
       terms.addParts(part);
     }
     var write = terms.getSubscriptionWriteBuilder().setChanges(true).addAllRows(plan.rows());
-    held.holder().remove(held.rows(), write);
+    held.holder().remove(plan.oldRows(), write);
     terms.addAllKeptEventIds(plan.keptEventIds()).addAllShortEventIds(plan.shortEventIds());
   }
 

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a stored subscription makes possible; see {@link SubscriptionOffice} for the series. */
@@ -477,36 +478,95 @@ class StoredSubscriptionTest {
     assertThat(office.subscribers()).isEqualTo(" a-1 a-2");
   }
 
-  /** The rows are in the order of their ids, so the story is told until each has come first. */
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void decliningUnpaidDatesKeepsThePaidSubscriptionThatAChangeHasJoined(boolean reservedIsFirst) {
+  /**
+   * A buys a-1, reserves a-2 and a-3, and pays the first reserved date. A change of the paid dates
+   * to a-1, a-3 and a-4 then joins the two subscriptions. The rows are in the order of their ids,
+   * so the story is told until the wanted one comes first.
+   */
+  private void joinWithAPartlyPaidReservation(boolean reservedIsFirst) {
     office =
-        Stream.generate(() -> new SubscriptionOffice(edge).play("sell A a-1; reserve A a-2"))
+        Stream.generate(() -> new SubscriptionOffice(edge).play("sell A a-1; reserve A a-2 a-3"))
             .limit(40)
             .filter(each -> each.rows().getLast().getKeepingId().isEmpty() == reservedIsFirst)
             .findFirst()
             .orElseThrow();
-    var reserved =
-        office.stored("A").stream().filter(Reservations::isOpen).map(BookingRefs::nameOf).toList();
-    var paid = "name: '%s' ".formatted(reserved.getFirst());
-    var unpaid = "name: '%s' ".formatted(reserved.getLast());
-    var seats = office.choice(office.event("1"), List.of("a-1", "a-3"));
-    assertThat(office.clerk("PayBooking", paid + "$cash")).isEmpty();
-    assertThat(office.clerk("ChangeSubscription", paid + "pay_later: true choice {" + seats + "}"))
+    var first = office.stored("A").stream().filter(Reservations::isOpen).findFirst().orElseThrow();
+    office.turnTo("A", BookingRefs.nameOf(first));
+    assertThat(office.clerk("PayBooking", "name: '%s' $cash".formatted(office.booking("A"))))
         .isEmpty();
+    office.play("change A a-1 a-3 a-4");
+  }
 
-    assertThat(
-            office
-                .scene
-                .call(Subscription.class, "clerk", "GetSubscription", unpaid)
-                .getTicketsList())
+  /** Follows orders in which A's name means the unpaid dates. */
+  private void playUnpaid(String orders) {
+    var paid = office.booking("A");
+    var unpaid = office.stored("A").stream().filter(Reservations::isOpen).toList();
+    office.turnTo("A", BookingRefs.nameOf(unpaid.getLast()));
+    office.play(orders);
+    office.turnTo("A", paid);
+  }
+
+  private Subscription unpaidDates() {
+    var unpaid = office.stored("A").stream().filter(Reservations::isOpen).toList();
+    var name = "name: '%s'".formatted(BookingRefs.nameOf(unpaid.getLast()));
+    return office.scene.call(Subscription.class, "clerk", "GetSubscription", name);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void decliningUnpaidDatesKeepsThePaidSubscriptionThatAChangeHasJoined(boolean reservedIsFirst) {
+    joinWithAPartlyPaidReservation(reservedIsFirst);
+
+    assertThat(unpaidDates().getTicketsList())
         .extracting(each -> each.getSeat().getSeatId())
-        .containsExactly("hall-a-2");
-    assertThat(office.clerk("DeclineSubscription", unpaid)).isEmpty();
+        .containsExactly("hall-a-2", "hall-a-3");
+    playUnpaid("decline A");
 
     assertThat(office.stored("A")).noneMatch(Reservations::isOpen);
-    assertThat(office.renew()).isEqualTo("A a-1 a-3");
+    assertThat(office.renew()).isEqualTo("A a-1 a-3 a-4");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "a-3 a-4, A a-1 a-3 a-4",
+    "a-5 a-6, A a-1 a-5 a-6",
+    "a-2, A a-1 a-2",
+    "a-2 a-3 b-1, A a-1 a-2 a-3 b-1"
+  })
+  void changingUnpaidDatesReplacesTheirSeatsInTheJoinedSubscription(String seats, String offered) {
+    joinWithAPartlyPaidReservation(true);
+
+    playUnpaid("change A " + seats);
+
+    assertThat(office.renew()).isEqualTo(offered);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void unpaidDatesCanBeJoinedAndChangedAgainAndAgain(boolean reservedIsFirst) {
+    joinWithAPartlyPaidReservation(reservedIsFirst);
+
+    for (var seat : List.of("b-1", "b-2", "b-3")) {
+      playUnpaid("change A a-3 " + seat);
+      assertThat(office.subscribers()).isEqualTo("A a-1 a-3 " + seat);
+      office.play("change A a-1 a-3 " + seat);
+    }
+  }
+
+  @Test
+  void unpaidDatesOfAJoinedSubscriptionKeepItsSharesAndItsNotice() {
+    joinWithAPartlyPaidReservation(true);
+    office.play("notice A; series 200 1 2 3 4");
+    assertThat(unpaidDates().getDatesList())
+        .extracting(date -> date.getShare().getUnits())
+        .containsExactly(60L, 60L, 60L, 60L);
+
+    playUnpaid("change A a-2 a-3 a-5");
+
+    assertThat(unpaidDates().getBookings(0).getLinesList())
+        .extracting(line -> line.getSold().getPrice().getUnits())
+        .containsExactly(30L, 30L, 30L);
+    assertThat(office.subscription("A").getNotice()).isTrue();
   }
 
   @Test

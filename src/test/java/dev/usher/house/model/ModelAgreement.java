@@ -1,8 +1,9 @@
 package dev.usher.house.model;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Collections;
-import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -34,7 +35,7 @@ public final class ModelAgreement {
   boolean isDeclined;
   boolean hasNotice;
 
-  /** A change has made it of several. It then says nothing about their dates that are unpaid. */
+  /** A change has made it of several. Its unpaid dates are then served by their tickets. */
   boolean isJoined;
 
   /** It is for the unpaid dates of a reservation whose paid ones belong to a joined agreement. */
@@ -96,23 +97,27 @@ public final class ModelAgreement {
    */
   ModelAgreement restOf(List<ModelBooking> dates) {
     var claims = ticketsOf(dates).flatMap(ticket -> ticket.claim.stream()).toList();
-    var agreed = claims.stream().map(ModelSeat.Claim::date).distinct().toList();
-    var rest = new ModelAgreement(house, series, agreed, new TreeMap<>());
+    var holders = claims.stream().map(ModelSeat.Claim::holder).distinct().toList();
+    boolean isPart = holders.stream().anyMatch(this::isFor);
+    var agreed = new LinkedHashSet<>(isPart ? shows : List.<ModelShow>of());
+    claims.forEach(claim -> agreed.add(claim.date()));
+    var rest = new ModelAgreement(house, series, List.copyOf(agreed), new TreeMap<>());
     rest.isRest = true;
+    rest.hasNotice = isPart && hasNotice;
     rest.bookings.addAll(dates);
-    claims.stream().map(ModelSeat.Claim::holder).distinct().forEach(rest.party::add);
+    rest.party.addAll(holders);
     return rest;
   }
 
-  /** Gives the tickets a party of their own, which has no agreed shares. */
-  void separateParty() {
-    var own = new HashMap<ModelSeat, ModelSeat>();
-    party.forEach(each -> own.put(each, new ModelSeat(each.seat, each.category, each.kind)));
-    party.replaceAll(own::get);
-    for (var ticket : ticketsOf(bookings).toList()) {
-      ticket.claim =
-          ticket.claim.map(it -> new ModelSeat.Claim(own.get(it.holder()), it.date(), it.share()));
-    }
+  /** Whether it is sold, and has a seat and shares for this one of the party. */
+  boolean isFor(ModelSeat holder) {
+    return isSold() && party.contains(holder);
+  }
+
+  /** A change of the unpaid dates has decided these people's seats. */
+  void release(Collection<ModelSeat> holders) {
+    holders.stream().filter(party::contains).forEach(each -> seats.remove(each.seat));
+    party.removeAll(holders);
   }
 
   private static Stream<ModelTicket> ticketsOf(List<ModelBooking> dates) {

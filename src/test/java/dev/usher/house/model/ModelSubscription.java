@@ -195,7 +195,8 @@ public final class ModelSubscription {
     var kinds = new TreeMap<>(kindsBySeat(seats.values()));
     var next = new ModelAgreement(house, agreements.getFirst().series, agreedShows(), kinds);
     next.hasNotice = hasNotice();
-    next.isJoined = agreements.size() > 1 || agreements.getFirst().isJoined;
+    var parts = agreements.stream().filter(each -> !each.party.isEmpty()).toList();
+    next.isJoined = parts.size() > 1 || parts.stream().anyMatch(each -> each.isJoined);
     next.isRest = agreements.getFirst().isRest;
     var newShares =
         mapOf(seats.keySet(), holder -> shares.at(holder, seats.get(holder), next.shows));
@@ -286,9 +287,9 @@ public final class ModelSubscription {
       Predicate<ModelShow> mayKeepSeats,
       Function<ModelBooking, Outcome> read) {
     if (hasOnlyTickets) {
-      agreements.getFirst().separateParty();
-      party.clear();
-      isShownWith(Map.copyOf(agreed));
+      var joined = dates.getFirst().agreement.orElseThrow();
+      holders().stream().filter(each -> !joined.isFor(each)).forEach(each -> each.shares.clear());
+      joined.release(party.keySet());
     }
     var change = changeFor(wish);
     var seats = new LinkedHashMap<ModelSeat, Place>();
