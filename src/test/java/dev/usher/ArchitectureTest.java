@@ -474,6 +474,8 @@ class ArchitectureTest {
   void theModelOfTheHouseSharesNoCodeWithTheProduct() {
     var model = ROOT + ".house.model";
     classes()
+        .that()
+        .haveSimpleNameNotEndingWith("Test")
         .should()
         .onlyDependOnClassesThat()
         .resideInAnyPackage(model, "java..")

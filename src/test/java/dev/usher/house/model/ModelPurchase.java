@@ -229,7 +229,11 @@ public final class ModelPurchase {
 
   /** Whether the show has had the same prices since it began. */
   public boolean hadOneTariff() {
-    return show.tariffsFrom(firstTariff).size() == 1;
+    return tariffsSinceItBegan().size() == 1;
+  }
+
+  List<Tariff> tariffsSinceItBegan() {
+    return show.tariffsFrom(firstTariff);
   }
 
   /** Unlike the change of a booking, it needs a code that has not ended. */
@@ -324,7 +328,7 @@ public final class ModelPurchase {
 
   /** Those that were listed since it began. */
   LongSummaryStatistics prices(String kind, String seat) {
-    return show.tariffsFrom(firstTariff).stream()
+    return tariffsSinceItBegan().stream()
         .mapToLong(tariff -> tariff.prices().get(kind + "/" + ModelShow.categoryOf(seat)))
         .summaryStatistics();
   }

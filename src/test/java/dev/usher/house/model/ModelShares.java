@@ -4,26 +4,35 @@ import dev.usher.house.model.ModelNight.Place;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
 /**
  * What each seat of a changed subscription costs at each agreed date. A category and kind that were
- * agreed keep their shares. Any other share is taken from what Usher shows, within the bounds that
- * the listed prices give.
+ * agreed keep their shares. Any other kind's price is split in proportion to its single tickets:
+ * each share is rounded down, and the cents that are left go to the largest remainders.
+ *
+ * <p>That rule has one result, unless an organizer changes prices during the call, or two equal
+ * remainders compete for a cent. Usher's sums must then be those of one of the results.
  */
 final class ModelShares {
-  private record Bounds(long least, long most) {}
+  private static final String CATEGORY = "Standard";
+  private static final List<String> KINDS = List.of("full", "reduced");
+
+  /** One way to split the series' prices, by the kind of ticket and the date. */
+  private record Split(Map<String, Map<ModelShow, Long>> shares) {
+    Optional<Long> of(Place place, ModelShow date) {
+      return Optional.ofNullable(shares.get(place.kind()).get(date));
+    }
+  }
 
   private final List<ModelSeat> agreed;
-  private final Map<ModelShow, ModelPurchase> priceLists = new LinkedHashMap<>();
-  private final ToLongFunction<String> prices;
 
-  /** By the kind of ticket. */
-  private final Map<String, Map<ModelShow, Long>> shown = new HashMap<>();
+  /** The results that the rule allows, and that Usher's sums have not ruled out. */
+  private List<Split> splits = new ArrayList<>();
 
   private boolean areKnown = true;
 
@@ -33,8 +42,53 @@ final class ModelShares {
    */
   ModelShares(List<ModelSeat> agreed, List<ModelPurchase> evenings, ToLongFunction<String> prices) {
     this.agreed = agreed;
-    this.prices = prices;
-    evenings.forEach(each -> priceLists.put(each.show, each));
+    var shows = evenings.stream().map(ModelPurchase::show).toList();
+    for (var tariffs : choices(evenings, ModelPurchase::tariffsSinceItBegan)) {
+      Function<String, List<Map<ModelShow, Long>>> ofKind =
+          kind -> {
+            var singles = new HashMap<ModelShow, Long>();
+            tariffs.forEach((each, tariff) ->
+                singles.put(each.show, tariff.prices().get(kind + "/" + CATEGORY)));
+            return split(prices.applyAsLong(kind), shows, singles);
+          };
+      choices(KINDS, ofKind).forEach(shares -> splits.add(new Split(shares)));
+    }
+  }
+
+  /** Returns every way to choose one option for each key. */
+  private static <K, V> List<Map<K, V>> choices(List<K> keys, Function<K, List<V>> options) {
+    List<Map<K, V>> all = List.of(Map.of());
+    for (var key : keys) {
+      var longer = new ArrayList<Map<K, V>>();
+      for (var option : options.apply(key)) {
+        for (var start : all) {
+          longer.add(new HashMap<>(start));
+          longer.getLast().put(key, option);
+        }
+      }
+      all = longer;
+    }
+    return all;
+  }
+
+  /**
+   * Returns the roundings that add up to the price, and in which no share is rounded up while one
+   * with a larger remainder is rounded down.
+   */
+  private static List<Map<ModelShow, Long>> split(
+      long price, List<ModelShow> shows, Map<ModelShow, Long> singles) {
+    long all = ModelPayer.sum(singles.values());
+    Function<ModelShow, Long> down = show -> price * singles.get(show) / all;
+    Function<ModelShow, Long> remainder = show -> price * singles.get(show) % all;
+    return choices(shows, show -> List.of(down.apply(show), down.apply(show) + 1)).stream()
+        .filter(shares -> ModelPayer.sum(shares.values()) == price)
+        .filter(shares -> {
+          var up = shows.stream().filter(show -> shares.get(show) > down.apply(show)).toList();
+          long least = up.stream().mapToLong(remainder::apply).min().orElse(all);
+          return shows.stream()
+              .allMatch(show -> up.contains(show) || remainder.apply(show) <= least);
+        })
+        .toList();
   }
 
   /** Whether every share that was asked for so far is known. */
@@ -42,68 +96,36 @@ final class ModelShares {
     return areKnown;
   }
 
-  /** Compares Usher's sum for each date with the new seats, and learns the shares that are new. */
+  /** Compares Usher's sum for each date with the shares of the new seats. */
   void compare(Map<ModelSeat, Place> seats, Map<ModelShow, Long> sums) {
-    sums.forEach((date, sum) -> compare(seats, date, sum));
-    shown.forEach((kind, shares) -> {
-      if (shares.size() == priceLists.size()) {
-        Expect.equal(
-            ModelPayer.sum(shares.values()),
-            prices.applyAsLong(kind),
-            "G27: the sum of the new shares for %s",
-            seats.values());
-      }
-    });
-  }
-
-  private void compare(Map<ModelSeat, Place> seats, ModelShow date, long sum) {
-    var unknown = new ArrayList<Place>();
-    long rest = sum;
-    for (var each : seats.entrySet()) {
-      var known = known(each.getKey(), each.getValue(), date);
-      rest -= known.orElse(0L);
-      if (known.isEmpty()) {
-        unknown.add(each.getValue());
-      }
-    }
-    if (unknown.isEmpty()) {
-      Expect.equal(sum, sum - rest, "G27: the shares of %s at %s", seats.values(), date.name());
-      return;
-    }
-    long least = unknown.stream().mapToLong(place -> boundsOf(place, date).least()).sum();
-    long most = unknown.stream().mapToLong(place -> boundsOf(place, date).most()).sum();
-    // Usher shows one sum for a date, which does not tell the shares of several new kinds.
-    boolean isOneKind = unknown.stream().map(Place::kind).distinct().count() == 1;
+    Function<Split, List<Long>> sumsOf =
+        split -> sums.keySet().stream().map(date -> sum(seats, date, split)).toList();
+    var shown = List.copyOf(sums.values());
+    var allowed = splits.stream().map(sumsOf).distinct().toList();
     Expect.that(
-        least <= rest && rest <= most && (!isOneKind || rest % unknown.size() == 0),
-        "G27: %d for %s at %s are no shares from %d to %d in all",
-        rest,
-        unknown,
-        date.name(),
-        least,
-        most);
-    if (isOneKind) {
-      shown
-          .computeIfAbsent(unknown.getFirst().kind(), any -> new HashMap<>())
-          .put(date, rest / unknown.size());
-    }
+        allowed.contains(shown),
+        "G27: the shares of %s at %s are %s, but should be one of %s",
+        seats.values(),
+        sums.keySet().stream().map(ModelShow::name).toList(),
+        shown,
+        allowed);
+    splits = splits.stream().filter(split -> sumsOf.apply(split).equals(shown)).toList();
   }
 
-  private Bounds boundsOf(Place place, ModelShow date) {
-    long price = prices.applyAsLong(place.kind());
-    var listed =
-        priceLists.values().stream().map(each -> each.prices(place.kind(), place.seat())).toList();
-    var own = priceLists.get(date).prices(place.kind(), place.seat());
-    long least = price * own.getMin() / listed.stream().mapToLong(each -> each.getMax()).sum();
-    long most =
-        Math.ceilDiv(price * own.getMax(), listed.stream().mapToLong(each -> each.getMin()).sum());
-    return new Bounds(least, most);
+  private long sum(Map<ModelSeat, Place> seats, ModelShow date, Split split) {
+    return seats.entrySet().stream()
+        .mapToLong(each -> share(each.getKey(), each.getValue(), date, split).orElseThrow())
+        .sum();
+  }
+
+  private Optional<Long> share(ModelSeat holder, Place place, ModelShow date, Split split) {
+    return known(holder, place, date).or(() -> split.of(place, date));
   }
 
   /** A seat that the series does not sell has come by an exchange, and keeps the old shares. */
   private Optional<Long> known(ModelSeat holder, Place place, ModelShow date) {
     var category = ModelShow.categoryOf(place.seat());
-    boolean isSold = category.equals("Standard") && !place.kind().equals(ModelShow.STAFF_KIND);
+    boolean isSold = category.equals(CATEGORY) && KINDS.contains(place.kind());
     return agreed.stream()
         .filter(each -> !each.isImported || each.equals(holder))
         .filter(each -> each.category.equals(category) && each.kind.equals(place.kind()))
@@ -126,8 +148,10 @@ final class ModelShares {
     return shares;
   }
 
+  /** A share is known if all results that are left agree on it. */
   private Optional<Long> find(ModelSeat holder, Place place, ModelShow date) {
-    return known(holder, place, date)
-        .or(() -> Optional.ofNullable(shown.getOrDefault(place.kind(), Map.of()).get(date)));
+    var shares =
+        splits.stream().map(split -> share(holder, place, date, split)).distinct().toList();
+    return shares.size() == 1 ? shares.getFirst() : Optional.empty();
   }
 }
