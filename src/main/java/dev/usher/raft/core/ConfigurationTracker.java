@@ -113,6 +113,20 @@ final class ConfigurationTracker {
         && reportedDirectories.getOrDefault(node, nodeDirectory).isCompatibleWith(nodeDirectory);
   }
 
+  /**
+   * True for a founder that has lost its disk, as long as the entry that names the disk is not
+   * known to be committed. Afterwards every log that can win this node's vote has that entry, and
+   * so the emptied node knows that it is no voter. A joiner's disk never passes for a founder's.
+   */
+  boolean isEmptiedFounder(NodeId node, DataDirectoryId nodeDirectory, long commitIndex) {
+    Configuration.Identity committed = at(commitIndex).members().get(node);
+    return committed != null
+        && !committed.directory().isKnown()
+        && committed.directory().isCompatibleWith(nodeDirectory)
+        && current.isMember(node)
+        && !recognizes(node, nodeDirectory);
+  }
+
   /** Remembers the first directory id of a member until a leader adds it to the log. */
   void reportDirectory(NodeId node, DataDirectoryId nodeDirectory) {
     if (nodeDirectory.isKnown() && lacksDirectory(node) && recognizes(node, nodeDirectory)) {

@@ -218,6 +218,12 @@ public final class RaftCore {
     if (from.equals(settings.self()) || !(isMember || isAcceptedFromAnyone(message))) {
       return;
     }
+    // An emptied founder would count its own vote, although it has forgotten what it acknowledged.
+    if (message instanceof Message.CandidateRequest
+        && state.configurations.isEmptiedFounder(
+            from, received.directory(), state.knownCommitIndex())) {
+      return;
+    }
     if (!isForAnyTerm(message)) {
       if (message instanceof Message.VoteRequest request && state.role().isDisruptive(request)) {
         return;

@@ -123,6 +123,13 @@ final class Reconfiguration {
     if (!committedInTerm || transferring || isChangeUncommitted()) {
       return;
     }
+    Configuration next = withReportedDirectories();
+    if (!next.equals(state.configurations.current())) {
+      leader.appendConfiguration(next);
+    }
+  }
+
+  private Configuration withReportedDirectories() {
     Configuration current = state.configurations.current();
     Configuration next = current;
     for (Map.Entry<NodeId, Configuration.Identity> member : current.members().entrySet()) {
@@ -131,15 +138,14 @@ final class Reconfiguration {
         next = next.withDirectory(member.getKey(), reported);
       }
     }
-    if (!next.equals(current)) {
-      leader.appendConfiguration(next);
-    }
+    return next;
   }
 
   /**
-   * Never changes a known history, even if that is not committed yet. First the directories of all
-   * members must be recorded: a node that knows the history must recognize founders with empty
-   * disks, which could otherwise elect a leader without the committed entries.
+   * Never changes a known history, even if that is not committed yet. First the directories that
+   * this leader knows must be recorded, so that a node that knows the history recognizes these
+   * founders with empty disks. A founder that was never met is not waited for: it could found a
+   * second cluster with an emptied one, and only the identity keeps the two apart.
    */
   void recordHistory(HistoryId history, boolean transferring) {
     Configuration current = state.configurations.current();
@@ -147,7 +153,7 @@ final class Reconfiguration {
         && !transferring
         && !isChangeUncommitted()
         && !current.history().isKnown()
-        && current.members().values().stream().allMatch(member -> member.directory().isKnown())) {
+        && withReportedDirectories().equals(current)) {
       leader.appendConfiguration(current.withHistory(history));
     }
   }

@@ -361,7 +361,6 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
     if (core.status().commitIndex() != publishedCommitIndex) {
       publishMembers();
     }
-    historyGuard.identify().ifPresent(this::step);
     if (!core.isTakingSnapshot() && lastCompaction == null) {
       afterSnapshot.run();
       afterSnapshot = NOTHING;
@@ -371,6 +370,8 @@ public final class RaftActor extends AbstractBehavior<RaftActor.Command> {
     if (core.status().role() == RaftStatus.Role.LEADER) {
       leaderTick(nowMs);
     }
+    // A leader has now told its core the founders' disks, which are recorded before the identity.
+    historyGuard.identify().ifPresent(this::step);
   }
 
   private void publishMembers() {

@@ -60,6 +60,9 @@ public final class KnownNodes {
 
   private static final int MAX_FORMER_MEMBERS = 256;
 
+  /** A hello is a header, and all headers of a call must fit into 8 KiB. */
+  private static final int MAX_DISKS_IN_HELLO = 9;
+
   private final AddressBook book;
   private final FirstDisks firstDisks;
   private final Set<NodeId> formerMembers = new HashSet<>();
@@ -137,8 +140,7 @@ public final class KnownNodes {
 
   /** An accepted caller has opened a stream. */
   void connected(Caller caller) {
-    MemberLogs now = logs;
-    if (now.members().contains(caller.node()) && now.recordedDisk(caller.node()).isEmpty()) {
+    if (logs.mayBeFirstDisk(caller.node(), caller.directory())) {
       firstDisks.remember(caller.node(), caller.directory());
     }
     synchronized (this) {
@@ -247,6 +249,11 @@ public final class KnownNodes {
 
   /** Adds what this node knows of the members to its hello for a peer. */
   synchronized Hello.Builder describe(NodeId peer, Hello.Builder hello) {
+    if (logs.recordedDisk(peer).isEmpty()) {
+      logs.recordedDisks()
+          .limit(MAX_DISKS_IN_HELLO)
+          .forEach(disk -> hello.addMemberDirectoryIds(disk.value()));
+    }
     return hello
         .setHistoryId(logs.history().value())
         .putAllConfigurationIndexes(logs.configurationIndexes())

@@ -76,11 +76,15 @@ record MemberLogs(
     return waitsToBeAdded() || names(caller.node()) ? Admission.ACCEPTED : Admission.UNKNOWN;
   }
 
-  /** False if this node has founded a cluster, or could found one, that is not the caller's. */
+  /**
+   * False if this node's data may be of another cluster than the caller's, or if it could found
+   * one. The id of a directory is random, so two logs that name the same one are of one cluster.
+   */
   boolean mayBeAddedBy(Caller caller) {
     return isOfThisCluster(caller)
         || waitsToBeAdded()
         || identities(caller.node()).anyMatch(known -> known.directory().equals(caller.directory()))
+        || (!history.isKnown() && recordedDisks().anyMatch(caller.memberDirectories()::contains))
         || (names(caller.node()) && !any(group -> group.commitIndex() > 0));
   }
 
@@ -154,6 +158,26 @@ record MemberLogs(
       }
     }
     return Optional.empty();
+  }
+
+  Stream<DataDirectoryId> recordedDisks() {
+    return members().stream().flatMap(member -> recordedDisk(member).stream());
+  }
+
+  /**
+   * True if the node is a founder that may have begun with this directory. An entry that names the
+   * directory does not replace that memory before it is committed, since it can still be truncated.
+   */
+  boolean mayBeFirstDisk(NodeId node, DataDirectoryId directory) {
+    return members().contains(node)
+        && recordedDisk(node)
+            .map(disk -> disk.equals(directory) && any(group -> lacksDisk(group.committed(), node)))
+            .orElse(true);
+  }
+
+  private static boolean lacksDisk(Configuration configuration, NodeId node) {
+    Configuration.Identity identity = configuration.members().get(node);
+    return identity != null && !identity.directory().isKnown();
   }
 
   private Map<String, Long> indexes(ToLongFunction<LoggedMembers> index) {

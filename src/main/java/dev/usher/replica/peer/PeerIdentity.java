@@ -71,6 +71,7 @@ public record PeerIdentity(
     }
     try {
       var unused = new NodeId(hello.getFromNode());
+      hello.getMemberDirectoryIdsList().forEach(DataDirectoryId::new);
       HistoryId callersHistory = new HistoryId(hello.getHistoryId());
       if (!callersHistory.isCompatibleWith(nodes.history())) {
         return Optional.of(

@@ -194,8 +194,9 @@ public final class PeerServer {
           throw rejection(
               Status.PERMISSION_DENIED,
               name,
-              "this node has been started as a founder of another cluster: stop it, empty its data"
-                  + " directory, and start it with usher.cluster.join = true");
+              "this node does not wait to be added, and cannot tell that its data belongs to this"
+                  + " cluster: stop it, empty its data directory, and start it with"
+                  + " usher.cluster.join = true");
         }
         return caller;
       }

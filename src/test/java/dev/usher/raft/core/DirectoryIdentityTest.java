@@ -12,6 +12,7 @@ import dev.usher.raft.Input;
 import dev.usher.raft.LogEntry;
 import dev.usher.raft.MembershipChange;
 import dev.usher.raft.Message;
+import dev.usher.raft.Output;
 import dev.usher.raft.RaftStatus;
 import dev.usher.raft.RecoveredState;
 import java.nio.charset.StandardCharsets;
@@ -19,12 +20,14 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A member is identified by its node id and its data directory. */
 class DirectoryIdentityTest {
   private static final DataDirectoryId OLD = new DataDirectoryId("old-disk");
   private static final DataDirectoryId NEW = new DataDirectoryId("new-disk");
+  private static final HistoryId HISTORY = new HistoryId("history");
 
   private static Configuration withOldDirectory() {
     return Configuration.of(TestNode.ids(3)).withDirectory(n(2), OLD);
@@ -160,27 +163,67 @@ class DirectoryIdentityTest {
     assertThat(named.isJoint()).isFalse();
   }
 
-  /**
-   * Found by the simulator (seed 700000105, many empty founders). A node that knew the history, but
-   * not all disks, still counted founders with empty disks as voters.
-   */
+  /** A node that knows the history must recognize the founders that have been met. */
   @Test
-  void theHistoryIsRecordedOnceAllDisksAreNamed() {
-    HistoryId history = new HistoryId("history");
+  void theHistoryIsRecordedOnceAllKnownDisksAreNamed() {
+    TestNode leader = leaderThatHasNamedTwoDisks();
+    leader.step(new Input.DirectoryKnown(n(3), new DataDirectoryId("third-disk")));
+    leader.step(new Input.RecordHistory(HISTORY));
+    assertThat(leader.core.configuration().history()).isEqualTo(HistoryId.UNKNOWN);
+
+    leader.advance(50);
+    leader.step(new Input.Received(n(2), OLD, new Message.AppendSucceeded(1, 3, 0)));
+    leader.step(new Input.RecordHistory(HISTORY));
+    assertThat(leader.core.configuration().history()).isEqualTo(HISTORY);
+  }
+
+  @Test
+  void theHistoryDoesNotWaitForAFounderThatWasNeverMet() {
+    TestNode leader = leaderThatHasNamedTwoDisks();
+
+    leader.step(new Input.RecordHistory(HISTORY));
+
+    assertThat(leader.core.configuration().history()).isEqualTo(HISTORY);
+  }
+
+  private static TestNode leaderThatHasNamedTwoDisks() {
     TestNode leader =
         new TestNode(TestNode.config(1, 3).withDirectory(NEW), RecoveredState.EMPTY).leadInStep();
     leader.step(new Input.Received(n(2), OLD, new Message.AppendSucceeded(1, 1, 0)));
     leader.advance(50);
     leader.step(new Input.Received(n(2), OLD, new Message.AppendSucceeded(1, 2, 0)));
-    leader.step(new Input.RecordHistory(history));
-    assertThat(leader.core.configuration().history()).isEqualTo(HistoryId.UNKNOWN);
+    return leader;
+  }
 
-    DataDirectoryId third = new DataDirectoryId("third-disk");
-    leader.step(new Input.Received(n(3), third, new Message.AppendSucceeded(1, 2, 0)));
-    leader.advance(50);
-    leader.step(new Input.Received(n(3), third, new Message.AppendSucceeded(1, 3, 0)));
-    leader.step(new Input.RecordHistory(history));
-    assertThat(leader.core.configuration().history()).isEqualTo(history);
+  /** The emptied founder may have got the log's first entry again, and then campaigns. */
+  @ParameterizedTest
+  @CsvSource({"old-disk, true", "new-disk, false", "join-disk, true"})
+  void anEmptiedFounderGetsNoVote(String disk, boolean getsVote) {
+    var uncommitted = List.of(ReconfigurationTest.configuration(1, 1, withOldDirectory()));
+    var term = new RecoveredState.HardState(1, Optional.empty());
+    for (var state : List.of(RecoveredState.EMPTY, new RecoveredState(term, uncommitted))) {
+      TestNode voter = TestNode.ofThree(state);
+      voter.step(new Input.DirectoryKnown(n(2), OLD));
+
+      assertThat(votesFor(voter, new DataDirectoryId(disk))).isEqualTo(getsVote);
+    }
+  }
+
+  /** That disk has been added under the founder's name, and the voter is behind. */
+  @Test
+  void anotherDiskGetsAVoteOnceTheFirstOneIsCommitted() {
+    TestNode voter = TestNode.ofThree(RecoveredState.EMPTY);
+    var entries = List.of(ReconfigurationTest.configuration(1, 1, withOldDirectory()));
+    voter.receive(3, new Message.AppendRequest(1, 0, 0, entries, 1, 0));
+    voter.advance(300);
+
+    assertThat(votesFor(voter, NEW)).isTrue();
+  }
+
+  private static boolean votesFor(TestNode voter, DataDirectoryId disk) {
+    return voter
+        .step(new Input.Received(n(2), disk, new Message.VoteRequest(3, 9, 2, false)))
+        .contains(new Output.Send(n(2), new Message.VoteResponse(3, true)));
   }
 
   @Test

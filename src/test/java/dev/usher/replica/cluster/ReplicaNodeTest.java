@@ -28,7 +28,6 @@ import dev.usher.replica.ProposalOutcome;
 import dev.usher.replica.Replica;
 import dev.usher.replica.ReplicaSettings;
 import dev.usher.replica.TransferResult;
-import dev.usher.replica.engine.RaftActor;
 import dev.usher.replica.statemachine.ListStateMachine;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -150,7 +149,7 @@ class ReplicaNodeTest {
       Files.move(directory.resolve(node.value()), directory.resolve(node + "-unmounted"));
     }
 
-    RefusalCounter refusals = new RefusalCounter();
+    RefusalCounter refusals = new RefusalCounter("group not founded");
     start(ReplicaTestCluster.TWO);
     start(ReplicaTestCluster.THREE);
     await(() -> refusals.count.get() == 2);
@@ -177,7 +176,7 @@ class ReplicaNodeTest {
     pair.forEach(this::kill);
     Directories.delete(directory.resolve(ReplicaTestCluster.THREE.value()));
 
-    RefusalCounter refusals = new RefusalCounter();
+    RefusalCounter refusals = new RefusalCounter("group not founded");
     pair.forEach(this::start);
     await(() -> refusals.count.get() == 1);
     refusals.close();
@@ -205,9 +204,7 @@ class ReplicaNodeTest {
   void theFirstLeaderRecordsTheDiskOfAFounderThatHasStoppedSinceTheyMet() throws IOException {
     NodeId stopped = ReplicaTestCluster.THREE;
     var first = meetBeforeAnyElection(stopped);
-    // The founders wait 200 heartbeats for the missing one.
-    settings =
-        node -> new RaftSettings(node, ALL, 5, 600, 1200, 4096, 16L << 20, 1024, 1 << 20, 16);
+    settings = ReplicaNodeTest::withAShortFoundingWait;
 
     start(ReplicaTestCluster.ONE);
     start(ReplicaTestCluster.TWO);
@@ -216,6 +213,44 @@ class ReplicaNodeTest {
     var group = get(node(ReplicaTestCluster.ONE).ownStatus()).groups().getFirst();
     assertThat(group.configuration().members())
         .hasEntrySatisfying(stopped, member -> assertThat(member.directory()).isEqualTo(first));
+  }
+
+  /** The two cannot tell that from a first start, but the third must keep what it has sold. */
+  @Test
+  @Tag("slow")
+  void foundersThatHaveNeverMetDoNotOverruleANodeWithData() throws IOException {
+    ALL.forEach(this::kill);
+    for (NodeId node : ALL) {
+      Directories.delete(directory.resolve(node.value()));
+    }
+    settings = ReplicaNodeTest::withAShortFoundingWait;
+    foundWith(ReplicaTestCluster.ONE, "sold");
+    kill(ReplicaTestCluster.ONE);
+    kill(ReplicaTestCluster.TWO);
+    Directories.delete(directory.resolve(ReplicaTestCluster.TWO.value()));
+    foundWith(ReplicaTestCluster.THREE, "sold again");
+
+    RefusalCounter refusals = new RefusalCounter("the caller's data is of history");
+    start(ReplicaTestCluster.ONE);
+    await(() -> refusals.count.get() > 0);
+    refusals.close();
+
+    assertThat(replica(ReplicaTestCluster.ONE).leader()).isEmpty();
+    assertThat(node(ReplicaTestCluster.ONE).history())
+        .isNotEqualTo(node(ReplicaTestCluster.THREE).history());
+  }
+
+  /** Starts this founder and the second one, and waits until they have an entry and a history. */
+  private void foundWith(NodeId founder, String line) {
+    start(founder);
+    start(ReplicaTestCluster.TWO);
+    await(() -> node(founder).history().isKnown());
+    propose(founder, line, line);
+  }
+
+  /** Founders wait 200 heartbeats for a missing one. */
+  private static RaftSettings withAShortFoundingWait(NodeId node) {
+    return new RaftSettings(node, ALL, 5, 600, 1200, 4096, 16L << 20, 1024, 1 << 20, 16);
   }
 
   /** Leaves all founders stopped with empty logs, and returns the disk that the others have met. */
@@ -245,16 +280,18 @@ class ReplicaNodeTest {
             .allMatch(member -> member.directory().isKnown());
   }
 
-  /** Counts the nodes that this thread starts and that log that they do not found a group. */
+  /** Counts how often the nodes that this thread starts log a refusal. */
   private static final class RefusalCounter extends AppenderBase<ILoggingEvent> {
     private final Logger logger =
-        (Logger) LoggerFactory.getLogger(RaftActor.class.getPackageName());
+        (Logger) LoggerFactory.getLogger(NodeStatus.class.getPackageName());
+    private final String refusal;
     final AtomicInteger count = new AtomicInteger();
 
     /** Nodes of other tests use the same logger. */
     private static final ThreadLocal<RefusalCounter> OF_THREAD = new InheritableThreadLocal<>();
 
-    RefusalCounter() {
+    RefusalCounter(String refusal) {
+      this.refusal = refusal;
       OF_THREAD.set(this);
       start();
       logger.addAppender(this);
@@ -262,7 +299,7 @@ class ReplicaNodeTest {
 
     @Override
     protected void append(ILoggingEvent event) {
-      if (equals(OF_THREAD.get()) && event.getFormattedMessage().contains("group not founded")) {
+      if (equals(OF_THREAD.get()) && event.getFormattedMessage().contains(refusal)) {
         count.incrementAndGet();
       }
     }

@@ -8,6 +8,7 @@ import dev.usher.raft.HistoryId;
 import dev.usher.raft.NodeId;
 import dev.usher.replica.proto.peer.Hello;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -32,6 +33,7 @@ class AddressBookTest {
             Optional.of(TestLogs.address(LONGEST_HOST)),
             HistoryId.UNKNOWN,
             false,
+            List.of(),
             Map.of(),
             Map.of()));
   }

@@ -5,6 +5,7 @@ import static dev.usher.replica.peer.TestLogs.name;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.raft.Configuration;
+import dev.usher.raft.DataDirectoryId;
 import dev.usher.raft.GroupId;
 import dev.usher.raft.LoggedMembers;
 import dev.usher.replica.PeerAddress;
@@ -167,6 +168,21 @@ class KnownNodesTest {
     one.nodes.answered(name("2"), Answer.REMOVED, hello);
 
     assertThat(one.nodes.membershipStatus()).isEqualTo(MembershipStatus.MEMBER);
+  }
+
+  @Test
+  void aFoundersFirstDiskOutlastsATruncatedEntryThatNamedIt() {
+    var nodes = founder();
+    var founders = Configuration.of(new TreeSet<>(List.of(name("1"), name("2"))));
+    var disk = new DataDirectoryId("id-2");
+    var named = founders.withDirectory(name("2"), disk);
+    nodes.logChanged(TestLogs.GROUP, new LoggedMembers(named, 2, founders, 1, true, false));
+    nodes.connected(new TestLogs("2b").calling(one));
+    nodes.connected(new TestLogs("2").calling(one));
+
+    nodes.logChanged(TestLogs.GROUP, new LoggedMembers(founders, 0, founders, 1, true, false));
+
+    assertThat(nodes.disk(name("2"))).contains(disk);
   }
 
   @Test

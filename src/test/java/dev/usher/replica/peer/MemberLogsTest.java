@@ -58,6 +58,14 @@ class MemberLogsTest {
     assertThat(removed.nodes.logs().mayBeAddedBy(node("1: 9: 1 2: h").calling(removed))).isTrue();
   }
 
+  @ParameterizedTest
+  @CsvSource({"4: 12: 2 4: h, true", "4: 12: 2b 4: h, false", "4: 12: 4 5: h, false"})
+  void aLaterMemberAddsThatNodeIfBothKnowADisk(String caller, boolean mayAdd) {
+    var removed = node("3: 5: 1 2 3:");
+
+    assertThat(removed.nodes.logs().mayBeAddedBy(node(caller).calling(removed))).isEqualTo(mayAdd);
+  }
+
   @Test
   void aNodeThatHasFoundedAnotherClusterCannotBeAdded() {
     var cluster = node("1: 5: 1 2 3:");
