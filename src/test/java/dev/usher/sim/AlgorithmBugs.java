@@ -143,6 +143,21 @@ final class AlgorithmBugs {
     return memory.core.step(now, changed);
   }
 
+  static List<Output> forgetsFirstDisks(
+      Mutant.MutantState memory, RaftCore.ClockReading now, Input input) {
+    return input instanceof Input.DirectoryKnown ? List.of() : memory.core.step(now, input);
+  }
+
+  static List<Output> electsAnEmptiedFounder(
+      Mutant.MutantState memory, RaftCore.ClockReading now, Input input) {
+    Input changed = input;
+    if (input instanceof Input.Received received
+        && received.message() instanceof Message.CandidateRequest) {
+      changed = new Input.Received(received.from(), DataDirectoryId.UNKNOWN, received.message());
+    }
+    return memory.core.step(now, changed);
+  }
+
   static List<Output> neverRejects(
       Mutant.MutantState memory, RaftCore.ClockReading now, Input input) {
     List<Output> outputs = new ArrayList<>(memory.core.step(now, input));

@@ -119,7 +119,7 @@ final class DiskFaults {
   /**
    * All nodes restart, and all founders but one with empty disks, for example because a mount is
    * missing. They found a new cluster, which must not overrule the old one. That has lost its
-   * quorum.
+   * quorum. A log that lacks a founder's disk cannot tell that disk from an empty one (ADR 55).
    */
   boolean emptyFounders(SimulatedNode intact) {
     List<SimulatedNode> empty =
@@ -131,7 +131,9 @@ final class DiskFaults {
             && !intact.disk.isDamaged()
             && intact.engine.configuration().voters().size() >= 2
             && empty.size() >= 2
-            && Stream.of(sim.nodes).allMatch(node -> empty.contains(node) || node.hasHistory());
+            && Stream.of(sim.nodes)
+                .allMatch(node ->
+                    empty.contains(node) || (node.hasHistory() && node.hasCommittedAllDisks()));
     if (possible) {
       sim.faults().crash(intact);
       SafetyChecker newCluster = new SafetyChecker(sim.nodes);

@@ -41,6 +41,8 @@ enum FaultKind {
   DRIFT("a clock runs fast or slow"),
   /** {@link LagFaults} decides when it strikes. */
   LAG("a state machine lags"),
+  /** {@link FounderFaults} decides when it strikes. */
+  EMPTY_FOUNDER("a founder is emptied before all logs name its disk"),
   INSTALL("a snapshot is installed"),
   /** Without it, a run uses only a model of the write-ahead log. */
   TORN("a crash in the middle of a write, real log");
@@ -48,7 +50,15 @@ enum FaultKind {
   /** Faults and features that src/test/tla leaves out. */
   static final Set<FaultKind> NOT_SPECIFIED =
       Set.of(
-          DISK_FULL, SNAPSHOT, MEMBERS, DAMAGE, DAMAGE_MORE, DAMAGE_SNAPSHOT, WIPE, EMPTY_FOUNDERS);
+          DISK_FULL,
+          SNAPSHOT,
+          MEMBERS,
+          DAMAGE,
+          DAMAGE_MORE,
+          DAMAGE_SNAPSHOT,
+          WIPE,
+          EMPTY_FOUNDERS,
+          EMPTY_FOUNDER);
 
   private final String description;
 

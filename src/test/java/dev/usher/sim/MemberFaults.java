@@ -104,6 +104,9 @@ final class MemberFaults {
   }
 
   private boolean isWiped(Configuration configuration, NodeId node) {
-    return !configuration.recognizes(node, sim.nodes[Simulation.numberOf(node)].directory());
+    SimulatedNode machine = sim.nodes[Simulation.numberOf(node)];
+    // A member without a disk in the log is a founder, with the disk that it had at first.
+    return !configuration.recognizes(node, machine.directory())
+        || (machine.generation > 0 && !configuration.members().get(node).directory().isKnown());
   }
 }

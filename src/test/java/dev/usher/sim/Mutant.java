@@ -70,6 +70,12 @@ public enum Mutant {
   /** Counts a node whose disk was wiped as the old voter (KAFKA-20740). */
   COUNTS_A_WIPED_DISK(AlgorithmBugs::countsAWipedDisk, FaultKind.WIPE),
 
+  /** Does not remember the disk with which a founder has first called. */
+  FORGETS_FIRST_DISKS(AlgorithmBugs::forgetsFirstDisks),
+
+  /** Votes for a founder that campaigns with an emptied disk. */
+  ELECTS_AN_EMPTIED_FOUNDER(AlgorithmBugs::electsAnEmptiedFounder),
+
   /** Accepts messages of another cluster with the same node names. */
   MIXES_HISTORIES(Mutant::unchanged, FaultKind.EMPTY_FOUNDERS),
 
@@ -156,6 +162,10 @@ public enum Mutant {
       more = more.withMore(kind);
     }
     return more;
+  }
+
+  boolean needsAnEmptiedFounder() {
+    return this == FORGETS_FIRST_DISKS || this == ELECTS_AN_EMPTIED_FOUNDER;
   }
 
   private static List<Output> unchanged(

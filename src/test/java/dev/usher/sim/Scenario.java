@@ -23,6 +23,7 @@ record Scenario(
     boolean asSpecified,
     Mutant mutant) {
   private static final int REAL_LOG_EVERY = 8;
+  private static final int EMPTY_FOUNDER_EVERY = 10;
   private static final int MIN_SEGMENT_BYTES = 4096;
   private static final int SEGMENT_SIZES = 5;
 
@@ -74,7 +75,7 @@ record Scenario(
       drawn = drawn.withNodes(nodes);
     }
     for (FaultKind kind : plenty) {
-      drawn = drawn.withMore(kind);
+      drawn = kind == FaultKind.EMPTY_FOUNDER ? drawn : drawn.withMore(kind);
     }
     for (FaultKind kind : without) {
       drawn = drawn.without(kind);
@@ -95,6 +96,18 @@ record Scenario(
    */
   boolean allowsLag() {
     return !asSpecified && mutant == Mutant.NONE && !without.contains(FaultKind.LAG);
+  }
+
+  /**
+   * Whether a founder is emptied at the start. That is so for one seed in ten. No number is drawn
+   * for it, since that would change the runs of all seeds that tests name.
+   */
+  boolean emptiesAFounder() {
+    boolean isWanted =
+        mutant == Mutant.NONE ? seed % EMPTY_FOUNDER_EVERY == 1 : mutant.needsAnEmptiedFounder();
+    return (isWanted || plenty.contains(FaultKind.EMPTY_FOUNDER))
+        && !asSpecified
+        && !without.contains(FaultKind.EMPTY_FOUNDER);
   }
 
   /** The command that repeats the run. */

@@ -33,15 +33,18 @@ final class SimulatedFaults {
 
   void inject() {
     SimulatedNode victim = sim.nodes[random.nextInt(sim.nodes.length)];
-    FaultKind kind = draw();
+    inject(draw(), victim);
+  }
+
+  void inject(FaultKind kind, SimulatedNode victim) {
     sim.trace.note(sim.nowUs, victim.number, kind.name());
-    if (inject(kind, victim)) {
+    if (strike(kind, victim)) {
       coverage.saw(kind);
     }
   }
 
   /** Returns false if the fault has no effect, such as a crash of a stopped node. */
-  private boolean inject(FaultKind kind, SimulatedNode victim) {
+  private boolean strike(FaultKind kind, SimulatedNode victim) {
     return switch (kind) {
       case CRASH -> crash(victim);
       case CRASH_ALL -> crashAll();
@@ -67,7 +70,7 @@ final class SimulatedFaults {
       case WIPE -> disks.wipe(victim);
       case EMPTY_FOUNDERS -> disks.emptyFounders(victim);
       case DISCONNECT -> disconnect(victim);
-      case LOSS, DUPLICATION, STRAGGLER, DRIFT, LAG, INSTALL, TORN ->
+      case LOSS, DUPLICATION, STRAGGLER, DRIFT, LAG, EMPTY_FOUNDER, INSTALL, TORN ->
           throw new IllegalStateException(kind + " is not injected at random times");
     };
   }

@@ -14,7 +14,10 @@ import dev.usher.raft.RecoveredState;
 import dev.usher.raft.SnapshotMeta;
 import dev.usher.raft.core.RaftCore;
 import java.io.ByteArrayOutputStream;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
@@ -91,6 +94,10 @@ final class SimulatedNode {
   SafetyChecker.StepDownRule stepDownRule = new SafetyChecker.StepDownRule(this);
 
   final DiskModel disk;
+
+  /** The disk with which each founder has first called. It outlasts a crash, as FirstDisks does. */
+  private final Map<NodeId, DataDirectoryId> firstDisks = new HashMap<>();
+
   boolean up = true;
   long pausedUntilUs;
 
@@ -164,6 +171,26 @@ final class SimulatedNode {
         || (caller.history().isKnown()
             ? caller.history().equals(hello.history())
             : engine.configuration().recognizes(caller.from(), caller.directory()));
+  }
+
+  /** Remembers the disk of a founder. As in KnownNodes. */
+  void calledBy(Hello caller) {
+    if (engine.configuration().recognizes(caller.from(), caller.directory())) {
+      firstDisks.putIfAbsent(caller.from(), caller.directory());
+    }
+  }
+
+  /** The disk that this node remembers of a founder, if its log names none. As in HistoryGuard. */
+  Optional<Input> firstDisk(NodeId peer) {
+    Configuration.Identity member = engine.configuration().members().get(peer);
+    return member == null || member.directory().isKnown()
+        ? Optional.empty()
+        : Optional.ofNullable(firstDisks.get(peer)).map(it -> new Input.DirectoryKnown(peer, it));
+  }
+
+  boolean hasCommittedAllDisks() {
+    return engine.core().appliedPosition().configuration().members().values().stream()
+        .allMatch(member -> member.directory().isKnown());
   }
 
   DataDirectoryId directory() {
@@ -263,6 +290,7 @@ final class SimulatedNode {
     settings = settings(asFounder ? settings.voters() : new TreeSet<>());
     hello = new Hello(id, directory(), HistoryId.UNKNOWN);
     disk.wipe(newLog());
+    firstDisks.clear();
   }
 
   /** Starts a write. The view changes at once, the disk later. */

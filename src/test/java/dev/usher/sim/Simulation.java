@@ -58,6 +58,8 @@ final class Simulation {
 
     record InjectFault() implements SimulationEvent {}
 
+    record EarlyFault() implements SimulationEvent {}
+
     record Repair() implements SimulationEvent {}
 
     record EndFaults() implements SimulationEvent {}
@@ -83,6 +85,7 @@ final class Simulation {
   private final SimulatedFaults.FaultCoverage coverage = new SimulatedFaults.FaultCoverage();
   private final SimulatedFaults faults;
   private final LagFaults lag;
+  private final FounderFaults founders;
   private final SimulatedClients clients;
   private final SafetyChecker safety;
   private final SimulationObserver observer;
@@ -120,6 +123,7 @@ final class Simulation {
     network = new SimulatedNetwork(parameters, random, coverage);
     faults = new SimulatedFaults(this, random, parameters.faultWeights(), coverage);
     lag = new LagFaults(this, scenario, coverage);
+    founders = new FounderFaults(this, random, coverage);
     clients = new SimulatedClients(this, random, parameters.load());
     convergence = new Convergence(nodes, clients, faults.disks, parameters);
     safety = new SafetyChecker(nodes);
@@ -177,6 +181,9 @@ final class Simulation {
     }
     schedule(random.nextLong(1_000_000), new SimulationEvent.InjectFault());
     schedule(parameters.faultyUs(), new SimulationEvent.EndFaults());
+    if (scenario.emptiesAFounder()) {
+      founders.begin();
+    }
     while (!(faultsEnded && (isDataLost || convergence.isReached(nowUs)))) {
       SimulationEvent next = events.next();
       nowUs = events.nowUs();
@@ -252,6 +259,7 @@ final class Simulation {
           schedule(1 + random.nextLong(2 * parameters.faultMeanUs()), inject);
         }
       }
+      case SimulationEvent.EarlyFault ignored -> founders.strike();
       case SimulationEvent.EndFaults ignored -> endFaults();
     }
   }
@@ -261,6 +269,10 @@ final class Simulation {
     if (!to.accepts(hello)) {
       return;
     }
+    if (to.up) {
+      to.calledBy(hello);
+      tellFirstDisk(to, hello.from());
+    }
     if (event.condition() != null && event.message() instanceof Message.LeaderRequest request) {
       step(to, new Input.LogTimeReported(request.term(), event.condition().logTimeMs()));
     } else if (event.condition() != null) {
@@ -268,6 +280,13 @@ final class Simulation {
           to, new Input.ConditionReported(hello.from(), event.message().term(), event.condition()));
     }
     step(to, new Input.Received(hello.from(), hello.directory(), event.message()));
+  }
+
+  /** The specification knows no disks. */
+  private void tellFirstDisk(SimulatedNode node, NodeId peer) {
+    if (!scenario.asSpecified()) {
+      node.firstDisk(peer).ifPresent(input -> step(node, input));
+    }
   }
 
   /** As in RaftActor, a node ticks only when its engine has asked for it. */
@@ -281,6 +300,9 @@ final class Simulation {
       step(node, new Input.ConditionReported(node.id, 0, node.condition(nowUs)));
     }
     step(node, new Input.Tick());
+    if (node.engine.role() == RaftStatus.Role.LEADER) {
+      node.engine.configuration().members().keySet().forEach(peer -> tellFirstDisk(node, peer));
+    }
     if (parameters.hasHistory() && !node.hasHistory()) {
       identifyHistory(node);
     }
