@@ -274,8 +274,12 @@ record HeldSubscription(
     return links().anyMatch(link -> link.getSeatKey() == seat.getKey());
   }
 
+  /** Returns what the tickets stand for, without the further ones. */
   private Stream<StandsFor> links() {
-    return dates.stream().flatMap(date -> date.tickets().stream()).map(Ticket::link);
+    return dates.stream()
+        .flatMap(date -> date.tickets().stream())
+        .map(Ticket::link)
+        .filter(link -> link.getSeatKey() != 0);
   }
 
   /** Returns what is agreed for these dates: their own rows, or their part of the joined rows. */

@@ -554,6 +554,22 @@ class StoredSubscriptionTest {
   }
 
   @Test
+  void aFurtherTicketAtAnotherNightMakesNoAgreedDate() {
+    joinWithAPartlyPaidReservation(true);
+    var matinee = office.event("m");
+    var move =
+        "name: '%s' new_event: '%s' choice { %s }"
+            .formatted(
+                unpaidDates().getBookings(0).getName(),
+                matinee,
+                office.choice(matinee, List.of("a-2", "a-3", "a-5")));
+
+    assertThat(office.clerk("UpdateReservation", move)).isEmpty();
+
+    assertThat(unpaidDates().getDatesList()).hasSize(4);
+  }
+
+  @Test
   void unpaidDatesOfAJoinedSubscriptionKeepItsSharesAndItsNotice() {
     joinWithAPartlyPaidReservation(true);
     office.play("notice A; series 200 1 2 3 4");
