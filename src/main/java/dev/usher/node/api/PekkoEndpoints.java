@@ -38,7 +38,7 @@ record PekkoEndpoints(
         handlers.put(
             service.getFullName(),
             new UnaryFastPath(
-                generatedHandler(service)::apply, buyersMethods(service), errors, system));
+                generatedHandler(service)::apply, salesMethods(service), errors, system));
       }
     }
     var reflection = new ReflectionGrpcService(drainControl);
@@ -84,12 +84,14 @@ record PekkoEndpoints(
     return Proxy.newProxyInstance(api.getClassLoader(), new Class<?>[] {api}, handler);
   }
 
-  private Map<String, UnaryFastPath.FastMethod> buyersMethods(ServiceDescriptor service) {
+  private Map<String, UnaryFastPath.FastMethod> salesMethods(ServiceDescriptor service) {
     var methods = new HashMap<String, UnaryFastPath.FastMethod>();
     for (var method : service.getMethods()) {
       var name = service.getFullName() + "/" + method.getName();
       var roles = MethodPolicy.find(name).orElseThrow().roles();
-      if (!method.isServerStreaming() && (roles.isEmpty() || roles.contains(Role.CUSTOMER))) {
+      boolean isOfASale =
+          roles.isEmpty() || roles.contains(Role.CUSTOMER) || roles.contains(Role.SITE);
+      if (isOfASale && !method.isServerStreaming()) {
         methods.put(
             "/" + name,
             new UnaryFastPath.FastMethod(
