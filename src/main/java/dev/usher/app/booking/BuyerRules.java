@@ -278,6 +278,19 @@ public final class BuyerRules {
    * @param record absent while the payment is unfinished
    */
   public Booking withLink(Booking booking, Optional<BookingRecord> record, CallContext call) {
+    return withLink(booking, record, Optional.empty(), call);
+  }
+
+  /**
+   * Adds the link as above, without a read of its own if the caller has the signer.
+   *
+   * @param known the signer that the caller has read during this call
+   */
+  public Booking withLink(
+      Booking booking,
+      Optional<BookingRecord> record,
+      Optional<LinkSigner> known,
+      CallContext call) {
     if (call.user().isEmpty()
         || !(booking.getUser().equals(ResourceNames.user(call.userId()))
             || booking.getReceived())) {
@@ -290,7 +303,7 @@ public final class BuyerRules {
                 .setEventId(ids.getFirst())
                 .setBookingId(ids.getLast())
                 .build());
-    var signer = signer(call);
+    var signer = known.map(call::signerFor).or(() -> signer(call));
     return withLink(booking, call.user().get(), stored, signer);
   }
 

@@ -111,6 +111,17 @@ public final class TicketCodeService {
     return keys.map(k -> sign(booking, k.signer())).orElse(booking);
   }
 
+  /**
+   * Adds the codes as above, without a read of its own if the caller has the keys.
+   *
+   * @param read the keys that the caller has read during this call
+   */
+  public Booking sign(
+      Booking booking, Optional<AccountDirectoryView.TicketKeys> read, Duration timeout) {
+    return read.map(keys -> sign(booking, remember(keys).signer()))
+        .orElseGet(() -> sign(booking, timeout));
+  }
+
   private static Booking sign(Booking booking, TicketSigner signer) {
     if (booking.getTicketBlock() != Booking.TicketBlock.TICKET_BLOCK_UNSPECIFIED) {
       return booking;

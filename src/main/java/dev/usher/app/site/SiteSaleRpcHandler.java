@@ -16,8 +16,12 @@ import dev.usher.app.booking.BookingRpcHandler;
 import dev.usher.app.booking.BuyerRules;
 import dev.usher.app.booking.TicketCodeService;
 import dev.usher.app.counter.NewInvoice;
+import dev.usher.auth.link.LinkSigner;
 import dev.usher.booking.ResourceIds;
+import dev.usher.directory.AccountDirectoryView;
+import dev.usher.directory.AccountDirectoryView.TicketKeys;
 import dev.usher.directory.AccountDirectoryView.User;
+import dev.usher.directory.proto.SiteUser;
 import dev.usher.error.ViolationCode;
 import dev.usher.grpc.ApiErrors;
 import dev.usher.grpc.CallContext;
@@ -43,6 +47,14 @@ import java.util.stream.Stream;
 public record SiteSaleRpcHandler(BuyerRules buyers, TicketCodeService ticketCodes) {
   private static final int MAX_LISTED_REFUNDS = 500;
 
+  /** What a sale needs from the directory. One read gets it all, since each changes threads. */
+  private record Known(
+      Optional<User> buyer, Optional<LinkSigner> links, Optional<TicketKeys> keys) {
+    static Known of(AccountDirectoryView view, SiteUser id) {
+      return new Known(view.siteBuyer(id), LinkSigner.of(view), view.ticketKeys());
+    }
+  }
+
   public void register(RpcRegistry rpcs) {
     rpcs.unary(SiteServiceGrpc.getBookPaidHoldMethod(), this::book);
     rpcs.unary(SiteServiceGrpc.getListSiteRefundsMethod(), (_, call) -> listRefunds(call));
@@ -53,7 +65,8 @@ public record SiteSaleRpcHandler(BuyerRules buyers, TicketCodeService ticketCode
     var commit = parse(in, call);
     var id = SiteBuyerRpcHandler.siteUser(in.getSiteUserId(), call);
     // The check of the key has brought this replica up to date.
-    var buyer = await(call.directory().replica().readStale(view -> view.siteBuyer(id)));
+    var known = await(call.directory().replica().readStale(view -> Known.of(view, id)));
+    var buyer = known.buyer();
     // No hold belongs to the key. So for an unknown or erased buyer, the log finds the booking of a
     // repeated call, or else refuses for good.
     commit.setUserId(buyer.map(User::userId).orElse(call.userId()));
@@ -66,9 +79,10 @@ public record SiteSaleRpcHandler(BuyerRules buyers, TicketCodeService ticketCode
     var record = ApiErrors.requireApplied(outcome, leader).done().getBooking();
     var booking = BookingProtoMapper.booking(record).orElseThrow();
     if (buyer.isPresent()) {
-      booking = buyers.withLink(booking, Optional.of(record), call.asBuyer(buyer.get()));
+      var asBuyer = call.asBuyer(buyer.get());
+      booking = buyers.withLink(booking, Optional.of(record), known.links(), asBuyer);
     }
-    return ticketCodes.sign(booking, call.timeout());
+    return ticketCodes.sign(booking, known.keys(), call.timeout());
   }
 
   private static CommitBooking.Builder parse(BookPaidHoldRequest in, CallContext call) {
