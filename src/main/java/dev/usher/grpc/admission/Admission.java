@@ -33,6 +33,18 @@ public final class Admission {
    */
   static final int ENTRY_CALLS_PER_CORE = 3;
 
+  /**
+   * The room while a node keeps up and no payment is in progress, as when a site takes the money.
+   * More holds then share each round of the log. On a node that is slow, this room would delay a
+   * crowd's first tickets.
+   */
+  static final int QUICK_ENTRY_CALLS_PER_CORE = 8;
+
+  /** A node keeps up once {@link #QUICK_STREAK} entry calls in a row have ended in this time. */
+  static final Duration QUICK_CALL = Duration.ofMillis(100);
+
+  static final int QUICK_STREAK = 100;
+
   /** A hash takes a tenth of a second. The spare calls read and write the log meanwhile. */
   static final int PASSWORD_CALLS_PER_THREAD = 4;
 
@@ -102,6 +114,7 @@ public final class Admission {
   private final Executor executor;
   private final LongSupplier nanoTime;
   private long calls;
+  private int quickEntryCalls;
   private volatile long rushUntilNanos;
 
   /**
@@ -122,11 +135,7 @@ public final class Admission {
             ? MAX_PAYMENT_CALLS
             : Math.clamp(providerRate, MIN_PAYMENT_CALLS, MAX_PAYMENT_CALLS);
     this.payments = new Line(() -> paymentCalls, Duration.ofSeconds(10));
-    // One call for each core is left to newcomers, so that a slow provider does not hide the shop.
-    this.entry =
-        new Line(
-            () -> Math.max(cores, cores * ENTRY_CALLS_PER_CORE - payments.active()),
-            Duration.ofSeconds(2));
+    this.entry = new Line(() -> entryCapacity(cores), Duration.ofSeconds(2));
     lines.put(LineName.PAYMENT, payments);
     lines.put(LineName.ENTRY, entry);
     lines.put(
@@ -149,6 +158,14 @@ public final class Admission {
     this.executor = executor;
     this.nanoTime = nanoTime;
     this.rushUntilNanos = nanoTime.getAsLong();
+  }
+
+  private int entryCapacity(int cores) {
+    if (quickEntryCalls == QUICK_STREAK && payments.active() == 0) {
+      return cores * QUICK_ENTRY_CALLS_PER_CORE;
+    }
+    // One call for each core is left to newcomers, so that a slow provider does not hide the shop.
+    return Math.max(cores, cores * ENTRY_CALLS_PER_CORE - payments.active());
   }
 
   public void observe(MeterRegistry registry) {
@@ -226,10 +243,11 @@ public final class Admission {
 
   private Admitted turn(Line line) {
     var ended = new AtomicBoolean();
+    long startNanos = nanoTime.getAsLong();
     Runnable end =
         () -> {
           if (ended.compareAndSet(false, true)) {
-            end(line);
+            end(line, nanoTime.getAsLong() - startNanos);
           }
         };
     var cancel = alarm.after(line.longestTurn(), end);
@@ -239,10 +257,14 @@ public final class Admission {
     });
   }
 
-  private void end(Line ended) {
+  private void end(Line ended, long tookNanos) {
     var starts = new ArrayList<Runnable>();
     synchronized (this) {
       ended.end();
+      if (ended == entry) {
+        boolean wasQuick = tookNanos <= QUICK_CALL.toNanos();
+        quickEntryCalls = wasQuick ? Math.min(quickEntryCalls + 1, QUICK_STREAK) : 0;
+      }
       for (var line : lines.values()) {
         for (var waiter : line.startNext()) {
           starts.add(() -> waiter.answer().complete(turn(line)));

@@ -134,6 +134,38 @@ class AdmissionTest {
   }
 
   @Test
+  void aNodeThatKeepsUpStartsMoreHoldsUntilOneIsSlow() {
+    endQuickly(Admission.QUICK_STREAK);
+    var running = fill(ENTRY, CORES * Admission.QUICK_ENTRY_CALLS_PER_CORE);
+    var next = enter(ENTRY, "next");
+    assertThat(next).isNotDone();
+
+    pass(Admission.QUICK_CALL.plusMillis(1));
+    running.subList(ENTRY_CALLS, running.size()).forEach(AdmissionTest::end);
+    assertThat(next).isNotDone();
+
+    end(running.getFirst());
+    assertThat(next).isDone();
+  }
+
+  @Test
+  void aFewQuickCallsMakeNoMoreRoom() {
+    endQuickly(Admission.QUICK_STREAK - 1);
+    fill(ENTRY, ENTRY_CALLS);
+
+    assertThat(enter(ENTRY, "one more")).isNotDone();
+  }
+
+  @Test
+  void aPaymentEndsTheRoomOfANodeThatKeepsUp() {
+    endQuickly(Admission.QUICK_STREAK);
+    fill(PAYMENT, 1);
+    fill(ENTRY, ENTRY_CALLS - 1);
+
+    assertThat(enter(ENTRY, "one more")).isNotDone();
+  }
+
+  @Test
   void newcomersDoNotHoldUpAPayment() {
     fill(ENTRY, ENTRY_CALLS);
     assertThat(enter(ENTRY, "newcomer")).isNotDone();
@@ -206,6 +238,10 @@ class AdmissionTest {
 
     pass(Admission.CALM_AFTER);
     assertThat(admission.isRush()).isFalse();
+  }
+
+  private void endQuickly(int entryCalls) {
+    IntStream.range(0, entryCalls).forEach(n -> end(enter(ENTRY, "quick " + n)));
   }
 
   private List<CompletableFuture<Answer>> fill(Admission.LineName line, int calls) {
