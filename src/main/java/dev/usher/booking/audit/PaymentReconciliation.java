@@ -515,9 +515,10 @@ public final class PaymentReconciliation {
 
     private void comparePart(
         ReconciliationSpillFile.Part part, Set<String> pendingSagas, long sinceMs) {
-      var input =
-          new AuditInput(
-              withoutKept(part.payments()), pendingSagas, part.bookings(), Set.of(), sinceMs);
+      var settled = new SettledLatePayments(part);
+      var payments =
+          withoutKept(part.payments()).stream().filter(each -> !settled.includes(each)).toList();
+      var input = new AuditInput(payments, pendingSagas, part.bookings(), Set.of(), sinceMs);
       addDifferences(
           BookingInvariantChecker.checkRequests(input).stream()
               .filter(each -> !isExplained(each))

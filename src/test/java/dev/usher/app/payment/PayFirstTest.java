@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.usher.api.payment.v1.WriteOffSettlementRequest;
+import com.google.protobuf.Empty;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.order.v1.CancelOrderRequest;
 import dev.usher.api.order.v1.CreateOrderRequest;
@@ -224,7 +226,26 @@ class PayFirstTest {
   }
 
   @Test
-  void thePendingRefundOfALatePaymentIsOwedUntilItsOrderIsPurged() {
+  void aLatePaymentThatWentBackByTransferIsNoDifferenceAfterItsOrderIsPurged() {
+    edge.sandbox.fault("refund-too-old", "");
+    payLate();
+    edge.client.call(
+        PaymentService.name + "/WriteOffSettlement",
+        WriteOffSettlementRequest.newBuilder()
+            .setBooking(order.getName())
+            .setReason("paid by transfer")
+            .build(),
+        Empty.getDefaultInstance(),
+        TestAccounts.FINANCE);
+
+    books.advanceTime(Duration.ofDays(61));
+    edge.publish(BooksFixture.FIRST_EVENT, 1, 1);
+
+    assertThat(atProvider().refundedMinor()).isZero();
+    assertThat(differences()).isEmpty();
+  }
+
+  private void payLate() {
     cancel();
     edge.paymentChanged(order.getName());
     awaitOutcome(PaymentOutcome.State.STATE_NOT_PAID);
@@ -234,6 +255,11 @@ class PayFirstTest {
     pay();
     recovery.paidFirst(order.getName(), atProvider().paymentId());
     recover();
+  }
+
+  @Test
+  void thePendingRefundOfALatePaymentIsOwedUntilItsOrderIsPurged() {
+    payLate();
 
     assertThat(stored().getRefundPending()).as("the provider has accepted the refund").isFalse();
     assertThat(owed())
