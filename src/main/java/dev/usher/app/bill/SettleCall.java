@@ -111,6 +111,7 @@ final class SettleCall {
     boolean sells =
         isReserved || members().stream().anyMatch(member -> Orders.isPartOf(member, orderId));
     if (!sells) {
+      refuseSeatsOfEndedReservation();
       refuseSeats();
     }
     var due = isReserved && in.getSeatsCount() > 0 ? collected() : balance();
@@ -171,6 +172,13 @@ final class SettleCall {
 
   private ForgivenRest rest() {
     return ForgivenRest.parse(in, call);
+  }
+
+  /** The reservation may have been paid or cancelled since the caller has chosen its seats. */
+  private void refuseSeatsOfEndedReservation() {
+    if (in.getSeatsCount() > 0 && members().stream().noneMatch(Reservations::isOpen)) {
+      throw ApiErrors.refusal(Reservations.checkOpen(members().getFirst()).orElseThrow());
+    }
   }
 
   private void refuseSeats() {

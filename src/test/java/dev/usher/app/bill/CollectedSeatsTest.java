@@ -110,6 +110,17 @@ class CollectedSeatsTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"CancelBooking, reason: \"Ill\"", "PayBooking, $cash"})
+  void theSeatsOfAReservationThatAColleagueHasEndedAreNotReserved(String method, String fields) {
+    var scene = reserve();
+    assertThat(scene.things.reason("clerk", method, "name: '$it' request_id: 'end' " + fields))
+        .isEmpty();
+
+    assertThat(scene.things.reason("clerk", "Settle", SETTLE + " { currency_code: 'EUR' units: 1 }"))
+        .isEqualTo("NOT_RESERVED");
+  }
+
+  @ParameterizedTest
   @CsvSource({"A-1, A-9", "A-1, A-1"})
   void onlyReservedSeatsAreCollected(String one, String other) {
     var seats = "seats: ['$event/seats/%s', '$event/seats/%s']".formatted(one, other);
