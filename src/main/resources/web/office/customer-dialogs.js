@@ -165,10 +165,10 @@ export function UndoMergeDialog({ customer, other, onDone, onClose }) {
     <//>`;
 }
 
-/** @param {Props} props */
-export function EndLinksDialog({ customer, onDone, onClose }) {
+/** @param {Props & { file: CustomerFileJson }} props */
+export function EndLinksDialog({ customer, file, onDone, onClose }) {
   const once = useRequestId();
-  const [replaceCodes, setReplaceCodes] = useState(Boolean(customer.email));
+  const [replaceCodes, setReplaceCodes] = useState([customer, ...(file.merged ?? [])].some(({ email }) => email));
   const mail = useMailMove({ user: replaceCodes ? customer.name : undefined, why: 'wrong' });
   const action = async () => {
     const move = mail.move ?? { replaceCodes: false };

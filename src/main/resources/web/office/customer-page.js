@@ -112,7 +112,7 @@ function CustomerFile({ file, onDone, onErased }) {
       ${hasBill && html`<button class="primary" name="settle" onClick=${settle}>${t.settle}</button>`}
       ${hasRole('BOX_OFFICE') && customer.hasProfile && html`<button class="quiet" onClick=${() => beginSale(customer)}>${t.newSale}</button>`}
       ${hasRole('BOX_OFFICE') && html`<button class="quiet" onClick=${() => setDialog(html`<${EditDialog} ...${props} file=${file} />`)}>${c.edit}</button>`}
-      ${hasRole('BOX_OFFICE') && html`<button class="quiet" name="endLinks" onClick=${() => setDialog(html`<${EndLinksDialog} ...${props} />`)}>${c.endLinks}</button>`}
+      ${hasRole('BOX_OFFICE') && html`<button class="quiet" name="endLinks" onClick=${() => setDialog(html`<${EndLinksDialog} ...${props} file=${file} />`)}>${c.endLinks}</button>`}
       ${hasRole('OPERATOR') && accounts.map((account) => html`<button class="quiet" name="giveBack" onClick=${() => setDialog(html`<${GiveBackDialog} ...${props} customer=${account} onDone=${() => onDone(customer)} />`)}>${c.giveBack}${accounts.length > 1 && `: ${account.email}`}</button>`)}
       <button class="quiet" onClick=${() => setDialog(html`<${ExportDialog} ...${props} />`)}>${c.export}</button>
       ${hasRole('OPERATOR') && html`<button class="quiet" onClick=${() => setDialog(html`<${EraseDialog} ...${props} onDone=${onErased} />`)}>${c.erase}</button>`}

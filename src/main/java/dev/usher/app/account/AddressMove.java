@@ -124,10 +124,10 @@ public final class AddressMove {
   /** Plans new codes for all that a customer has, at the addresses where it is. */
   static AddressMove inPlace(String userId, MailMove choice, CallContext call) {
     var contact = call.readDirectory(view -> view.contactOf(userId).orElseThrow());
-    // New codes cannot reach a customer without an address.
+    // New codes cannot reach a customer unless it or one of its duplicates has an address.
     var planned =
         new AddressMove(userId, choice, true, true, call)
-            .replacingByDefault(!contact.email().isEmpty());
+            .replacingByDefault(contact.users().stream().anyMatch(User::hasEmail));
     var users = planned.move.getReplacesCodes() ? contact.users() : List.<User>of();
     boolean isEverybody = !choice.hasEverybody() || choice.getEverybody();
     for (var user : users) {

@@ -2,6 +2,7 @@ package dev.usher.app.account;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import dev.usher.TestRandom;
 import dev.usher.api.auth.v1.MailRecord;
 import dev.usher.api.auth.v1.PreviewMailMoveResponse;
@@ -104,6 +105,19 @@ class StolenMailTest {
     assertThat(listed(friend.get("$token")))
         .map(Booking::getUser)
         .containsOnly(friend.get("$user"));
+  }
+
+  @Test
+  void aDuplicatesMailedCodesEndAlthoughItsCustomerHasNoAddress() {
+    var byPost = saveCustomer("display_name: 'Ben' postal_address: '1 High Street'");
+    var byMail = saveCustomer("display_name: 'Ben' email: 'ben.$email'");
+    sell(byMail);
+    var mailed = codesOf(bookings.getLast());
+    scene.call("clerk", "MergeCustomer", "name: '%s' other: '%s'".formatted(byPost, byMail) + once());
+
+    scene.call("clerk", "EndCustomerLinks", "name: '%s'".formatted(byPost));
+
+    assertThat(codesOf(bookings.getLast())).hasSize(1).doesNotContainAnyElementsOf(mailed);
   }
 
   @RepeatedTest(24)
