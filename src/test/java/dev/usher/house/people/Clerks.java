@@ -543,6 +543,7 @@ final class Clerks {
         && buyer.isGuest
         && tickets.stream().anyMatch(each -> each.friend().isEmpty())) {
       buyer.caller.expectRefusal(GetBookingRequest.newBuilder().setName(booking.name()));
+      buyer.wasLoggedOut = true;
     }
   }
 

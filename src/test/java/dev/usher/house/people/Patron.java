@@ -24,6 +24,9 @@ final class Patron {
   /** The link of a waiting list has given it its session, which a report of theft ends. */
   boolean hasSessionByLink;
 
+  /** Staff have replaced the codes of this guest, which has ended its session. */
+  boolean wasLoggedOut;
+
   /** Such as {@code paymentMethods/pm_1}; empty for none. */
   String savedCard = "";
 
