@@ -87,6 +87,10 @@ public final class HolderViews {
         }
       }
     }
+    // An exchange needs more than the link, and a site's buyer has no login to the shop.
+    if (call.isSiteBuyer() && call.isByLink() && !call.alsoOpens(status.booking())) {
+      actions.remove(Action.ACTION_EXCHANGE_ONLINE);
+    }
     return actions;
   }
 

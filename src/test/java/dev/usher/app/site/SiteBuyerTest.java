@@ -3,6 +3,8 @@ package dev.usher.app.site;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.usher.api.auth.v1.Session;
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.booking.v1.Booking.Action;
 import dev.usher.api.booking.v1.ListBookingsResponse;
 import dev.usher.api.ledger.v1.LedgerRecord;
 import dev.usher.api.ledger.v1.ListLedgerRecordsResponse;
@@ -11,6 +13,9 @@ import dev.usher.app.testing.EdgeFixture;
 import dev.usher.app.testing.GrpcTestClient;
 import dev.usher.booking.recovery.ErasureRecording;
 import dev.usher.directory.AccountDirectoryClient;
+import dev.usher.grpc.CallAuthorizer;
+import io.grpc.Metadata;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -127,6 +132,38 @@ class SiteBuyerTest {
   }
 
   @Test
+  void aNewAddressKeepsTheCodesAndCanAskForItsLinks() {
+    var code = scene.field("site", "GetBooking tickets.code", "name: '$siteBooking'");
+    session("site", "$siteUser email: 'new@example.org'");
+    scene.mailedToken("new@example.org", "/tickets/");
+
+    scene.call("anonymous", "SendBookingLinks", "email: 'new@example.org'");
+
+    var link = scene.mailedToken("new@example.org", "/tickets/");
+    assertThat(byLink(link).getTickets(0).getCode()).isEqualTo(code);
+  }
+
+  @Test
+  void theLinkOffersNoExchangeSinceThatNeedsASession() {
+    var link = scene.field("site", "GetBooking link", "name: '$siteBooking'");
+
+    assertThat(byLink(link).getActionsList())
+        .containsExactlyInAnyOrder(
+            Action.ACTION_CANCEL, Action.ACTION_RETURN, Action.ACTION_SEND_ON, Action.ACTION_PRINT);
+    assertThat(actionsOf("siteBuyer")).contains(Action.ACTION_EXCHANGE_ONLINE);
+    assertThat(actionsOf("site")).contains(Action.ACTION_EXCHANGE_ONLINE);
+  }
+
+  @Test
+  void anAccountThatHasConfirmedTheAddressCanExchange() {
+    scene.put("$siteEmail", scene.get("$email")).fill("$confirmed $siteBooking");
+    var exchange = "items { holds: '$hold' exchange: '$siteBooking' } request_id: 'x'";
+
+    assertThat(actionsOf("owner")).contains(Action.ACTION_EXCHANGE_ONLINE);
+    assertThat(scene.reason("owner", "CreateOrder", exchange)).isEmpty();
+  }
+
+  @Test
   void theBuyerJoinsAWaitingListAsItself() {
     var request = "parent: '$event' wish { count: 3 } # $allBlocked";
 
@@ -177,6 +214,20 @@ class SiteBuyerTest {
 
   private Session session(String site, String request) {
     return scene.call(Session.class, site, "CreateSiteSession", request);
+  }
+
+  private Booking byLink(String link) {
+    var headers = new Metadata();
+    headers.put(
+        Metadata.Key.of(CallAuthorizer.LINK_HEADER, Metadata.ASCII_STRING_MARSHALLER),
+        ApiScene.tokenOf(link));
+    var policy = ApiScene.policyOf("GetBooking");
+    var request = scene.request(policy, "name: '$siteBooking'");
+    return edge.client.call(policy.name(), request, Booking.getDefaultInstance(), headers);
+  }
+
+  private List<Action> actionsOf(String caller) {
+    return scene.call(Booking.class, caller, "GetBooking", "name: '$siteBooking'").getActionsList();
   }
 
   private ListBookingsResponse bookings() {
