@@ -836,7 +836,7 @@ public final class AccountDirectoryState implements StateMachine<AccountDirector
         TableSize.estimate("old_codes", oldCodes.all().size(), 300),
         TableSize.estimate("erased_stand_ins", standIns.erased().size(), 200),
         TableSize.estimate("consents", consents.count(), 600),
-        TableSize.estimate("sessions", sessions.count(), 700),
+        new TableSize("sessions", sessions.count(), sessions.bytes()),
         TableSize.estimate("payment_methods", paymentMethods.count(), 600),
         TableSize.estimate("ticket_keys", ticketKeys.count(), 200),
         TableSize.estimate("shifts", shifts.count(), 400),

@@ -38,6 +38,11 @@ import java.util.stream.Stream;
 final class SessionTable {
   private static final int SHA256_BYTES = 32;
 
+  // The estimated heap of a row with its indexes, and of the objects around a checkout's texts.
+  private static final int ROW_BYTES = 700;
+  private static final int CHECKOUT_BYTES = 250;
+  private static final int HOLD_BYTES = 80;
+
   /**
    * @param number increases with each new session
    */
@@ -51,6 +56,7 @@ final class SessionTable {
   private final Map<String, LinkedHashSet<String>> idsByUser = new HashMap<>();
   private final TimedQueue<String> expiries = new TimedQueue<>();
   private long nextNumber = 1;
+  private long bytes;
 
   SessionTable(UserTable users) {
     this.users = users;
@@ -222,6 +228,7 @@ final class SessionTable {
   private void put(Row row) {
     var session = row.session();
     rows.put(session.sessionId(), row);
+    bytes += bytesOf(session);
     idsByToken.put(row.tokenSha256(), session.sessionId());
     idsByUser
         .computeIfAbsent(session.userId(), id -> new LinkedHashSet<>())
@@ -237,6 +244,7 @@ final class SessionTable {
   private void removeFromIndexes(Row row) {
     var session = row.session();
     rows.remove(session.sessionId());
+    bytes -= bytesOf(session);
     idsByToken.remove(row.tokenSha256());
     idsByUser.computeIfPresent(
         session.userId(),
@@ -336,8 +344,22 @@ final class SessionTable {
     return rows.size();
   }
 
+  /** Returns the estimated heap of all sessions. */
+  long bytes() {
+    return bytes;
+  }
+
+  private static int bytesOf(Session session) {
+    return ROW_BYTES + session.checkout().map(SessionTable::bytesOf).orElse(0);
+  }
+
+  private static int bytesOf(CheckoutTerms terms) {
+    return CHECKOUT_BYTES + HOLD_BYTES * terms.getHoldsCount() + terms.getSerializedSize();
+  }
+
   void clear() {
     rows.clear();
+    bytes = 0;
     idsByToken.clear();
     idsByUser.clear();
     expiries.clear();

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.util.Timestamps;
 import dev.usher.api.auth.v1.Session;
+import dev.usher.api.booking.v1.Booking;
+import dev.usher.api.order.v1.Order;
 import dev.usher.api.site.v1.CheckoutLink;
 import dev.usher.app.testing.ApiScene;
 import dev.usher.app.testing.EdgeFixture;
 import dev.usher.app.testing.GrpcTestClient;
+import dev.usher.directory.AccountDirectoryLimits;
 import dev.usher.mail.outbox.TestOutbox;
 import java.time.Duration;
 import java.util.List;
@@ -146,6 +149,30 @@ class CheckoutLinkTest {
               () -> scene.call("atCheckout", "CreateOrder", "items { " + items + " }" + VISA))
           .hasMessageContaining("only holds of the checkout link");
     }
+  }
+
+  @Test
+  void theLargestLinkOpensAndBuysAllItsHolds() {
+    var holds = new StringBuilder();
+    for (int i = 0; i < AccountDirectoryLimits.MAX_CHECKOUT_HOLDS; i++) {
+      var event = new ApiScene(edge).get("$event");
+      var seat = "parent: '%s' hold { seats: '%s/seats/A-1' }".formatted(event, event);
+      holds.append(" holds: '%s'".formatted(scene.field("siteBuyer", "CreateHold name", seat)));
+    }
+    var origin = "https://tickets.example.org/";
+    var back = origin + "a".repeat(AccountDirectoryLimits.MAX_RETURN_URI_LENGTH - origin.length());
+    scene.put("$checkout", scene.fill("$siteUser%s return_uri: '%s'".formatted(holds, back)));
+
+    var session =
+        scene.call(Session.class, "anonymous", "OpenCheckoutLink", "token: '$checkoutSecret'");
+    scene.put("$checkoutToken", session.getToken());
+    var order =
+        scene.call(Order.class, "atCheckout", "CreateOrder", "items {" + holds + "}" + VISA);
+
+    assertThat(session.getCheckout().getReturnUri()).isEqualTo(back);
+    assertThat(order.getState()).isEqualTo(Booking.State.STATE_CONFIRMED);
+    assertThat(order.getPartsList()).hasSize(AccountDirectoryLimits.MAX_CHECKOUT_HOLDS);
+    assertThat(create("$checkout holds: '$siteHold'")).isEqualTo("FIELD_INVALID");
   }
 
   private String create(String request) {
