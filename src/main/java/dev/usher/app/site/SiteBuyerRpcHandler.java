@@ -73,10 +73,7 @@ public record SiteBuyerRpcHandler(AuthClient auth, CustomerErasure erasure, Link
   private void mailNewLinks(String userId, CallContext call) {
     var bookings = NamedBuyer.newestBookings(userId, call);
     var purchases = await(PurchaseReader.read(bookings, call.seats(), call.timeout()));
-    var mailed =
-        bookings.stream()
-            .filter(each -> !purchases.of(each).first().getCounter().getPurchase().getWithoutMail())
-            .toList();
+    var mailed = bookings.stream().filter(each -> !purchases.of(each).isWithoutMail()).toList();
     links.offerNewLinks(mailed, call);
   }
 

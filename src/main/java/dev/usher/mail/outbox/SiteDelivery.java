@@ -5,7 +5,9 @@ import dev.usher.seats.SeatGroupView;
 import dev.usher.seats.SeatGroups;
 import dev.usher.seats.proto.BookingRecord;
 import dev.usher.seats.proto.MailJob;
+import dev.usher.seats.purchase.Purchase;
 import dev.usher.seats.purchase.PurchaseReader;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -22,9 +24,18 @@ record SiteDelivery(JobMailer mailer, SeatGroups seats) {
         mailer.await(seats.groupOf(job.getEventId()).readStale(view -> routineSubject(job, view)));
     return booking
         .filter(own -> own.getUserId().equals(to.userId()))
-        .map(own -> mailer.await(PurchaseReader.read(own, seats, JobMailer.TIMEOUT)).first())
-        .filter(first -> first.getCounter().getPurchase().getWithoutMail())
+        .flatMap(this::purchaseOf)
+        .filter(Purchase::isWithoutMail)
         .isPresent();
+  }
+
+  /** An exchange has the terms of its old tickets, even if it was refused and never joined them. */
+  private Optional<Purchase> purchaseOf(BookingRecord own) {
+    if (!own.getOrder().hasOldTickets()) {
+      return Optional.of(mailer.await(PurchaseReader.read(own, seats, JobMailer.TIMEOUT)));
+    }
+    var old = own.getOrder().getOldTickets().getBooking();
+    return mailer.await(PurchaseReader.readNamed(List.of(old), seats, JobMailer.TIMEOUT)).find(old);
   }
 
   /** Returns the booking or order of a job that nobody has asked for. */

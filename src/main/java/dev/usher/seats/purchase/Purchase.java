@@ -262,6 +262,12 @@ public final class Purchase {
     return first().getCounter().getPurchase().getBuyerOrderNumber();
   }
 
+  /** Whether a site tells the buyer of this purchase. A refused order has that in its own terms. */
+  public boolean isWithoutMail() {
+    return first().getCounter().getPurchase().getWithoutMail()
+        || first().getOrder().getPurchase().getWithoutMail();
+  }
+
   /** Returns the members as the log has them, each after its payer. */
   public List<BookingRecord> members() {
     return List.copyOf(stored.values());

@@ -9,9 +9,11 @@ import dev.usher.api.order.v1.Order;
 import dev.usher.api.payment.v1.PaymentOutcome;
 import dev.usher.app.testing.ApiScene;
 import dev.usher.app.testing.EdgeFixture;
+import dev.usher.booking.recovery.LatePaymentRecovery;
 import dev.usher.mail.outbox.TestOutbox;
 import java.net.URLEncoder;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -158,6 +160,35 @@ class SiteTermsTest {
                 .formatted(hold, old));
 
     assertThat(numberOf("Booking", order.getParts(0).getBooking())).isEqualTo("=SHOP 1");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, true", "false, false", "true, true", "true, false"})
+  void aLatePaymentIsMailedUnlessTheSiteDelivers(boolean isExchange, boolean withoutMail) {
+    var request = pay("Order") + " without_mail: " + withoutMail;
+    if (isExchange) {
+      var old = scene.call(Order.class, "siteBuyer", "CreateOrder", request + VISA).getParts(0);
+      var seats = "parent: '$event' hold { $seats seats: '$event/seats/A-3' }";
+      request =
+          "items { holds: '%s' exchange: '%s' } request_id: 'x'"
+              .formatted(scene.field("siteBuyer", "CreateHold name", seats), old.getBooking());
+    }
+    var order =
+        scene.call(Order.class, "siteBuyer", "CreateOrder", request + " way_to_pay: 'ideal'");
+    scene.call("siteBuyer", "CancelOrder", "name: '" + order.getName() + "'");
+
+    edge.sandbox.fault("paid-late", "");
+    edge.sandbox.answerAtBank(order.getNextActionUri(), true);
+    var recovery = new LatePaymentRecovery(edge.backend);
+    recovery.paidFirst(order.getName(), order.getNextActionUri().replaceFirst(".*/", ""));
+    var late = EdgeFixture.await(recovery.find(Set.of()).toCompletableFuture());
+    late.forEach(paid -> EdgeFixture.await(recovery.complete(paid).toCompletableFuture()));
+    outbox.send();
+
+    assertThat(late).hasSize(1);
+    assertThat(edge.inbox.to(scene.get("$siteEmail")))
+        .filteredOn(mail -> mail.text().contains("too late"))
+        .hasSize(withoutMail ? 0 : 1);
   }
 
   private static String pay(String kind) {
