@@ -2,7 +2,6 @@ package dev.usher.app.account;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.api.Test;
 import dev.usher.TestRandom;
 import dev.usher.api.auth.v1.MailRecord;
 import dev.usher.api.auth.v1.PreviewMailMoveResponse;
@@ -28,6 +27,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Test;
 
 /**
  * After the manual's steps for a lost phone or a stolen mailbox, no earlier code, link or session
@@ -113,7 +113,8 @@ class StolenMailTest {
     var byMail = saveCustomer("display_name: 'Ben' email: 'ben.$email'");
     sell(byMail);
     var mailed = codesOf(bookings.getLast());
-    scene.call("clerk", "MergeCustomer", "name: '%s' other: '%s'".formatted(byPost, byMail) + once());
+    scene.call(
+        "clerk", "MergeCustomer", "name: '%s' other: '%s'".formatted(byPost, byMail) + once());
 
     scene.call("clerk", "EndCustomerLinks", "name: '%s'".formatted(byPost));
 

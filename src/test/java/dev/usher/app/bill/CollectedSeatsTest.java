@@ -116,7 +116,8 @@ class CollectedSeatsTest {
     assertThat(scene.things.reason("clerk", method, "name: '$it' request_id: 'end' " + fields))
         .isEmpty();
 
-    assertThat(scene.things.reason("clerk", "Settle", SETTLE + " { currency_code: 'EUR' units: 1 }"))
+    assertThat(
+            scene.things.reason("clerk", "Settle", SETTLE + " { currency_code: 'EUR' units: 1 }"))
         .isEqualTo("NOT_RESERVED");
   }
 

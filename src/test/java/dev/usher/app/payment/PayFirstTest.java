@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.usher.api.payment.v1.WriteOffSettlementRequest;
 import com.google.protobuf.Empty;
 import dev.usher.api.booking.v1.Booking;
 import dev.usher.api.order.v1.CancelOrderRequest;
@@ -17,6 +16,7 @@ import dev.usher.api.payment.v1.PaymentOutcome;
 import dev.usher.api.payment.v1.PaymentService;
 import dev.usher.api.payment.v1.ReconcilePaymentsRequest;
 import dev.usher.api.payment.v1.ReconcilePaymentsResponse;
+import dev.usher.api.payment.v1.WriteOffSettlementRequest;
 import dev.usher.api.report.v1.GetOwedReportRequest;
 import dev.usher.api.report.v1.OwedItem;
 import dev.usher.api.report.v1.OwedReport;

@@ -543,7 +543,8 @@ final class Circumstances {
         house.isBusy()
             && today(call, "CreateGuestSession")
                 .anyMatch(login -> login.caller.equals(call.caller));
-    return patron(call).anyMatch(buyer -> buyer.isErased || buyer.wasLoggedOut || (buyer.isGuest && !isNew));
+    return patron(call)
+        .anyMatch(buyer -> buyer.isErased || buyer.wasLoggedOut || (buyer.isGuest && !isNew));
   }
 
   boolean mayHaveAnEndedLink(Call call) {
