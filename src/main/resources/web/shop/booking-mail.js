@@ -27,6 +27,9 @@ const MAIL_NEWS_MS = 3_600_000;
 
 const focus = (/** @type {HTMLElement | null} */ element) => element?.focus();
 
+/** Only its site gives a site's buyer another address. @param {UserJson | null} reader */
+const mayCorrect = (reader) => Boolean(reader?.guest && !reader.site);
+
 /** @param {string} [order] */
 const payersAddress = (order) => {
   const email = tabStorage.getItem(`usher.payer.${order}`);
@@ -55,7 +58,7 @@ export function MailFacts({ booking, source, isLive }) {
   const correction =
     email &&
     isConfirmed &&
-    reader?.guest &&
+    mayCorrect(reader) &&
     html`<${WrongAddress} email=${email} source=${booking.soleOrder ? withOrder : source} onDone=${setCorrected} />`;
   if (mailProblem?.failed) {
     const advice = correction ? t.mailFailedOwn : t.mailFailedText;
@@ -84,7 +87,7 @@ export function OrderMailFacts({ order: { name, user: buyer }, source }) {
   const words = t.orderMail;
   return html`
     <p class="hint mail-facts">${words.mailedTo(email)}</p>
-    ${reader?.guest && html`<${WrongAddress} email=${email} source=${source} words=${words} onDone=${setCorrected} />`}`;
+    ${mayCorrect(reader) && html`<${WrongAddress} email=${email} source=${source} words=${words} onDone=${setCorrected} />`}`;
 }
 
 /**
