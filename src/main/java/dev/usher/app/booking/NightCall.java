@@ -116,17 +116,17 @@ public final class NightCall {
     var night = Nights.read(named.get(), call);
     var id = hash(call.requestKey());
     var digest = hash(HexFormat.of().formatHex(request.toByteArray()));
-    var records =
+    var ledger =
         call.readStale(
             name.eventId(),
             view ->
                 night.withEnded().stream()
                     .flatMap(each ->
                         view.ledger().ofBooking(name.eventId(), each.getBookingId()).stream())
-                    .filter(record -> record.getAct().getId().equals(id))
                     .toList());
+    var records = ledger.stream().filter(record -> record.getAct().getId().equals(id)).toList();
     if (records.isEmpty()) {
-      if (!wholeNight && seatIds.stream().allMatch(each -> isNamed(ownerOf(each, night), name))) {
+      if (!wholeNight && seatIds.stream().allMatch(each -> isOwn(each, night, ledger))) {
         return alone(name, seatIds, call);
       }
       var parts = split(night, seatIds, rules.apply(night));
@@ -144,6 +144,22 @@ public final class NightCall {
           "This request id was already used for another request; use a new one.");
     }
     return new NightCall(name, recorded(act, records, night), Optional.of(act), call);
+  }
+
+  /**
+   * Whether a seat is the named booking's. A seat that is valid nowhere in the night is so if that
+   * booking has had it, since the call may repeat a move away from it.
+   */
+  private static boolean isOwn(String seatId, Night night, List<LedgerRecord> ledger) {
+    var namedId = night.named().getBookingId();
+    boolean isValid =
+        night.bookings().stream().anyMatch(each -> each.getSeatIdsList().contains(seatId));
+    boolean hasHadIt =
+        ledger.stream()
+            .filter(record -> record.getBookingId().equals(namedId))
+            .flatMap(record -> record.getLinesList().stream())
+            .anyMatch(line -> line.getSeatId().equals(seatId));
+    return ownerOf(seatId, night).getBookingId().equals(namedId) || (!isValid && hasHadIt);
   }
 
   private static boolean isNamed(BookingRecord booking, EventResource name) {

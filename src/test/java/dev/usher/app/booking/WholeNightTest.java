@@ -223,6 +223,17 @@ class WholeNightTest {
   }
 
   @Test
+  void aPlainMoveCanBeRepeatedIfAnotherBookingOfTheNightOnceHadItsSeat() {
+    var scene = night("$cash", "$cash");
+    scene.act("clerk", "ReturnTickets", "name: '$more' reason: 'Ill' " + seats("seats", 3));
+    scene.act("clerk", "MoveTicket", "name: '$it' " + seats("seats", 1) + seats("new_seats", 3));
+    var move = "name: '$it' request_id: 'move' " + seats("seats", 3) + seats("new_seats", 7);
+    scene.things.call("clerk", "MoveTicket", move);
+
+    assertThat(scene.things.reason("clerk", "MoveTicket", move)).isEmpty();
+  }
+
+  @Test
   void aPlainCallLeavesASeatThatItsBookingHasReturnedToTheBookingThatHasItNow() {
     var scene = night("$cash", "$cash");
     var back = "name: '$it' reason: 'Ill' " + seats("seats", 1);
