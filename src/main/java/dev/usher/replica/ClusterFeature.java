@@ -152,6 +152,8 @@ public enum ClusterFeature {
   ERASED_BUYERS(ClusterVersion.V12),
   /** The one-time code that turns a second factor on is used up. */
   USED_FIRST_CODES(ClusterVersion.V12),
+  /** A refund stays owed if no voucher can take its place, since staff have refunded its money. */
+  KEPT_REFUNDS(ClusterVersion.V12),
   /** Any booking can have several payments, not only one of the counter. */
   PAYMENT_ROWS(ClusterVersion.V6);
 

@@ -239,6 +239,11 @@ public final class Bookkeeper {
     return version.has(ClusterFeature.MAKE_UPS);
   }
 
+  /** Whether a refund stays owed if no voucher can take its place. */
+  public boolean keepsRefunds() {
+    return version.has(ClusterFeature.KEPT_REFUNDS);
+  }
+
   /** Returns by how much a change has raised the refunds that Usher has to make. */
   public long newlyDue(BookingRecord before, BookingRecord.Builder after) {
     long covered =

@@ -125,16 +125,21 @@ public final class CreditHandler {
             return Bookkeeper.notFound(key);
           }
           if (BookingMoney.creditable(booking).isEmpty()) {
-            return SeatResults.refused(
-                refusal(
-                    ErrorReason.NO_PAYOUT_DUE,
-                    nameOf(booking),
-                    " is owed nothing that can become a voucher."));
+            return SeatResults.refused(noCredit(booking));
           }
           var changed = booking.toBuilder();
           RefundRules.takeCredit(changed, timeMs);
+          // An order's refund at the provider may have covered what is owed.
+          if (changed.getRefundsCount() == booking.getRefundsCount() && books.keepsRefunds()) {
+            return SeatResults.refused(noCredit(booking));
+          }
           return SeatResults.done(books.put(index, timeMs, booking, changed, List.of()));
         });
+  }
+
+  private static Refusal noCredit(BookingRecord booking) {
+    return refusal(
+        ErrorReason.NO_PAYOUT_DUE, nameOf(booking), " is owed nothing that can become a voucher.");
   }
 
   /** What {@link #apply} would answer, without a credit note. */
