@@ -27,4 +27,13 @@ final class ModelSeat {
     this.category = category;
     this.kind = kind;
   }
+
+  /** Whether a seat of the same category and kind has another share at one of this seat's dates. */
+  boolean contradicts(ModelSeat other) {
+    return category.equals(other.category)
+        && kind.equals(other.kind)
+        && shares.entrySet().stream()
+            .anyMatch(own ->
+                !other.shares.getOrDefault(own.getKey(), own.getValue()).equals(own.getValue()));
+  }
 }

@@ -9,27 +9,32 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * What each seat of a changed subscription costs at each agreed date. A category and kind that were
  * agreed keep their shares. Any other kind's price is split in proportion to its single tickets:
  * each share is rounded down, and the cents that are left go to the largest remainders.
  *
- * <p>That rule has one result, unless an organizer changes prices during the call, or two equal
- * remainders compete for a cent. Usher's sums must then be those of one of the results.
+ * <p>That rule has one result, unless an organizer changes prices during the call, two equal
+ * remainders compete for a cent, or two agreed seats of a kind were sold at different shares.
+ * Usher's sums must then be those of one of the results.
  */
 final class ModelShares {
   private static final String CATEGORY = "Standard";
   private static final List<String> KINDS = List.of("full", "reduced");
 
-  /** One way to split the series' prices, by the kind of ticket and the date. */
-  private record Split(Map<String, Map<ModelShow, Long>> shares) {
+  /**
+   * One way to split the series' prices.
+   *
+   * @param shares by the kind of ticket and the date
+   * @param agreed the agreed seats, in the order in which a new seat looks for their shares
+   */
+  private record Split(Map<String, Map<ModelShow, Long>> shares, List<ModelSeat> agreed) {
     Optional<Long> of(Place place, ModelShow date) {
       return Optional.ofNullable(shares.get(place.kind()).get(date));
     }
   }
-
-  private final List<ModelSeat> agreed;
 
   /** The results that the rule allows, and that Usher's sums have not ruled out. */
   private List<Split> splits = new ArrayList<>();
@@ -41,7 +46,7 @@ final class ModelShares {
    * @param prices of a seat at all these shows, by the kind
    */
   ModelShares(List<ModelSeat> agreed, List<ModelPurchase> evenings, ToLongFunction<String> prices) {
-    this.agreed = agreed;
+    var orders = orders(agreed);
     var shows = evenings.stream().map(ModelPurchase::show).toList();
     for (var tariffs : choices(evenings, ModelPurchase::tariffsSinceItBegan)) {
       Function<String, List<Map<ModelShow, Long>>> ofKind =
@@ -51,8 +56,24 @@ final class ModelShares {
                 singles.put(each.show, tariff.prices().get(kind + "/" + CATEGORY)));
             return split(prices.applyAsLong(kind), shows, singles);
           };
-      choices(KINDS, ofKind).forEach(shares -> splits.add(new Split(shares)));
+      for (var shares : choices(KINDS, ofKind)) {
+        orders.forEach(order -> splits.add(new Split(shares, order)));
+      }
     }
+  }
+
+  /** Returns the seats in every order, as far as that can change a new seat's shares. */
+  private static List<List<ModelSeat>> orders(List<ModelSeat> seats) {
+    if (seats.stream().noneMatch(one -> seats.stream().anyMatch(one::contradicts))) {
+      return List.of(seats);
+    }
+    var orders = new ArrayList<List<ModelSeat>>();
+    for (var first : seats) {
+      for (var rest : orders(seats.stream().filter(each -> !each.equals(first)).toList())) {
+        orders.add(Stream.concat(Stream.of(first), rest.stream()).toList());
+      }
+    }
+    return orders;
   }
 
   /** Returns every way to choose one option for each key. */
@@ -119,11 +140,12 @@ final class ModelShares {
   }
 
   private Optional<Long> share(ModelSeat holder, Place place, ModelShow date, Split split) {
-    return known(holder, place, date).or(() -> split.of(place, date));
+    return known(holder, place, date, split.agreed()).or(() -> split.of(place, date));
   }
 
   /** A seat that the series does not sell has come by an exchange, and keeps the old shares. */
-  private Optional<Long> known(ModelSeat holder, Place place, ModelShow date) {
+  private static Optional<Long> known(
+      ModelSeat holder, Place place, ModelShow date, List<ModelSeat> agreed) {
     var category = ModelShow.categoryOf(place.seat());
     boolean isSold = category.equals(CATEGORY) && KINDS.contains(place.kind());
     return agreed.stream()

@@ -32,13 +32,21 @@ class ModelSharesTest {
 
   /** Returns the shares after Usher has shown these sums for a full and a reduced seat. */
   private ModelShares shown(long first, long second, long third) {
+    return compared(List.of(), Map.of(ann, FULL, ben, REDUCED), first, second, third);
+  }
+
+  /** The same for one new seat at the full price, beside these agreed seats. */
+  private ModelShares added(List<ModelSeat> agreed, long... sums) {
+    return compared(agreed, Map.of(ann, FULL), sums);
+  }
+
+  private ModelShares compared(List<ModelSeat> agreed, Map<ModelSeat, Place> seats, long... sums) {
     var evenings =
         dates.stream().map(each -> new ModelPurchase(each, Channel.EXCHANGE, "", "", 0, () -> 0));
     var shares =
-        new ModelShares(List.of(), evenings.toList(), kind -> kind.equals("full") ? 8900 : 6000);
+        new ModelShares(agreed, evenings.toList(), kind -> kind.equals("full") ? 8900 : 6000);
     shares.compare(
-        Map.of(ann, FULL, ben, REDUCED),
-        Map.of(dates.get(0), first, dates.get(1), second, dates.get(2), third));
+        seats, Map.of(dates.get(0), sums[0], dates.get(1), sums[1], dates.get(2), sums[2]));
     return shares;
   }
 
@@ -52,6 +60,18 @@ class ModelSharesTest {
 
     assertThat(of(shares, FULL)).containsExactly(2761L, 3832L, 2307L);
     assertThat(of(shares, REDUCED)).containsExactly(857L, 1714L, 3429L);
+  }
+
+  @Test
+  void aNewSeatTakesAllItsSharesFromOneAgreedSeat() {
+    var cheap = new ModelSeat(FULL.seat(), "Standard", "full");
+    var dear = new ModelSeat("stalls-b-3", "Standard", "full");
+    dates.forEach(date -> cheap.shares.put(date, 10L));
+    dates.forEach(date -> dear.shares.put(date, 20L));
+
+    assertThat(of(added(List.of(cheap, dear), 10, 10, 10), FULL)).containsOnly(10L);
+    assertThat(of(added(List.of(cheap, dear), 20, 20, 20), FULL)).containsOnly(20L);
+    assertThatThrownBy(() -> added(List.of(cheap, dear), 10, 20, 10)).hasMessageContaining("G27");
   }
 
   @Test

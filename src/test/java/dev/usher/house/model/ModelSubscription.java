@@ -228,6 +228,14 @@ public final class ModelSubscription {
         || (date.origin instanceof ModelBooking first && first.isOnInvoice);
   }
 
+  /** Returns the shows at which a ticket stands for another agreed date. */
+  public List<ModelShow> changedNights() {
+    return ticketsOf(dates).stream()
+        .filter(ticket -> !ticket.date().equals(ticket.booking().show))
+        .map(ticket -> ticket.booking().show)
+        .toList();
+  }
+
   public boolean hadOneTariff() {
     return priceLists.values().stream().allMatch(ModelPurchase::hadOneTariff);
   }
@@ -367,7 +375,11 @@ public final class ModelSubscription {
             evenings.map(priceLists::get).toList(),
             kind -> seriesPrice.applyAsLong(kind) * count / datesSold);
     if (answer.shares().isPresent()) {
-      var sums = answer.shares().get();
+      var sums = new HashMap<>(answer.shares().get());
+      // A night that has only further tickets follows the agreed dates, with a share of 0.
+      ticketsOf(dates).stream()
+          .filter(ticket -> ticket.claim().isEmpty() && !shows.contains(ticket.booking().show))
+          .forEach(ticket -> sums.remove(ticket.booking().show.name(), 0L));
       Expect.equal(
           sums.keySet(),
           shows.stream().map(ModelShow::name).collect(Collectors.toSet()),

@@ -349,6 +349,7 @@ record BillPayers(
     for (int tries = 0; answer.filter(OrderBuyers::isUnfinished).isPresent(); tries++) {
       var bank = answer.get().getNextActionUri();
       if (tries > 4) {
+        house.circumstances.noteCancelledOrder(request.build());
         counter.clerk().find(CancelOrderRequest.newBuilder().setName(name));
       } else if (!bank.isEmpty()) {
         if (tries == 0 && !hasRivals) {

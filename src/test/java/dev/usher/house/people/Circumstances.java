@@ -65,6 +65,11 @@ final class Circumstances {
    */
   private final Map<String, Long> linksAreNewMs = new HashMap<>();
 
+  /** The name of the reservation that each moved one has replaced. */
+  private final Map<String, String> movedFrom = new HashMap<>();
+
+  private final Set<Message> cancelledOrders = new HashSet<>();
+
   private final Set<String> withNewCodes = new HashSet<>();
 
   /** The purchases that were reported as stolen before the model knew their buyers. */
@@ -125,7 +130,23 @@ final class Circumstances {
   }
 
   void noteEndedLinks(ModelBooking booking) {
-    linksAreNewMs.put(booking.name(), Long.MAX_VALUE);
+    // The pay links of the reservations from which it was moved end with its own.
+    for (var name = booking.name(); name != null; name = movedFrom.get(name)) {
+      linksAreNewMs.put(name, Long.MAX_VALUE);
+    }
+  }
+
+  void noteMove(ModelBooking old, ModelBooking next) {
+    movedFrom.put(next.name(), old.name());
+  }
+
+  /** Staff end the order that this request has made. */
+  void noteCancelledOrder(Message request) {
+    cancelledOrders.add(request);
+  }
+
+  boolean isCancelledByStaff(Call call) {
+    return cancelledOrders.contains(call.request);
   }
 
   /** Also those of purchases that the model does not know yet. */

@@ -149,6 +149,15 @@ final class RefusalJudge {
                 .today(call, "RemoveWish")
                 .anyMatch(
                     other -> call.text("token").contains(SimulatedHouse.idOf(other.text("name")))));
+    // A repeated call names its wish, which staff have removed since the first copy made it.
+    allow(
+        "RESOURCE_NOT_FOUND",
+        "JoinWaitlist",
+        call ->
+            call.copies > 1
+                && known
+                    .today(call, "RemoveWish")
+                    .anyMatch(other -> other.text("name").startsWith(call.text("parent") + "/")));
     allow("SEATS_AVAILABLE", WISHES, known::wasAWishMet);
     allow(
         "WISH_EXISTS",
@@ -235,6 +244,7 @@ final class RefusalJudge {
                     .anyMatch(other -> other.caller.equals(call.caller))
                 || known.hasRival(
                     call, "PayReservation PayBooking UpdateReservation CancelBooking"));
+    allow("PAYMENT_CANCELLED", "CreateOrder", known::isCancelledByStaff);
     allow("IMPORT_IN_USE", "TakeBackImport", known::mayBeInUse);
     allow(
         "TICKET_CANCELLED|VOUCHER_(UNKNOWN|SPENT)|RESOURCE_NOT_FOUND", ANY, known::mayBeTakenBack);

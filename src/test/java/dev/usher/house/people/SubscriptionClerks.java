@@ -396,6 +396,9 @@ record SubscriptionClerks(
         request.getChoiceBuilder().addSeats(shown.getEvent() + "/seats/" + seat).addKindIds(kind));
     long begunMs = house.loop.millis();
     long begunAt = house.model.nextMoment();
+    // A changed night does without a seat that is taken there, which alters the total.
+    Predicate<ModelShow> lacksTheSeat =
+        show -> house.circumstances.wasOutOfReach(show, wish.newSeat(), begunMs);
     Predicate<CallRefused> isExpected =
         refused ->
             isOutdated(refused, first.name(), shown)
@@ -406,6 +409,8 @@ record SubscriptionClerks(
                     && !usual.containsKey(wish.newSeat())
                     && isTakenAtAnotherDate(subscription, dates, wish.newSeat(), begunMs))
                 || (refused.reason.equals("PRICE_CHANGED") && !subscription.hadOneTariff())
+                || (refused.reason.equals("PRICE_CHANGED")
+                    && subscription.changedNights().stream().anyMatch(lacksTheSeat))
                 || (refused.reason.equals("KIND_NOT_SOLD")
                     && !dates.stream()
                         .flatMap(date -> date.ticketsLeft().stream())
@@ -429,7 +434,7 @@ record SubscriptionClerks(
             wish,
             answerOf(done, first, wanted.size(), begunAt),
             kind -> SeriesBuyers.price(first.markedSeries(), kind),
-            show -> house.circumstances.wasOutOfReach(show, wish.newSeat(), begunMs),
+            lacksTheSeat,
             date -> {
               var outcome = outcome(date);
               if (!outcome.name().equals(date.name())) {

@@ -154,6 +154,7 @@ record TelephoneOrders(
     purchase.useCode(moved.getPromoCode());
     var next = house.sold(purchase, moved);
     old.movedTo(next);
+    house.circumstances.noteMove(old, next);
     long toldMs = Timestamps.toMillis(moved.getCounter().getPayByTime());
     if (!old.series().isEmpty() && show.earliestMs(ModelShow.Deadline.START, 0) <= payByMs) {
       payByMs = Math.min(payByMs, toldMs);
