@@ -409,7 +409,7 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
    */
   private Outcome extend(List<BookingRecord> bookings) {
     var early =
-        bookings.stream()
+        withUndelivered(bookings).stream()
             .filter(each ->
                 Reservations.isOpen(each)
                     && each.getCounter().getKeeping().getRenewal()
@@ -419,6 +419,33 @@ record SeriesRenewal(SeriesRecord series, long endMs, CallContext call) {
       Bills.setDeadline(each, endMs, each.equals(early.getLast()), call);
     }
     return new Outcome(false, "");
+  }
+
+  /**
+   * Adds the dates of an invitation that broke off while they were being made. Recovery would make
+   * them with the old deadline, and the mail would ask only for the others.
+   */
+  private List<BookingRecord> withUndelivered(List<BookingRecord> bookings) {
+    var saga = OrderReads.saga(call);
+    var all = new ArrayList<>(bookings);
+    var known = bookings.stream().map(BookingRefs::of).toList();
+    var orderIds =
+        bookings.stream()
+            .filter(Reservations::isOpen)
+            .map(each -> each.getCounter().getKeeping().getId())
+            .distinct();
+    for (var order : orderIds.flatMap(id -> await(saga.read(id)).stream()).toList()) {
+      var missing =
+          order.terms().getPartsList().stream()
+              .map(OrderPart::getBooking)
+              .filter(part -> !known.contains(part))
+              .toList();
+      if (!missing.isEmpty()) {
+        await(saga.finish(order));
+        missing.forEach(part -> call.readBooking(part).ifPresent(all::add));
+      }
+    }
+    return all;
   }
 
   /**

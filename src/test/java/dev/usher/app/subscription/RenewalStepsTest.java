@@ -126,6 +126,28 @@ class RenewalStepsTest {
   }
 
   @Test
+  void aLaterDeadlineReachesAllDatesOfAnInvitationThatHasBrokenOff() {
+    Interruption.atEachStep(step -> {
+      var scene = subscribe();
+      var forBob = FIRST_CALL + " subscriber: '$Bob'";
+      step.breakOff(edge.groups(), () -> scene.reason("clerk", "RenewSeries", forBob));
+
+      scene.call(
+          "clerk", "RenewSeries", forBob.replace("$soon", "$later").replace("first", "second"));
+      var recovery = new OrderRecovery(edge.seats);
+      recovery
+          .find(Set.of())
+          .toCompletableFuture()
+          .join()
+          .forEach(order -> recovery.complete(order).toCompletableFuture().join());
+
+      var deadlines =
+          reservations(scene, "$Bob").stream().map(each -> each.getCounter().getPayByTime());
+      assertThat(deadlines.distinct()).hasSizeLessThan(2);
+    });
+  }
+
+  @Test
   void aSecondInvitationThatBreaksOffIsNotRefusedItsOwnSeats() {
     Interruption.atEachStep(step -> {
       var scene = subscribe();
