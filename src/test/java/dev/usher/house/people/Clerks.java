@@ -543,7 +543,6 @@ final class Clerks {
         && buyer.isGuest
         && tickets.stream().anyMatch(each -> each.friend().isEmpty())) {
       buyer.caller.expectRefusal(GetBookingRequest.newBuilder().setName(booking.name()));
-      buyer.wasLoggedOut = true;
     }
   }
 

@@ -24,7 +24,7 @@ final class Patron {
   /** The link of a waiting list has given it its session, which a report of theft ends. */
   boolean hasSessionByLink;
 
-  /** Staff have replaced the codes of this guest, which has ended its session. */
+  /** Somebody else has reported a theft from this guest, whose new codes end its session. */
   boolean wasLoggedOut;
 
   /** Such as {@code paymentMethods/pm_1}; empty for none. */

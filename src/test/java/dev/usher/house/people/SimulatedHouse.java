@@ -292,6 +292,10 @@ final class SimulatedHouse {
     var errands = others.stream().map(ModelBooking::take).toList();
     bookings.forEach(circumstances::noteEndedLinks);
     circumstances.noteTheft(users);
+    users.stream()
+        .map(customers::get)
+        .filter(each -> each != null && each.isGuest && !callers.contains(each))
+        .forEach(guest -> guest.wasLoggedOut = true);
     try {
       end.run();
     } finally {
