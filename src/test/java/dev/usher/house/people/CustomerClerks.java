@@ -401,9 +401,13 @@ record CustomerClerks(SimulatedHouse house, Patrons patrons, ApiCaller clerk, Ap
       }
     }
     Runnable call = () -> clerk.call(EndCustomerLinksRequest.newBuilder().setName(customer.user));
-    if (house.model.withDuplicates(customer.root()).stream()
-        .anyMatch(each -> !each.address.isEmpty())) {
-      // A duplicate without an address gets new codes too.
+    var person = house.model.withDuplicates(customer.root());
+    if (person.stream().anyMatch(each -> !each.address.isEmpty())) {
+      // A duplicate without an address gets new codes too, and so does an order without tickets.
+      var users = usersOf(person);
+      house.model.orders().stream()
+          .filter(order -> users.contains(order.customer()))
+          .forEach(house.circumstances::noteNewCodes);
       for (var at :
           all.stream()
               .collect(
