@@ -137,7 +137,7 @@ public record BalanceWording(
 
   /** Whether the balance says no more than that this price was paid. */
   public boolean isJustPaid(long minor) {
-    return hasPaid(minor) && balance().get(Line.VALUE) == minor && sums().size() <= 2;
+    return hasPaid(minor) && balance().get(Line.VALUE) == minor && allSums().size() <= 2;
   }
 
   /** Returns the reference of the first purchase that is unpaid, or else of the first purchase. */
@@ -224,9 +224,10 @@ public record BalanceWording(
    * amount for each place that it goes to.
    */
   public List<Sum> sums() {
-    if (!showsSums()) {
-      return List.of();
-    }
+    return showsSums() ? allSums() : List.of();
+  }
+
+  private List<Sum> allSums() {
     var balance = balance();
     return Stream.of(
             Map.entry("balance.value", balance.get(Line.VALUE)),

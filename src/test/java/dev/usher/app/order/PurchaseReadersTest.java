@@ -675,6 +675,9 @@ class PurchaseReadersTest {
         things.call("clerk", "ResendTickets", "name: '$it'");
         texts.add(Iterables.getOnlyElement(scene.mails()).text());
         assertThat(texts.getLast().contains("not yet paid in full")).isEqualTo(row.invoiced() > 0);
+        if (row.get("owed") + row.get("paid back") > 0) {
+          assertThat(texts.getLast()).doesNotContain("Paid");
+        }
       }
       assertThat(String.join(" ", texts)).doesNotContain("Value", "Please transfer");
     }
