@@ -203,6 +203,8 @@ final class SimulatedHouse {
             circumstances.noteTheftFromUnknown(stolen);
           }
           report.run();
+          // Staff may have merged the buyer with another customer in the meantime.
+          circumstances.noteTheft(model.personOf(stolen));
         });
   }
 
