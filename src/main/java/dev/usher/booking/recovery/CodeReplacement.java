@@ -233,6 +233,7 @@ public record CodeReplacement(AccountDirectoryClient directory, SeatGroups seats
     var toMail = new LinkedHashSet<BookingRef>();
     var withNight = new HashSet<BookingRef>();
     var mailed = new HashSet<BookingRef>();
+    var renewed = new HashSet<BookingRef>();
     for (var each : moved) {
       var booking = each.booking();
       var tickets = ofTickets(user, each.ref(), staffId);
@@ -250,6 +251,7 @@ public record CodeReplacement(AccountDirectoryClient directory, SeatGroups seats
       }
       if (each.hasValidTickets()) {
         steps.add(() -> propose("", tickets.clone().setWithOrder(true)));
+        renewed.add(each.ref());
       }
       if ((each.hasValidTickets() && each.isComing()) || !vouchers.isEmpty()) {
         boolean hasOwnMail = Orders.isPart(booking) && refs.contains(orderOf(booking));
@@ -267,8 +269,12 @@ public record CodeReplacement(AccountDirectoryClient directory, SeatGroups seats
     }
     for (var ref : toMail) {
       var key = "NewCodes/" + codes.getRevision() + "/" + BookingRefs.name(ref);
-      steps.add(
-          () -> propose(key, ofTickets(user, ref, staffId).setWholeNight(withNight.contains(ref))));
+      var tickets = ofTickets(user, ref, staffId).setWholeNight(withNight.contains(ref));
+      if (renewed.contains(ref)) {
+        // Each renewal mails the purchase's credit, so this step must not be a second one.
+        tickets.clearAddressVersion();
+      }
+      steps.add(() -> propose(key, tickets));
     }
     mailed.addAll(toMail);
     steps.add(() -> forget(codes));

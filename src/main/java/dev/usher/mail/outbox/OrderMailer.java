@@ -53,6 +53,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
@@ -89,7 +90,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
    * a return has made its last step, or a payment has reached all its purchases. A mail that waits
    * no longer may say less.
    */
-  boolean isEarly(long nowMs) {
+  boolean isEarly(LongSupplier logTimeMs) {
     var sinceMs =
         switch (job.getKind()) {
           case KIND_REFUND, KIND_CANCELLED, KIND_CORRECTION -> refundUnderWaySinceMs();
@@ -106,7 +107,7 @@ record OrderMailer(JobMailer mailer, SeatGroups seats, MailJob job) {
             new NightMailer(this).unfinishedSinceMs(),
             new SharedMail(this).underWaySinceMs())
         .flatMapToLong(OptionalLong::stream)
-        .anyMatch(since -> nowMs < since + patience.toMillis());
+        .anyMatch(since -> logTimeMs.getAsLong() < since + patience.toMillis());
   }
 
   private OptionalLong refundUnderWaySinceMs() {

@@ -72,6 +72,7 @@ public final class OutboxSender implements AutoCloseable {
   private final int maxPerMinute;
   private final RelayPause pause;
   private final RushPause rush;
+  private final RunningLogTime logTime;
   private volatile BooleanSupplier isRush = () -> false;
   private volatile String problem = "";
   private volatile String refusal = "";
@@ -99,6 +100,7 @@ public final class OutboxSender implements AutoCloseable {
     this.maxPerMinute = maxPerMinute;
     this.pause = new RelayPause(environment);
     this.rush = new RushPause(() -> isRush.getAsBoolean(), environment::nanoTime);
+    this.logTime = new RunningLogTime(environment);
     this.loop = new BackgroundLoop(environment, "mail");
     this.relay = new RelayConnections(transport, environment);
     this.mailer = mailer;
@@ -272,7 +274,7 @@ public final class OutboxSender implements AutoCloseable {
             || (isSideBySide && !relay.awaitRoom(to.get().userId()))
             || !maySend(sent)
             || !group.isLeader()
-            || new OrderMailer(mailer, seats, job).isEarly(environment.millis())) {
+            || new OrderMailer(mailer, seats, job).isEarly(() -> logTime.millis(group))) {
           break;
         }
         if (underWay.isEmpty()) {

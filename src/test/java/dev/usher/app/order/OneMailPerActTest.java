@@ -81,10 +81,12 @@ class OneMailPerActTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"ReturnTickets", "ExchangeTickets"})
-  void theMailWaitsForTheLastStep(String method) {
+  @CsvSource({"ReturnTickets, PT0S", "ExchangeTickets, PT0S", "ExchangeTickets, PT4H"})
+  void theMailWaitsForTheLastStep(String method, Duration clockError) {
+    var sender = new TestOutbox(house.edge, clockError);
     Interruption.atEachStep(at -> {
-      var scene = bought("cash");
+      var scene = new PurchaseScene(house, sender).buy("cash");
+      scene.mails();
       var request = request(method, scene) + cashPayout(40);
       var mails = new ArrayList<Mail>();
 
@@ -304,6 +306,29 @@ class OneMailPerActTest {
     scene.undergo("voucher");
 
     assertThat(Iterables.getOnlyElement(scene.mails()).subject()).startsWith("Your credit");
+  }
+
+  @Test
+  void theNewCodeOfAVoucherIsMailedOnce() {
+    Interruption.atEachStep(at -> {
+      var scene = bought("cash");
+      scene.undergo("part returned");
+      scene.undergo("voucher");
+      scene.mails();
+      var request = "name: '%s' request_id: 'end$n'".formatted(scene.booking("clerk").getUser());
+      var mails = new ArrayList<Mail>();
+
+      at.race(
+          house.edge.groups(),
+          () -> scene.things.reason("clerk", "EndCustomerLinks", request),
+          () -> {
+            mails.addAll(scene.mails());
+            return "";
+          });
+
+      mails.addAll(scene.mails());
+      assertThat(mails).filteredOn(mail -> mail.subject().startsWith("Your credit")).hasSize(1);
+    });
   }
 
   @Test
