@@ -103,6 +103,11 @@ public record MailText(String text) {
     return balance().sum(Figure.REFUND) > 0 || WITHOUT_SUMS.matcher(text).find();
   }
 
+  /** While an exchange moves the sums, a mail only says that something is left to pay. */
+  boolean saysUnpaidWithoutSums() {
+    return text.contains("not yet paid in full") || text.contains("noch nicht vollständig bezahlt");
+  }
+
   boolean isGerman() {
     return GERMAN.matcher(text).find();
   }

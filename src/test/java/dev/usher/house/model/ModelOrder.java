@@ -516,7 +516,9 @@ public final class ModelOrder extends ModelPayer {
             isOnInvoice && tickets != 0 ? Set.of(tickets, 0L) : Set.of(tickets),
             List.of(parts.getFirst().kindChange),
             1);
-    if (mail.text().balance().sum(Figure.TO_PAY) > 0) {
+    if (mail.text().balance().sum(Figure.TO_PAY) > 0
+        || (mail.text().saysUnpaidWithoutSums()
+            && mail.balances().apply(List.of(name)).stream().anyMatch(had -> had.toPay() > 0))) {
       paid = Set.of(0L);
     }
     mail.with(halves[0]).expectOneOf(Figure.PAID, hasTickets ? paid : Set.of(0L));

@@ -141,6 +141,7 @@ final class RenewalClerks {
         customersBefore.put(each.user, new Before(each.buyers.size() - 1, each.address));
       }
     }
+    var earlierSeats = Map.copyOf(seatsBefore);
     seatsBefore.clear();
     old.users().stream()
         .filter(this::isQuiet)
@@ -153,6 +154,10 @@ final class RenewalClerks {
         missedDeadlinesMs.computeIfAbsent(user, any -> new TreeSet<>()).addAll(deadlinesMs);
       }
     });
+    // An invitation that the model has missed is for the seats of an earlier renewal.
+    missedDeadlinesMs.keySet().stream()
+        .filter(user -> !old.toRenew(user, any -> true).equals(earlierSeats.get(user)))
+        .forEach(seatsBefore::remove);
     var early = invited().filter(each -> each.isOpen() && each.payByMs() < endMs).toList();
     early.forEach(each -> each.mayBeBilled(endMs));
     var request =
