@@ -150,9 +150,7 @@ public final class OrderQuote {
   }
 
   private Optional<Refusal> price(OrderPart.Builder part, SeatGroupView view) {
-    view.hold(part.getBooking().getEventId(), part.getHoldId())
-        .map(HoldRecord::getSeriesId)
-        .ifPresent(part::setSeriesId);
+    holdOf(part, view).map(HoldRecord::getSeriesId).ifPresent(part::setSeriesId);
     var lock = OrderSaga.lockOf(basket.orderId(), basket.userId(), basket.wanted(), part.build());
     var found = view.orders().previewLock(lock.build(), view.revision(), view.timeMs());
     if (found.hasRefusal()) {
@@ -183,6 +181,18 @@ public final class OrderQuote {
           new Single(part, hold, FreeChange.tickets(hold.getEventId(), hold.getLinesList(), view)));
     }
     return takeCurrency(hold.getCurrency());
+  }
+
+  /**
+   * Returns the part's hold, even if it has ended. Without its series, an ended hold would be
+   * refused as a date that is ordered alone.
+   */
+  private Optional<HoldRecord> holdOf(OrderPart.Builder part, SeatGroupView view) {
+    var eventId = part.getBooking().getEventId();
+    return view.holdStatus(eventId, part.getHoldId(), basket.userId()).orElse(null)
+            instanceof SeatGroupView.HoldStatus.Ended(var hold)
+        ? Optional.of(hold)
+        : view.hold(eventId, part.getHoldId());
   }
 
   private CompletionStage<Optional<Refusal>> readSkipped(

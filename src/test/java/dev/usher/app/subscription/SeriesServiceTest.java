@@ -12,6 +12,7 @@ import static dev.usher.app.testing.TestAccounts.ORGANIZER;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import com.google.protobuf.Empty;
 import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
 import com.google.protobuf.util.Timestamps;
@@ -21,6 +22,7 @@ import dev.usher.api.booking.v1.BookingService;
 import dev.usher.api.booking.v1.CancelBookingRequest;
 import dev.usher.api.booking.v1.CreateBookingRequest;
 import dev.usher.api.booking.v1.CreateHoldRequest;
+import dev.usher.api.booking.v1.DeleteHoldRequest;
 import dev.usher.api.booking.v1.Hold;
 import dev.usher.api.booking.v1.ReturnTicketsRequest;
 import dev.usher.api.counter.v1.SeatChoice;
@@ -35,6 +37,7 @@ import dev.usher.api.order.v1.ListSeriesResponse;
 import dev.usher.api.order.v1.ListSubscribersRequest;
 import dev.usher.api.order.v1.ListSubscribersResponse;
 import dev.usher.api.order.v1.Order;
+import dev.usher.api.order.v1.QuoteOrderRequest;
 import dev.usher.api.order.v1.RenewSeriesRequest;
 import dev.usher.api.order.v1.RenewSeriesResponse;
 import dev.usher.api.order.v1.SaveSeriesRequest;
@@ -48,6 +51,7 @@ import dev.usher.app.testing.OrderFixture;
 import dev.usher.app.testing.TestAccounts;
 import dev.usher.tools.scenario.Parallel;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.Supplier;
@@ -184,6 +188,31 @@ class SeriesServiceTest {
         .map(part -> alice.booking(part.getBooking()))
         .extracting(Booking::getSeries, booking -> booking.getLines(0).getSold().getPrice())
         .containsExactly(tuple(series.getName(), eur(1000)), tuple(series.getName(), eur(999)));
+  }
+
+  @Test
+  void holdsThatHaveExpiredAreRefusedAsExpired() {
+    var holds = hold(seat(series, 1));
+
+    books.advanceTime(Duration.ofMinutes(30));
+
+    assertRefusedAsExpired(holds);
+  }
+
+  @Test
+  void holdsOfWhichOneWasGivenBackAreRefusedAsExpired() {
+    var holds = hold(seat(series, 1));
+
+    alice.ofBookings(
+        "DeleteHold", DeleteHoldRequest.newBuilder().setName(holds[1]), Empty.getDefaultInstance());
+
+    assertRefusedAsExpired(holds);
+  }
+
+  private void assertRefusedAsExpired(String... holds) {
+    assertThat(alice.refusal("QuoteOrder", QuoteOrderRequest.newBuilder().setItems(items(holds))))
+        .isEqualTo("HOLD_EXPIRED");
+    assertThat(alice.refusal("CreateOrder", byCard(items(holds)))).isEqualTo("HOLD_EXPIRED");
   }
 
   @Test
