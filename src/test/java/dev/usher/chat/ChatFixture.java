@@ -63,6 +63,11 @@ final class ChatFixture {
   private static final ZoneId LONDON = ZoneId.of("Europe/London");
   static final Languages LANGUAGES = new Languages(LONDON);
 
+  static {
+    // Beside other tests, loading them can use up the time of the first turn.
+    LANGUAGES.load();
+  }
+
   final LocalReplica<SeatGroupView> replica =
       new LocalReplica<>(new GroupId("seats-0"), new SeatGroupState());
   final SeatGroups seats = new SeatGroups(List.of(replica));

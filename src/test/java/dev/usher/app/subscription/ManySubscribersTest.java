@@ -3,6 +3,7 @@ package dev.usher.app.subscription;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.common.collect.Lists;
 import dev.usher.api.order.v1.ListSubscribersResponse;
 import dev.usher.api.order.v1.Subscriber;
 import dev.usher.app.testing.EdgeFixture;
@@ -31,6 +32,7 @@ class ManySubscribersTest {
   private static final int SUBSCRIBERS = 1_500;
   private static final int DATES = 12;
   private static final int SEATS_PER_ROW = 50;
+  private static final int LINES_PER_IMPORT = 300;
 
   @Test
   void aLargeSeriesIsGuessedInStepsThatSurviveACrashAndStopNoSale() {
@@ -120,12 +122,15 @@ class ManySubscribersTest {
         "series { name: 'series/large' display_name: 'Large' same_seat: true %s %s }"
             .formatted(join(DATES, i -> "events: 'events/large-%d' ".formatted(i)), prices));
     var lines =
-        join(
-            2 * SUBSCRIBERS,
-            i ->
+        IntStream.range(0, 2 * SUBSCRIBERS)
+            .mapToObj(i ->
                 "tickets { line: %d place: 'floor-r%d-%d' email: 'subscriber%d@example.org' } "
-                    .formatted(i + 2, i / SEATS_PER_ROW, i % SEATS_PER_ROW + 1, i / 2));
-    scene.call("OPERATOR", "ImportTickets", "parent: 'series/large' " + lines);
+                    .formatted(i + 2, i / SEATS_PER_ROW, i % SEATS_PER_ROW + 1, i / 2))
+            .toList();
+    // Beside other tests, one call for all 36,000 tickets can miss its deadline.
+    for (var some : Lists.partition(lines, LINES_PER_IMPORT)) {
+      scene.call("OPERATOR", "ImportTickets", "parent: 'series/large' " + String.join("", some));
+    }
   }
 
   private static String join(int count, IntFunction<String> part) {
