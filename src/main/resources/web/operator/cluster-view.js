@@ -96,5 +96,5 @@ export function useClusterView() {
   if (status && status !== last.current?.status) last.current = { status, timeMs: Date.now() };
   const down = Object.keys(answers).filter((origin) => answers[origin].isDown);
   const isAnyRunning = down.length < Object.keys(answers).length;
-  return { status, last: last.current, down: down.sort(), isAnyRunning, refusal: status ? undefined : watch.refusal };
+  return { status, last: last.current, down, isAnyRunning, refusal: status ? undefined : watch.refusal };
 }

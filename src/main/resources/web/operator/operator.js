@@ -186,7 +186,7 @@ function summary({ nodes = [], groups = [] }) {
 function unknownSummary({ last, down, isAnyRunning }) {
   if (down.length === 0 && !isAnyRunning && !last) return { isGood: true, text: 'One moment…' };
   const nodeAt = (origin) => last?.status.nodes?.find((node) => originOf(node.clientAddress) === origin);
-  const names = down.map((origin) => (nodeAt(origin) ? id(nodeAt(origin).name) : new URL(origin).host));
+  const names = down.map((origin) => (nodeAt(origin) ? id(nodeAt(origin).name) : new URL(origin).host)).sort();
   const sentences = [
     'The state of the cluster is not known.',
     last && `The last report came at ${new Date(last.timeMs).toLocaleTimeString('en-GB')}.`,

@@ -17,9 +17,15 @@ class OperatorPageIT {
   void aNodeThatIsCutOffDoesNotMakeTheOthersLookDeadAndSilenceIsNoVerdict(EndToEndFixture fixture) {
     var status =
         """
-        {"status":{"nodes":[{"name":"nodes/node-1","reachable":true},{"name":"nodes/node-2","clientAddress":"%s"}]}}
+        {"status":{"nodes":[
+          {"name":"nodes/node-1","clientAddress":"%s","reachable":true},
+          {"name":"nodes/node-2","clientAddress":"%s"},
+          {"name":"nodes/node-3","clientAddress":"%s"}]}}
         """
-            .formatted(fixture.node("node-2").clientAddress())
+            .formatted(
+                fixture.node("node-1").clientAddress(),
+                fixture.node("node-2").clientAddress(),
+                fixture.node("node-3").clientAddress())
             .getBytes(StandardCharsets.UTF_8);
     var frame =
         ByteBuffer.allocate(5 + status.length).put((byte) 0).putInt(status.length).put(status);
