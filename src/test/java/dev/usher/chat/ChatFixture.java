@@ -64,7 +64,7 @@ final class ChatFixture {
   static final Languages LANGUAGES = new Languages(LONDON);
 
   static {
-    // Beside other tests, loading them can use up the time of the first turn.
+    // Beside other tests, loading the languages can use up the time of the first turn.
     LANGUAGES.load();
   }
 
